@@ -1,6 +1,5 @@
 package dev.muster.config.change;
 
-import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.ChangeRecord.End;
 import dev.muster.config.history.Origin;
@@ -29,7 +28,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The changes that store how a rollout has ended, in its change request and in the timeline. */
@@ -108,13 +106,13 @@ public final class RolloutEnd {
             first.revision(),
             reason.isEmpty() ? cause : reason,
             List.copyOf(rollout.suspects()),
-            failed(state, rollout));
+            failed(rollout));
     return new ChangeRecord(
         origin(state, rollout), first.publication(), first.request(), rollout.itemNames(), canary);
   }
 
   /** Returns the applications whose failure is held against later versions of the change. */
-  private static List<String> failed(State state, ChangeRollout rollout) {
+  private static List<String> failed(ChangeRollout rollout) {
     Roster roster = rollout.first().roster();
     boolean isHalted = rollout.first().isHalted();
     Set<String> applications = new TreeSet<>();
@@ -129,21 +127,15 @@ public final class RolloutEnd {
               }
             });
     // A halt at the first failure leaves no retest, so look at the canaries that had to start.
-    Set<String> rejecting =
-        rollout.items().stream()
-            .flatMap(
-                part ->
-                    Deliveries.failures(state, rollout.namespace(), part.item(), part.revision())
-                        .stream())
-            .map(Deliveries.DeliveryRecord::client)
-            .collect(Collectors.toSet());
-    boolean suspectsAll = isHalted && rollout.plan().checks().skipsRetest();
+    // The reason names a client that has rejected the change.
+    Predicate<String> isSuspect =
+        client -> rollout.plan().checks().skipsRetest() || rollout.plan().reason().contains(client);
     roster
         .canaries()
         .forEach(
             (client, entry) -> {
               Cohort cohort = entry.startedIn();
-              if (cohort != null && (suspectsAll || rejecting.contains(client))) {
+              if (cohort != null && isHalted && isSuspect.test(client)) {
                 applications.add(cohort.application());
               }
             });
