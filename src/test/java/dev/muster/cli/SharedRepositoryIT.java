@@ -92,9 +92,10 @@ class SharedRepositoryIT extends CliFixture {
     return ok("token", "create", name, "--role", name).out().strip();
   }
 
+  /** The bake time outlasts a pause, because it gets no verdict if the leader never sees it run. */
   private void setRollout(String steps) {
     as(admin)
-        .body(Map.of("rollout", Map.of("steps", steps, "bake", "2s")))
+        .body(Map.of("rollout", Map.of("steps", steps, "bake", "8s")))
         .put(api(""))
         .then()
         .statusCode(200);

@@ -96,7 +96,9 @@ class DrainIT {
     watcher.close();
     assertFalse(provider.drain("web", "a", Duration.ZERO), "the reader may still call");
     reader.close();
-    assertTrue(provider.drain("web", "a", Duration.ZERO));
+    // A closing client waits only a second for the server to unsubscribe it. Without that request,
+    // the drain would take 65 seconds.
+    assertTrue(provider.drain("web", "a", Duration.ofSeconds(15)));
   }
 
   @Test

@@ -147,7 +147,8 @@ class CallsIT {
         FakeProvider good = new FakeProvider(Behavior.ECHO)) {
       muster().register(service, bad.instance("bad"));
       muster().register(service, good.instance("good"));
-      Echo client = client(service, behavior == Behavior.HANG ? 2 : 30);
+      // The timeout also applies to the good provider, so it must outlast a pause of the machine.
+      Echo client = client(service, behavior == Behavior.HANG ? 5 : 30);
       assertEquals(failures, FakeProvider.failuresOfTen(() -> client.echo("tea")));
       assertEquals(failures, bad.requests());
       assertEquals(10 - failures, good.requests());

@@ -7,6 +7,7 @@ import dev.muster.client.FakeProvider.Behavior;
 import dev.muster.client.Instance;
 import dev.muster.client.Muster;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.http.HttpClient;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -134,16 +135,29 @@ class CallsIT extends Fixture {
       assertFailures(kind, Behavior.ERROR, 5);
     }
     assertFailures(Kind.REST_CLIENT, Behavior.REDIRECT_TO_DEAD, 5);
-
-    var impatient = new SimpleClientHttpRequestFactory();
-    impatient.setReadTimeout(1_500);
-    context.getBean(RestTemplate.class).setRequestFactory(impatient);
     assertFailures(Kind.REST_TEMPLATE, Behavior.HANG, 3);
+  }
+
+  /** Gives only one port a short timeout, so that a pause of the machine fails no other call. */
+  private void timeOutCallsTo(int port) {
+    SimpleClientHttpRequestFactory factory =
+        new SimpleClientHttpRequestFactory() {
+          @Override
+          protected void prepareConnection(HttpURLConnection connection, String method)
+              throws IOException {
+            super.prepareConnection(connection, method);
+            connection.setReadTimeout(connection.getURL().getPort() == port ? 1_500 : 30_000);
+          }
+        };
+    context.getBean(RestTemplate.class).setRequestFactory(factory);
   }
 
   private void assertFailures(Kind kind, Behavior behavior, int failures) throws IOException {
     try (FakeProvider bad = new FakeProvider(behavior);
         FakeProvider good = new FakeProvider(Behavior.ECHO)) {
+      if (behavior == Behavior.HANG) {
+        timeOutCallsTo(bad.instance("bad").port());
+      }
       Echo client = client(kind, bad.instance("bad"), good.instance("good"));
       assertThat(
               List.of(
