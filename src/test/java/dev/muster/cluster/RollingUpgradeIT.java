@@ -1,17 +1,11 @@
 package dev.muster.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.store.core.Feature;
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -27,10 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("upgrade")
 class RollingUpgradeIT {
-  /** Features are numbered from 1, so the release's newest feature gives their count. */
-  private static final int RELEASED_FEATURES = Feature.STANDBY.number();
-
-  private static final int ALL_FEATURES = Feature.values().length;
   private static final int WRITES = 100;
   private static final Duration WRITES_WITHIN = Duration.ofSeconds(60);
 
@@ -47,8 +37,6 @@ class RollingUpgradeIT {
 
   @Test
   void losesNothingAndKeepsAcceptingWrites(@TempDir Path data) throws Exception {
-    String release = System.getProperty("muster.release.jar");
-    assertNotNull(release, "muster.release.jar is not set. Run: .ci/extended upgrade");
     try (MusterCluster cluster =
         new MusterCluster(3, data, Path.of("target", "cluster-logs", "RollingUpgradeIT"))) {
       // Frequent snapshots, so that nodes also catch up from those of the other version.
@@ -56,15 +44,10 @@ class RollingUpgradeIT {
           .nodes()
           .forEach(
               node ->
-                  node.build(Path.of(release))
-                      .set("muster.outbound.allow", "127.0.0.1/32")
+                  node.set("muster.outbound.allow", "127.0.0.1/32")
                       .set("muster.data.snapshot-log-bytes", "50000"));
-      cluster.start();
+      RollingUpgrade.startRelease(cluster);
       URI first = cluster.uris().get(0);
-      Await.until(
-          WRITES_WITHIN,
-          () -> "the release enables its features",
-          () -> featureCount(first) == RELEASED_FEATURES);
       git = new UpgradedGitSource(client, first, Files.createDirectory(data.resolve("git")));
       Workload workload = new Workload(cluster.uris(), Soak.SEED);
       workload.start();
@@ -83,10 +66,7 @@ class RollingUpgradeIT {
               first, registration, Map.of("address", "10.0.0.1", "port", 80, "ttlSeconds", 600))
           .expect(201);
 
-      // The leader goes second, so its successor is elected by one node of each version.
-      MusterProcess leader = cluster.leader();
-      List<MusterProcess> order = new ArrayList<>(cluster.nodes());
-      Collections.swap(order, 1, order.indexOf(leader));
+      List<MusterProcess> order = RollingUpgrade.order(cluster);
       for (MusterProcess node : order) {
         workload.nextPhase();
         node.stop();
@@ -96,26 +76,9 @@ class RollingUpgradeIT {
         node.awaitReady();
         workload.awaitProgress(WRITES, WRITES_WITHIN);
 
-        List<String> old =
-            order.stream().skip(order.indexOf(node) + 1).map(MusterProcess::name).sorted().toList();
-        List<String> blocking = RELEASED_FEATURES == ALL_FEATURES ? List.of() : old;
-        Await.until(
-            WRITES_WITHIN,
-            () -> "the upgrade waits for " + blocking,
-            () -> waitsFor(node).equals(blocking));
+        RollingUpgrade.awaitUpgraded(cluster, order, node);
         git.assertUnchanged(node.uri());
         for (URI each : cluster.uris()) {
-          if (old.isEmpty()) {
-            Await.until(
-                WRITES_WITHIN,
-                () -> each + " has all features",
-                () -> featureCount(each) == ALL_FEATURES);
-          } else {
-            assertEquals(
-                RELEASED_FEATURES,
-                featureCount(each),
-                "the features while " + old + " are not upgraded");
-          }
           // A long value needs EXTENDED_CATALOG, one of the release's features.
           var instance =
               Map.of(
@@ -144,15 +107,5 @@ class RollingUpgradeIT {
           List.of(), new WorkloadChecker(workload).violations(cluster.uris(), lastRevision));
       assertEquals(1, cluster.digests().size(), "the replicas differ");
     }
-  }
-
-  private int featureCount(URI node) throws IOException {
-    JsonNode settings = client.get(node, "/api/v1/cluster/settings").expect(200).json();
-    return settings.path("features").size();
-  }
-
-  private List<String> waitsFor(MusterProcess node) throws IOException {
-    JsonNode status = client.get(node.uri(), "/api/v1/cluster").expect(200).json();
-    return status.path("upgradeWaitsFor").valueStream().map(JsonNode::asText).toList();
   }
 }

@@ -1,0 +1,80 @@
+package dev.muster.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.store.core.Feature;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** The steps that the tests of a rolling upgrade from the last release share. */
+final class RollingUpgrade {
+  /** Features are numbered from 1, so the release's newest feature gives their count. */
+  private static final int RELEASED_FEATURES = Feature.STANDBY.number();
+
+  private static final int ALL_FEATURES = Feature.values().length;
+  private static final Duration WITHIN = Duration.ofSeconds(60);
+  private static final MusterClient CLIENT = new MusterClient(Duration.ofSeconds(30));
+
+  private RollingUpgrade() {}
+
+  /** Starts every node with the last release, and waits until its features are enabled. */
+  static void startRelease(MusterCluster cluster) {
+    String release = System.getProperty("muster.release.jar");
+    assertNotNull(release, "muster.release.jar is not set. Run the stage 'upgrade'.");
+    cluster.nodes().forEach(node -> node.build(Path.of(release)));
+    cluster.start();
+    awaitFeatures(cluster, RELEASED_FEATURES);
+  }
+
+  /** Puts the leader second, so that its successor is elected by one node of each version. */
+  static List<MusterProcess> order(MusterCluster cluster) {
+    List<MusterProcess> order = new ArrayList<>(cluster.nodes());
+    Collections.swap(order, 1, order.indexOf(cluster.leader()));
+    return order;
+  }
+
+  /**
+   * Waits until an upgraded node knows which nodes are still to come. Checks that newer features,
+   * if any, are enabled only after the last one.
+   */
+  static void awaitUpgraded(MusterCluster cluster, List<MusterProcess> order, MusterProcess node)
+      throws IOException {
+    List<String> old =
+        order.stream().skip(order.indexOf(node) + 1).map(MusterProcess::name).sorted().toList();
+    List<String> blocking = RELEASED_FEATURES == ALL_FEATURES ? List.of() : old;
+    Await.until(
+        WITHIN, () -> "the upgrade waits for " + blocking, () -> waitsFor(node).equals(blocking));
+    if (old.isEmpty()) {
+      awaitFeatures(cluster, ALL_FEATURES);
+      return;
+    }
+    for (URI each : cluster.uris()) {
+      assertEquals(
+          RELEASED_FEATURES, featureCount(each), "the features while " + old + " are not upgraded");
+    }
+  }
+
+  private static void awaitFeatures(MusterCluster cluster, int count) {
+    for (URI each : cluster.uris()) {
+      Await.until(
+          WITHIN, () -> each + " has " + count + " features", () -> featureCount(each) == count);
+    }
+  }
+
+  /** Returns 0 if the node refuses the request, as it does until it knows the first token. */
+  private static int featureCount(URI node) throws IOException {
+    return CLIENT.get(node, "/api/v1/cluster/settings").json().path("features").size();
+  }
+
+  private static List<String> waitsFor(MusterProcess node) throws IOException {
+    JsonNode status = CLIENT.get(node.uri(), "/api/v1/cluster").expect(200).json();
+    return status.path("upgradeWaitsFor").valueStream().map(JsonNode::asText).toList();
+  }
+}
