@@ -159,7 +159,10 @@ final class MetricWatch {
     return member.instances().isEmpty()
         ? Stream.of(new MetricCheck.Target(member.client(), member.address(), 0))
         : member.instances().stream()
-            .map(each -> new MetricCheck.Target(each.id(), each.address(), each.port()));
+            .flatMap(
+                each ->
+                    each.ports().stream()
+                        .map(port -> new MetricCheck.Target(each.id(), each.address(), port)));
   }
 
   private static Sample compare(

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -45,6 +46,9 @@ public record Instance(
     @JsonDeserialize(using = OptionalText.class) @Nullable String version,
     SortedSet<String> tags,
     SortedMap<String, String> metadata) {
+  /** Spring Cloud's Eureka and Nacos clients register their management port in this entry. */
+  public static final String MANAGEMENT_PORT_KEY = "management.port";
+
   // Zones can be queried through DNS, so they have the syntax of a DNS label.
   private static final Pattern LOCALITY =
       Pattern.compile("[A-Za-z0-9]([A-Za-z0-9_-]{0,61}[A-Za-z0-9])?");
@@ -71,6 +75,14 @@ public record Instance(
     }
     tags = TextRules.checkTags(tags);
     metadata = TextRules.checkInstanceMetadata(metadata);
+  }
+
+  /** Returns the port in {@link #MANAGEMENT_PORT_KEY}, unless it is missing or invalid. */
+  public Optional<Integer> managementPortInMetadata() {
+    return Optional.ofNullable(metadata.get(MANAGEMENT_PORT_KEY))
+        .filter(text -> text.matches("[1-9]\\d{0,4}"))
+        .map(Integer::valueOf)
+        .filter(number -> number <= DiscoveryLimits.PORT_MAX);
   }
 
   /** Reads a stored weight. A missing value, or one that is not a number, is the default. */

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the join needs to know about a service's instance.
  *
+ * @param ports the main port, and any other at which Prometheus may scrape it
  * @param registeredFrom the address that its registration came from, if known
  * @param client the name of the client that registered it, if known
  * @param criticalSinceMillis null unless its health is critical
@@ -16,7 +17,7 @@ public record RegisteredInstance(
     String service,
     String id,
     String address,
-    int port,
+    List<Integer> ports,
     @Nullable String registeredFrom,
     @Nullable String client,
     String health,

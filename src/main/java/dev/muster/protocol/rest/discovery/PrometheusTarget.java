@@ -1,6 +1,5 @@
 package dev.muster.protocol.rest.discovery;
 
-import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.Port;
 import dev.muster.service.discovery.InstanceView;
@@ -65,11 +64,10 @@ public record PrometheusTarget(List<String> targets, Map<String, String> labels)
         }
       }
     }
-    // Spring Cloud's Eureka and Nacos clients register the management port as metadata.
-    String text = instance.metadata().getOrDefault("management.port", "");
-    return text.matches("[1-9]\\d{0,4}") && Integer.parseInt(text) <= DiscoveryLimits.PORT_MAX
-        ? new Port("management", Integer.parseInt(text), isSecure(instance) ? "https" : null)
-        : null;
+    return instance
+        .managementPortInMetadata()
+        .map(number -> new Port("management", number, isSecure(instance) ? "https" : null))
+        .orElse(null);
   }
 
   private static boolean isSecure(Instance instance) {

@@ -7,9 +7,11 @@ import dev.muster.discovery.Registrant;
 import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Node;
 import dev.muster.store.memory.Heap;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +57,7 @@ public final class RegisteredInstances implements RegisteredInstance.Decoder {
         service,
         id,
         StoredInstance.scanAddress(node),
-        StoredInstance.scanPort(node),
+        ports(node),
         registrant == null ? null : registrant.address(),
         declared == null && registrant != null ? registrant.client() : declared,
         health.text(),
@@ -63,6 +65,18 @@ public final class RegisteredInstances implements RegisteredInstance.Decoder {
         since != null && InstanceStatus.of(node).isLeaseExpired(),
         InstanceStatus.isDrained(node),
         node.stat().createdRevision());
+  }
+
+  /** Decodes the instance only if it may have more than its main port. */
+  private static List<Integer> ports(Node node) {
+    List<Integer> ports = new ArrayList<>(List.of(StoredInstance.scanPort(node)));
+    String json = node.data().utf8();
+    if (json.contains("\"ports\"") || json.contains(Instance.MANAGEMENT_PORT_KEY)) {
+      Instance instance = StoredInstance.of(node).instance();
+      instance.ports().forEach(named -> ports.add(named.number()));
+      instance.managementPortInMetadata().ifPresent(ports::add);
+    }
+    return List.copyOf(ports);
   }
 
   /** Decodes the metadata only if it may have the entry. */
