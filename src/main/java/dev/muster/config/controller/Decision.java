@@ -102,7 +102,7 @@ sealed interface Decision {
         waits.add(wait);
       }
     }
-    if (plan.checks().publishesUntried() && waits.isEmpty() && isDue) {
+    if (waits.isEmpty() && isDue) {
       evidence.applications().keySet().stream()
           .filter(failedBefore::contains)
           .filter(application -> isPassedOver(plan, findings, application))

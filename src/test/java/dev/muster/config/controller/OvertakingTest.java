@@ -277,6 +277,27 @@ class OvertakingTest {
   }
 
   @Test
+  void anApplicationThatHasFailedAndIsDownIsNotPassedOver() {
+    List<Pod> till = deploy(Style.OWN, 3);
+    fleet.configure(
+        ChangeRule.Update.NONE,
+        Fleet.plan("50:2m,100").withChecks(new RolloutChecks(false, null, 0)));
+    commit(SHARED, Effect.CRASH_AT_START);
+    run(1);
+    fleet.redeploy(till.get(0));
+    run(1);
+    till.subList(1, 3).forEach(fleet::stop);
+    run(20);
+    commit(SHARED, Effect.RESTART);
+    run(1);
+    fleet.deploy("gate", Style.OWN, 1);
+    run(10);
+    assertEquals(
+        "running: Restart one instance of till, where an earlier version of the change has failed.",
+        fleet.outcome());
+  }
+
+  @Test
   void aSharedChangeThatWaitsForOneTeamJoinsNoOther() {
     deploy(Style.OWN, 2);
     fleet.deploy("mail", Style.OWN, 0);
