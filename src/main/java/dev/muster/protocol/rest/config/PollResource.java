@@ -127,8 +127,12 @@ public class PollResource {
         Uni.createFrom()
             .emitter(
                 out -> new PolledWatches(call, endpoints, out).start(items, watches, keepsWaits));
-    return isMinimal && ContentEncoding.acceptsGzip(context.request())
-        ? response.flatMap(PollResponse::compressed)
-        : response.map(PollResponse::plain);
+    boolean isGzip = isMinimal && ContentEncoding.acceptsGzip(context.request());
+    // The cache of compressed parts must not retain a secret.
+    return response.flatMap(
+        built ->
+            isGzip && !call.hasRevealedSecret()
+                ? built.compressed()
+                : Uni.createFrom().item(built.plain()));
   }
 }
