@@ -39,7 +39,7 @@
 {{- fail "replicas cannot change to or from 1. Install another release and restore a backup into it." }}
 {{- end }}
 {{- if and (gt $wanted $installed) (not $.Values.join) }}
-{{- fail "Raising replicas requires join=true. Then add and promote each new member: see docs/operations/kubernetes.md." }}
+{{- fail "Raising replicas requires join=true. Then add each new member and make it a voter: see docs/operations/kubernetes.md." }}
 {{- end }}
 
 {{- /* A removed member exits at each start, and the kubelet copies its last log lines to the pod's status. */}}
