@@ -79,11 +79,8 @@ class NacosStartup {
 
   void reloadCertificate(@Observes CertificateUpdatedEvent renewed) {
     if (tls.isAffectedBy(renewed)) {
-      server
-          .updateTls(renewed.tlsConfiguration().getSSLOptions())
-          .onFailure(
-              failure ->
-                  LOG.warn("Cannot load the renewed certificate for Nacos clients", failure));
+      CertificateReload.await(
+          server.updateTls(renewed.tlsConfiguration().getSSLOptions()), "Nacos");
     }
   }
 

@@ -40,6 +40,7 @@ import dev.muster.gitsource.SourceScheduler;
 import dev.muster.gitsource.git.GitClient;
 import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.Prometheus;
+import dev.muster.protocol.http.AcceptGates;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Limits;
 import dev.muster.store.leader.HeartbeatRelay;
@@ -121,6 +122,7 @@ class StoreProducer {
           new SessionExpiry(
               taskStore, leaseMonitor, ZnodeSessions.expiryGranularity(zookeeper.tick()));
       this.heartbeats = new HeartbeatRelay(raft, raft.peers(), expiry);
+      AcceptGates.INSTANCE.onBacklog(heartbeats::reportOverload);
       this.webhooks = new Dispatcher(taskStore, webhookSender);
       this.regionLag = new RegionLag(store, raft.peers());
       this.rollbacks = new AutomaticRollback(taskStore, new Secrets(masterKeys));

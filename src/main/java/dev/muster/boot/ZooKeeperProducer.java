@@ -182,7 +182,8 @@ class ZooKeeperProducer {
   void reloadCertificate(
       @Observes CertificateUpdatedEvent renewed, OptionalZooKeeperServer zooKeeper, HttpsTls tls) {
     if (tls.isAffectedBy(renewed) && zooKeeper.server != null) {
-      zooKeeper.server.updateTls(renewed.tlsConfiguration().getSSLOptions());
+      CertificateReload.await(
+          zooKeeper.server.updateTls(renewed.tlsConfiguration().getSSLOptions()), "ZooKeeper");
     }
   }
 

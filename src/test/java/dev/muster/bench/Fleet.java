@@ -49,6 +49,9 @@ final class Fleet implements AutoCloseable {
   long longestGapMillis;
   int lostLeases;
 
+  /** Is also set if a heartbeat has revived the instance before its removal. */
+  volatile boolean hasLeaseExpired;
+
   /** Retries and heartbeats wait for this, so that they take no CPU time from a starting server. */
   volatile CompletableFuture<?> serverUp = CompletableFuture.completedFuture(null);
 

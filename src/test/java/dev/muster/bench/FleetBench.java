@@ -70,9 +70,11 @@ public final class FleetBench {
           var bench = new FleetBench(subject, server, fleet, results);
           bench.run(size);
           int lost = fleet.read(() -> fleet.lostLeases);
-          if (subject != Subject.CONSUL && (lost > 0 || !bench.isRecovered)) {
+          if (subject != Subject.CONSUL
+              && (lost > 0 || fleet.hasLeaseExpired || !bench.isRecovered)) {
             failures.add(
-                subject.title + ": " + lost + " lost leases, recovered: " + bench.isRecovered);
+                "%s: %d lost leases, any expired: %s, recovered: %s"
+                    .formatted(subject.title, lost, fleet.hasLeaseExpired, bench.isRecovered));
           }
         }
       }

@@ -109,7 +109,7 @@ final class JavaClientProcess extends SimulatedProcess {
               "",
               0,
               service -> {
-                serviceEtag = service.number("ETag");
+                onService(service.number("ETag"));
                 fleet.after(
                     GATHER_MILLIS,
                     () -> {
@@ -147,12 +147,18 @@ final class JavaClientProcess extends SimulatedProcess {
     Matcher second = result(text, first.end());
     Matcher config = isConfigLast ? second : first;
     configEtag = Long.parseLong(config.group(2));
-    serviceEtag = Long.parseLong((isConfigLast ? first : second).group(2));
+    onService(Long.parseLong((isConfigLast ? first : second).group(2)));
     isConfigLast |= config.group(1).equals("200");
     poll();
     if (config.group(1).equals("200")) {
       onConfiguration(text);
     }
+  }
+
+  /** All processes register before any watches, so only an expired lease changes a service. */
+  private void onService(long etag) {
+    fleet.hasLeaseExpired |= serviceEtag != 0 && serviceEtag != etag;
+    serviceEtag = etag;
   }
 
   private static Matcher result(String text, int from) {

@@ -11,12 +11,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that both TLS engines serve HTTPS and load a renewed certificate. */
+/**
+ * Checks that both TLS engines serve HTTPS and load a renewed certificate without dropping a
+ * client.
+ */
 @Tag("extended")
 class TlsEngineIT {
   @TempDir Path directory;
@@ -24,8 +28,8 @@ class TlsEngineIT {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void servesARenewedCertificate(boolean hasBoringSsl) throws Exception {
-    var first = new TestAuthority("first");
-    var files = first.issue(directory, spec("EC"));
+    var authority = new TestAuthority("authority");
+    var files = authority.issue(directory, spec("EC"));
     int port = Ports.free();
     try (var node = new MusterProcess("n1", directory.resolve("data"), directory.resolve("logs"))) {
       node.set("quarkus.http.ssl-port", Integer.toString(port))
@@ -36,22 +40,32 @@ class TlsEngineIT {
           .start()
           .awaitReady();
       Await.until("the HTTPS port is bound too", () -> node.output().contains("Listening on"));
-      assertEquals(200, status(client(first), port));
+      assertEquals(200, status(client(authority), port));
       Path libraries = Path.of("/proc/" + node.pid() + "/maps");
       if (Files.exists(libraries)) {
         assertEquals(hasBoringSsl, Files.readString(libraries).contains("libnetty_tcnative"));
       }
 
-      var second = new TestAuthority("second");
-      node.pause(); // Replaces both files at once, as a volume of Kubernetes does.
-      second.issue(directory, spec("RSA"));
-      node.resume();
+      for (String algorithm : List.of("RSA", "EC", "RSA")) {
+        node.pause(); // Replaces both files at once, as a volume of Kubernetes does.
+        authority.issue(directory, spec(algorithm));
+        node.resume();
+        // Connects without a break, so that some connections arrive during the reload.
+        Await.that("the new certificate is served")
+            .atMost(Duration.ofMinutes(1))
+            .pollInterval(Duration.ofMillis(1))
+            .until(() -> servedAlgorithm(authority, port).equals(algorithm));
+      }
+      assertEquals(200, status(client(authority), port));
+    }
+  }
 
-      HttpClient client = client(second);
-      Await.that("the new certificate is served")
-          .atMost(Duration.ofMinutes(1))
-          .ignoreExceptions()
-          .until(() -> status(client, port) == 200);
+  private static String servedAlgorithm(TestAuthority trusted, int port) throws Exception {
+    try (var socket =
+        (SSLSocket) trusted.trusted().getSocketFactory().createSocket("localhost", port)) {
+      socket.setTcpNoDelay(true);
+      socket.startHandshake();
+      return socket.getSession().getPeerCertificates()[0].getPublicKey().getAlgorithm();
     }
   }
 

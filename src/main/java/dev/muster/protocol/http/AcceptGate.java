@@ -25,8 +25,14 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
   /** A connection that has waited this long is closed. Most clients have given up by then. */
   static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
+  /** A connection that waits this long shows that the node is overloaded. */
+  static final long BACKLOG_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final long PAUSE_CHECK_MILLIS = 5;
+
   private record Waiting(Channel connection, long sinceNanos) {}
 
+  private final AcceptGates gates;
   private final SocketBudget sockets;
   private final int startingMax;
   private final LongSupplier clockNanos;
@@ -35,14 +41,23 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
   /** The connections that were passed on, and that their event loop has not yet tried to read. */
   private int starting;
 
+  private boolean awaitsResume;
+  private long reportedNanos;
+
   AcceptGate() {
-    this(SocketBudget.INSTANCE, 32 * Runtime.getRuntime().availableProcessors(), System::nanoTime);
+    this(
+        AcceptGates.INSTANCE,
+        SocketBudget.INSTANCE,
+        32 * Runtime.getRuntime().availableProcessors(),
+        System::nanoTime);
   }
 
-  AcceptGate(SocketBudget sockets, int startingMax, LongSupplier clockNanos) {
+  AcceptGate(AcceptGates gates, SocketBudget sockets, int startingMax, LongSupplier clockNanos) {
+    this.gates = gates;
     this.sockets = sockets;
     this.startingMax = startingMax;
     this.clockNanos = clockNanos;
+    this.reportedNanos = clockNanos.getAsLong();
   }
 
   @Override
@@ -64,11 +79,35 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
 
   private void startNewest(ChannelHandlerContext listener) {
     long now = clockNanos.getAsLong();
-    while (!oldestFirst.isEmpty() && now - oldestFirst.getFirst().sinceNanos >= WAIT_NANOS_MAX) {
+    if (hasWaited(BACKLOG_NANOS, now) && now - reportedNanos >= BACKLOG_NANOS) {
+      reportedNanos = now;
+      gates.reportBacklog();
+    }
+    while (hasWaited(WAIT_NANOS_MAX, now)) {
       closeOldest();
+    }
+    if (gates.isPaused()) {
+      awaitResume(listener);
+      return;
     }
     while (starting < startingMax && !oldestFirst.isEmpty()) {
       start(listener, oldestFirst.removeLast().connection);
+    }
+  }
+
+  private boolean hasWaited(long nanos, long now) {
+    return !oldestFirst.isEmpty() && now - oldestFirst.getFirst().sinceNanos >= nanos;
+  }
+
+  private void awaitResume(ChannelHandlerContext listener) {
+    if (!awaitsResume) {
+      awaitsResume = true;
+      Runnable check =
+          () -> {
+            awaitsResume = false;
+            startNewest(listener);
+          };
+      var unused = listener.executor().schedule(check, PAUSE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 

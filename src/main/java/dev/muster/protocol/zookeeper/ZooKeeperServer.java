@@ -90,15 +90,9 @@ public final class ZooKeeperServer implements AutoCloseable {
   }
 
   /** Replaces the certificate and trust store for new TLS connections. */
-  public void updateTls(SSLOptions certificates) {
+  public Future<?> updateTls(SSLOptions certificates) {
     NetServer server = tlsServer;
-    if (server != null) {
-      server
-          .updateSSLOptions(certificates)
-          .onFailure(
-              failed ->
-                  LOG.errorf(failed, "Cannot load the renewed certificate for ZooKeeper clients"));
-    }
+    return server == null ? Future.succeededFuture() : server.updateSSLOptions(certificates);
   }
 
   public int connections() {

@@ -54,6 +54,9 @@ public final class HeartbeatRelay implements Heartbeats {
   private static final long RETRY_MILLIS = 25;
   private static final long NOT_LEADER = -1;
 
+  /** Says in a request that its sender is overloaded. Older leaders see an unknown session. */
+  private static final long OVERLOADED = 0;
+
   private record Renewal(long session, long deadlineMillis, CompletableFuture<Void> result) {}
 
   private record LeadershipConfirmation(LeaderTerm term, long untilMillis) {
@@ -123,6 +126,11 @@ public final class HeartbeatRelay implements Heartbeats {
   public OptionalLong millisLeft(long session) {
     Session known = store.local().sessions().get(session);
     return known == null ? OptionalLong.empty() : expiry.millisLeft(known);
+  }
+
+  /** Tells the leader, without retries, that heartbeats may not get through to this node. */
+  public void reportOverload() {
+    enqueue(List.of(new Renewal(OVERLOADED, clockMillis.getAsLong(), new CompletableFuture<>())));
   }
 
   /** Renews without a batch or a thread switch if this node is the recently confirmed leader. */
@@ -242,7 +250,11 @@ public final class HeartbeatRelay implements Heartbeats {
     if (term == null) {
       return CompletableFuture.completedFuture(encode(List.of(NOT_LEADER)));
     }
-    List<Long> unrecorded = expiry.recordHeartbeats(decode(request));
+    List<Long> ids = decode(request);
+    if (ids.contains(OVERLOADED)) {
+      expiry.recordOverload();
+    }
+    List<Long> unrecorded = expiry.recordHeartbeats(ids);
     return confirm(term)
         .handle(
             (confirmed, failure) -> {

@@ -27,6 +27,10 @@ import org.pcollections.PSortedMap;
  * elected. So a session is closed only after a quorum has responded since its deadline, and time
  * without a quorum does not count.
  *
+ * <p>Nor do heartbeats get through to a node at which clients queue up, as when a fleet reconnects.
+ * Expiring their leases would wake all watchers and deepen the overload, so the clock runs slower
+ * meanwhile. It does not stop, because the overload may last.
+ *
  * <p>A heartbeat does not reorder the deadline queue. When a deadline comes up, it is postponed if
  * the session was renewed meanwhile. A tick's cost thus depends on the deadlines that are due, not
  * on the number of sessions.
@@ -55,6 +59,12 @@ public final class SessionExpiry implements LeaderTask {
    */
   static final long QUORUM_CHECK_MILLIS_MAX = 1_000;
 
+  /** How much slower the clock runs while a member is overloaded. */
+  static final int OVERLOAD_SLOWDOWN = 10;
+
+  /** How long one report of an overload lasts. It covers the backoff of a failed heartbeat. */
+  static final long OVERLOAD_MILLIS = 5_000;
+
   private final ReplicatedStore store;
   private final SessionExpiryPolicy policy;
   private final ToLongFunction<Session> granularityMillis;
@@ -74,6 +84,8 @@ public final class SessionExpiry implements LeaderTask {
   private LeaderTerm leaderTerm = new LeaderTerm(0);
   private boolean leading;
   private long nowMillis;
+  private long lastTickMillis;
+  private long overloadLeftMillis;
   private final SessionCloseQueue<TrackedSession> closeQueue = new SessionCloseQueue<>();
   private boolean proposingCloses;
 
@@ -165,6 +177,8 @@ public final class SessionExpiry implements LeaderTask {
     leading = true;
     policy.attach(this);
     nowMillis = 0;
+    lastTickMillis = 0;
+    overloadLeftMillis = 0;
     quorumConfirmedMillis = 0;
     checkingQuorum = false;
   }
@@ -187,6 +201,11 @@ public final class SessionExpiry implements LeaderTask {
   /** Returns the term in which this node records heartbeats, or null if it is not the leader. */
   synchronized @Nullable LeaderTerm leaderTerm() {
     return leading ? leaderTerm : null;
+  }
+
+  /** Slows down the clock, because a member cannot serve all of its clients. */
+  synchronized void recordOverload() {
+    overloadLeftMillis = OVERLOAD_MILLIS;
   }
 
   /** Records heartbeats, and returns the sessions that were not renewed. */
@@ -261,7 +280,11 @@ public final class SessionExpiry implements LeaderTask {
 
   @Override
   public synchronized void tick(long termMillis) {
-    nowMillis = termMillis;
+    long elapsedMillis = termMillis - lastTickMillis;
+    long slowMillis = Math.min(elapsedMillis, overloadLeftMillis);
+    lastTickMillis = termMillis;
+    overloadLeftMillis -= slowMillis;
+    nowMillis += elapsedMillis - slowMillis + slowMillis / OVERLOAD_SLOWDOWN;
     PSortedMap<Long, Session> sessions = store.local().sessions();
     scanSessions(sessions);
     processDeadlines(extendedDeadlines, DEADLINES_PER_TICK_MAX, sessions);

@@ -7,16 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.store.memory.SocketBudget;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AcceptGateTest {
+  private final AcceptGates gates = new AcceptGates();
   private long nowNanos;
 
   /** Starts one connection at a time, and has file descriptors for six. */
   private final EmbeddedChannel listener =
-      new EmbeddedChannel(new AcceptGate(new SocketBudget(8), 1, () -> nowNanos));
+      new EmbeddedChannel(new AcceptGate(gates, new SocketBudget(8), 1, () -> nowNanos));
 
   private List<EmbeddedChannel> accept(int count) {
     List<EmbeddedChannel> accepted = Stream.generate(EmbeddedChannel::new).limit(count).toList();
@@ -70,5 +74,38 @@ class AcceptGateTest {
     List<EmbeddedChannel> burst = accept(2);
     var unused = listener.close();
     assertEquals(List.of(true, false), areOpen(burst));
+  }
+
+  @Test
+  void onlyALastingQueueIsReportedAsABacklog() {
+    AtomicInteger reports = new AtomicInteger();
+    gates.onBacklog(reports::incrementAndGet);
+    nowNanos += AcceptGate.WAIT_NANOS_MAX;
+    accept(5);
+    serveNext();
+    assertEquals(0, reports.get());
+    nowNanos += AcceptGate.BACKLOG_NANOS;
+    serveNext();
+    serveNext();
+    assertEquals(1, reports.get());
+  }
+
+  @Test
+  void connectionsWaitUntilEveryPauseHasEnded() {
+    Vertx vertx = Vertx.vertx();
+    try {
+      List<Object> owners = List.of("first", "second");
+      owners.forEach(owner -> gates.pause(owner, vertx));
+      EmbeddedChannel connection = accept(1).get(0);
+      for (Object owner : owners) {
+        assertNull(listener.readInbound());
+        gates.resume(owner);
+        listener.advanceTimeBy(1, TimeUnit.SECONDS);
+        listener.runPendingTasks();
+      }
+      assertSame(connection, serveNext());
+    } finally {
+      vertx.close();
+    }
   }
 }

@@ -13,6 +13,7 @@ import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.peer.MemoryPeers;
 import dev.muster.store.replicated.peer.PeerRequestException;
 import dev.muster.store.replicated.peer.Peers;
+import dev.muster.store.replicated.peer.Peers.Topic;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -84,6 +85,17 @@ class HeartbeatRelayTest {
     retry();
     assertTrue(renewal.isDone() && !renewal.isCompletedExceptionally());
     assertNull(log.local().sessions().get(1L));
+  }
+
+  @Test
+  void aFollowersOverloadSlowsDownTheLeadersClockForAWhile() {
+    follower.reportOverload();
+    network.deliver();
+    expiry.tick(5_000);
+    assertEquals(OptionalLong.of(TTL - 500), leader.millisLeft(1));
+    expiry.tick(10_000);
+    assertEquals(OptionalLong.of(TTL - 5_500), leader.millisLeft(1));
+    assertTrue(retries.isEmpty());
   }
 
   @Test

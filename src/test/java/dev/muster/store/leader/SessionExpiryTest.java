@@ -104,6 +104,17 @@ class SessionExpiryTest {
   }
 
   @Test
+  void aLastingOverloadDelaysAnExpiryButDoesNotPreventIt() {
+    store.openSession(1, TTL);
+    begin();
+    while (isOpen(1) && now < 20 * TTL) {
+      expiry.recordOverload();
+      run(STEP);
+    }
+    assertEquals(10 * TTL + 2 * STEP, now);
+  }
+
+  @Test
   void newLeaderGrantsFullTtl() {
     store.openSession(1, TTL);
     begin();
