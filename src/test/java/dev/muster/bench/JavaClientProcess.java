@@ -248,7 +248,7 @@ final class JavaClientProcess extends SimulatedProcess {
       long timeoutMillis,
       Consumer<Response> then,
       Runnable onFailure) {
-    String common = "User-Agent: muster-java/0.4.0\r\nAuthorization: Bearer " + token + "\r\n";
+    String common = "User-Agent: muster-java/0.5.0\r\nAuthorization: Bearer " + token + "\r\n";
     return send(
         target,
         common + cluster + headers,

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends one request to one server asynchronously. */
 public final class HttpTransport {
   public static final int RESPONSE_BYTES_MAX = 32 << 20;
-  private static final String USER_AGENT = "muster-java/0.4.0";
+  private static final String USER_AGENT = "muster-java/0.5.0";
 
   private final Supplier<HttpClient> client;
   private final Timer timer;
