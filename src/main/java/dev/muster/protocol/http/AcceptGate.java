@@ -26,7 +26,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
   static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
   /** A connection that waits this long shows that the node is overloaded. */
-  static final long BACKLOG_NANOS = TimeUnit.SECONDS.toNanos(1);
+  static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private static final long PAUSE_CHECK_MILLIS = 5;
 

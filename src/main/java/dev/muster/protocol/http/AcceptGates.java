@@ -45,7 +45,7 @@ public final class AcceptGates {
     return !pauses.isEmpty();
   }
 
-  /** Sets a non-blocking callback that runs every second while clients queue up at a gate. */
+  /** Sets a non-blocking callback that runs repeatedly while clients queue up at a gate. */
   public void onBacklog(Runnable listener) {
     backlogListener = listener;
   }

@@ -60,10 +60,10 @@ public final class SessionExpiry implements LeaderTask {
   static final long QUORUM_CHECK_MILLIS_MAX = 1_000;
 
   /** How much slower the clock runs while a member is overloaded. */
-  static final int OVERLOAD_SLOWDOWN = 10;
+  static final int OVERLOAD_SLOWDOWN = 25;
 
-  /** How long one report of an overload lasts. It covers the backoff of a failed heartbeat. */
-  static final long OVERLOAD_MILLIS = 5_000;
+  /** How long one report of an overload lasts. It covers a heartbeat's timeout and backoff. */
+  static final long OVERLOAD_MILLIS = 10_000;
 
   private final ReplicatedStore store;
   private final SessionExpiryPolicy policy;

@@ -91,10 +91,10 @@ class HeartbeatRelayTest {
   void aFollowersOverloadSlowsDownTheLeadersClockForAWhile() {
     follower.reportOverload();
     network.deliver();
-    expiry.tick(5_000);
-    assertEquals(OptionalLong.of(TTL - 500), leader.millisLeft(1));
     expiry.tick(10_000);
-    assertEquals(OptionalLong.of(TTL - 5_500), leader.millisLeft(1));
+    assertEquals(OptionalLong.of(TTL - 400), leader.millisLeft(1));
+    expiry.tick(15_000);
+    assertEquals(OptionalLong.of(TTL - 5_400), leader.millisLeft(1));
     assertTrue(retries.isEmpty());
   }
 

@@ -107,11 +107,11 @@ class SessionExpiryTest {
   void aLastingOverloadDelaysAnExpiryButDoesNotPreventIt() {
     store.openSession(1, TTL);
     begin();
-    while (isOpen(1) && now < 20 * TTL) {
+    while (isOpen(1) && now < 50 * TTL) {
       expiry.recordOverload();
       run(STEP);
     }
-    assertEquals(10 * TTL + 2 * STEP, now);
+    assertEquals(25 * TTL + 2 * STEP, now);
   }
 
   @Test
