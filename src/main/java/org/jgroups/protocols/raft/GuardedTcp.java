@@ -1,13 +1,18 @@
 package org.jgroups.protocols.raft;
 
+import java.io.DataInput;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jgroups.annotations.MBean;
+import org.jgroups.blocks.cs.Connection;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.TCP;
 import org.jspecify.annotations.NullMarked;
@@ -16,16 +21,55 @@ import org.jspecify.annotations.Nullable;
 /**
  * A TCP transport that connects on a separate thread (fault 12 in docs/internals/raft.md). JGroups
  * connects on the sending thread, where one unreachable host delays all messages and elections.
+ *
+ * <p>It also closes connections that have gone silent (fault 16). JGroups can lose track of an open
+ * connection when a view changes or the channel stops. The peer then keeps that connection and
+ * refuses new ones from the same address, so it would never hear from that member again.
  */
 @NullMarked
 @MBean(description = "TCP transport for Raft members")
 public class GuardedTcp extends TCP {
+  /** Longer than the failure detector's timeout. Members ping each other twice a second. */
+  private static final long SILENCE_SECONDS = 5;
 
   /** The messages queued for each connection in progress. Guarded by itself. */
   private final Map<Address, Queue<byte[]>> queues = new HashMap<>();
 
+  /** The connections, by peer, that have received nothing since the last check. */
+  private final Map<Address, Connection> silent = new ConcurrentHashMap<>();
+
+  private @Nullable Future<?> silenceCheck;
+
   public GuardedTcp() {
     setId(ClassConfigurator.getProtocolId(TCP.class)); // JGroups assigns ids by exact class.
+  }
+
+  @Override
+  public void start() throws Exception {
+    super.start();
+    silenceCheck =
+        timer.scheduleWithFixedDelay(
+            this::closeSilentConnections, SILENCE_SECONDS, SILENCE_SECONDS, TimeUnit.SECONDS);
+  }
+
+  @Override
+  public void stop() {
+    if (silenceCheck != null) {
+      silenceCheck.cancel(false);
+    }
+    super.stop();
+  }
+
+  void closeSilentConnections() {
+    silent.forEach(srv::removeConnectionIfPresent);
+    silent.clear();
+    srv.forAllConnections(silent::put);
+  }
+
+  @Override
+  public void receive(Address sender, DataInput in, int length) throws Exception {
+    silent.remove(sender);
+    super.receive(sender, in, length);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package org.jgroups.protocols.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,13 +23,14 @@ import org.jgroups.JChannel;
 import org.jgroups.Message;
 import org.jgroups.ObjectMessage;
 import org.jgroups.Receiver;
+import org.jgroups.blocks.cs.TcpServer;
 import org.jgroups.protocols.TCP;
 import org.jgroups.stack.IpAddress;
 import org.jgroups.util.DefaultThreadFactory;
 import org.jgroups.util.ThreadFactory;
 import org.junit.jupiter.api.Test;
 
-/** Checks that an unreachable member does not delay messages to the others. */
+/** Checks that neither an unreachable member nor a leftover connection holds up messages. */
 class GuardedTcpTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
   private static final int LONG_MILLIS = 60_000;
@@ -39,13 +41,7 @@ class GuardedTcpTest {
     try (JChannel receiver = channel();
         JChannel sender = channel();
         UnresponsiveServer silent = new UnresponsiveServer()) {
-      receiver.setReceiver(
-          new Receiver() {
-            @Override
-            public void receive(Message message) {
-              received.add(message.getObject());
-            }
-          });
+      collect(receiver, received);
       for (int i = 0; i < 3; i++) {
         sender.send(new ObjectMessage(address(receiver), i));
         assertEquals(i, received.poll(60, TimeUnit.SECONDS));
@@ -70,13 +66,7 @@ class GuardedTcpTest {
         };
     try (JChannel receiver = channel();
         JChannel sender = channel()) {
-      receiver.setReceiver(
-          new Receiver() {
-            @Override
-            public void receive(Message message) {
-              received.add(message.getObject());
-            }
-          });
+      collect(receiver, received);
       sender.getProtocolStack().getTransport().setThreadFactory(threads);
       Object first = null;
       for (int i = 0; i < 300 && first == null; i++) {
@@ -85,6 +75,47 @@ class GuardedTcpTest {
       }
       assertNotNull(first);
       assertTrue(tries.get() > 1, "the simulated failure did not occur");
+    }
+  }
+
+  @Test
+  void hearsMemberAgainThatLostTrackOfItsConnection() throws Exception {
+    BlockingQueue<Object> received = new LinkedBlockingQueue<>();
+    try (JChannel first = channel();
+        JChannel second = channel()) {
+      // The member with the higher address keeps an existing connection and refuses a new one.
+      JChannel receiver = address(first).compareTo(address(second)) > 0 ? first : second;
+      JChannel sender = receiver == first ? second : first;
+      collect(receiver, received);
+      sender.send(new ObjectMessage(address(receiver), "before"));
+      assertEquals("before", received.poll(60, TimeUnit.SECONDS));
+
+      // This is what a view change does if a member's physical address arrives during it.
+      transport(sender).server().retainAll(List.of(), member -> true);
+
+      Object next = null;
+      for (int i = 0; i < 300 && next == null; i++) {
+        sender.send(new ObjectMessage(address(receiver), "after"));
+        next = received.poll(200, TimeUnit.MILLISECONDS);
+      }
+      assertEquals("after", next);
+    }
+  }
+
+  @Test
+  void keepsConnectionOnlyWhileItReceives() throws Exception {
+    BlockingQueue<Object> received = new LinkedBlockingQueue<>();
+    try (JChannel receiver = channel();
+        JChannel sender = channel()) {
+      collect(receiver, received);
+      for (int i = 0; i < 3; i++) {
+        sender.send(new ObjectMessage(address(receiver), i));
+        assertEquals(i, received.poll(60, TimeUnit.SECONDS));
+        transport(receiver).closeSilentConnections();
+        assertTrue(transport(receiver).server().hasConnection(address(sender)));
+      }
+      transport(receiver).closeSilentConnections();
+      assertFalse(transport(receiver).server().hasConnection(address(sender)));
     }
   }
 
@@ -99,8 +130,28 @@ class GuardedTcpTest {
     }
   }
 
+  private static final class InspectableTcp extends GuardedTcp {
+    TcpServer server() {
+      return srv;
+    }
+  }
+
+  private static InspectableTcp transport(JChannel channel) {
+    return (InspectableTcp) channel.getProtocolStack().getTransport();
+  }
+
+  private static void collect(JChannel channel, BlockingQueue<Object> received) {
+    channel.setReceiver(
+        new Receiver() {
+          @Override
+          public void receive(Message message) {
+            received.add(message.getObject());
+          }
+        });
+  }
+
   private static JChannel channel() throws Exception {
-    return channel(new GuardedTcp(), LONG_MILLIS);
+    return channel(new InspectableTcp(), LONG_MILLIS);
   }
 
   private static JChannel channel(TCP transport, int connectMillis) throws Exception {
