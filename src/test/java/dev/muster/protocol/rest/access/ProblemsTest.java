@@ -208,6 +208,12 @@ class ProblemsTest extends AccessFixture {
 
   @Test
   void editsOnAStandbyWarn() {
+    // Without a bridge that follows, the leader deletes the standby's nodes at its next tick.
+    var config = Map.of("access", true);
+    var bridge = Map.of("type", "muster", "url", "http://127.0.0.1:1", "config", config);
+    var created = json(admin, bridge).put(base + "/bridges/east");
+    assertEquals(201, created.statusCode(), created::asString);
+
     var standby = StandbyNodes.path(namespace);
     var marks = Bytes.utf8("{\"roles\":{\"" + namespace + "\":\"\"}}");
     submit(
@@ -217,7 +223,9 @@ class ProblemsTest extends AccessFixture {
       put(till, "configs/till.yml", "a: 2").body("warnings", contains(containsString("standby")));
       grant(REGISTER).body("warnings", contains(containsString("primary")));
     } finally {
-      submit(new Change.DeleteSubtree(standby));
+      submit(
+          new Change.DeleteSubtree(standby),
+          new Change.DeleteSubtree(NamespaceNodes.bridges(namespace)));
     }
   }
 
