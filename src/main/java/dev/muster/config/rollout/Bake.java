@@ -89,10 +89,26 @@ public record Bake(
         release.isRollback() || release.publication().skipsBake()
             ? null
             : RolloutNotes.bakePlan(state, namespace, revision);
-    return plan == null || state.ageMillis(release.millis()) >= plan.checks().bakeMillis()
-        ? null
-        : new Bake(
-            namespace, revision, release.millis(), plan, Outcome.BAKING, "", Roster.EMPTY, null);
+    if (plan == null) {
+      return null;
+    }
+    long ageMillis = state.ageMillis(release.millis());
+    if (ageMillis < plan.checks().bakeMillis()) {
+      return new Bake(
+          namespace, revision, release.millis(), plan, Outcome.BAKING, "", Roster.EMPTY, null);
+    }
+    // A record this young would still exist if a leader had watched the change.
+    return ageMillis < OVERTIME_MILLIS && state.settings().has(Feature.RETESTS)
+        ? new Bake(
+            namespace,
+            revision,
+            release.millis(),
+            plan,
+            Outcome.UNVERIFIED,
+            "No leader watched the change during its bake time.",
+            Roster.EMPTY,
+            null)
+        : null;
   }
 
   /** Returns the bake times that have failed recently, or whose processes do not recover. */

@@ -99,6 +99,16 @@ class BakeTest {
   }
 
   @Test
+  void aBakeTimeThatNoLeaderWatchedIsUnverified() {
+    bakeDirectWrites(Style.OWN);
+    fleet.publish("cart.yml", Effect.GOOD);
+    fleet.runWithoutLeader(11 * MINUTE);
+    fleet.run(MINUTE);
+    assertEquals(Bake.Outcome.UNVERIFIED, fleet.bake("cart.yml").outcome());
+    assertFalse(latest().isRollback());
+  }
+
+  @Test
   void aGoodWriteSurvivesADeploymentAndALateFailure() {
     bakeDirectWrites(Style.OWN);
     fleet.publish("cart.yml", Effect.GOOD);

@@ -407,6 +407,11 @@ final class Fleet implements AutoCloseable {
   }
 
   /** Promotions and rollbacks are planned on workers. Simulated time must not pass meanwhile. */
+  void runWithoutLeader(long millis) {
+    now += millis;
+    electLeader();
+  }
+
   private void awaitWorkers() {
     rollouts.round().join();
   }

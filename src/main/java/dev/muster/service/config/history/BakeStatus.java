@@ -18,8 +18,9 @@ public record BakeStatus(String state, String ends, @Nullable String why) {
     }
     boolean isBaking = bake.outcome() == Bake.Outcome.BAKING;
     String why = redaction.apply(isBaking ? bake.roster().account() : bake.verdict());
+    boolean isReplaced = (isBaking || bake.node() == null) && bake.standing(state).isEmpty();
     return new BakeStatus(
-        (isBaking && bake.standing(state).isEmpty() ? Bake.Outcome.ENDED : bake.outcome()).text(),
+        (isReplaced ? Bake.Outcome.ENDED : bake.outcome()).text(),
         Instant.ofEpochMilli(bake.publishedMillis() + bake.plan().checks().bakeMillis()).toString(),
         why.isEmpty() ? null : why);
   }
