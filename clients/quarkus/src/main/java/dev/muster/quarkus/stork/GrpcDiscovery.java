@@ -13,6 +13,9 @@ import org.eclipse.microprofile.config.ConfigProvider;
 final class GrpcDiscovery {
   /** Runs before the application's observers, which may already call a service. */
   void onStartup(@Observes @Priority(0) StartupEvent event) {
+    if (Classpath.HAS_STORK && Classpath.HAS_GRPC) {
+      GrpcBalancerGuard.install();
+    }
     Config config = ConfigProvider.getConfig();
     for (String name : config.getPropertyNames()) {
       if (Classpath.HAS_STORK
