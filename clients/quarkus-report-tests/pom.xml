@@ -98,6 +98,26 @@
       <properties>
         <quarkus.version>3.37.3</quarkus.version>
       </properties>
+      <dependencyManagement>
+        <dependencies>
+          <!-- The nearest H2 extension that resolves. -->
+          <dependency>
+            <groupId>io.quarkus</groupId>
+            <artifactId>quarkus-devservices-h2</artifactId>
+            <version>3.36.3</version>
+          </dependency>
+          <dependency>
+            <groupId>io.quarkus</groupId>
+            <artifactId>quarkus-jdbc-h2</artifactId>
+            <version>3.36.3</version>
+          </dependency>
+          <dependency>
+            <groupId>io.quarkus</groupId>
+            <artifactId>quarkus-jdbc-h2-deployment</artifactId>
+            <version>3.36.3</version>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
     </profile>
   </profiles>
 </project>

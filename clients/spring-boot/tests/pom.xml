@@ -105,6 +105,13 @@
       <!-- A gateway and two services. Use it with -Dit.test=SystemIT, because the gateway breaks the other applications. -->
       <id>system</id>
       <dependencies>
+        <!-- The gateway needs it whenever gRPC is present. -->
+        <dependency>
+          <groupId>io.grpc</groupId>
+          <artifactId>grpc-netty</artifactId>
+          <version>1.81.0</version>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter-data-jpa</artifactId>
