@@ -202,7 +202,7 @@ function Details({
               </p>
               {unified === undefined ? (
                 <p className="muster-subtle">
-                  No diff: the content is secret, binary, very large or not retained.
+                  No diff: the content is unpublished, secret, binary, very large or not retained.
                 </p>
               ) : (
                 <UnifiedDiff itemName={`${name} in revision ${revision}`} text={unified} />

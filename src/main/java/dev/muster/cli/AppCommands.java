@@ -56,6 +56,7 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
       }
     }
     terminal.result(detail, text.toString());
+    noteHalts(detail.path("rollouts"));
     int total = detail.at("/counts/total").asInt();
     if (total > processes.size()) {
       terminal.note("Showing %d of %d processes, worst first.".formatted(processes.size(), total));
@@ -83,7 +84,12 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
       throws IOException {
     ApiClient api = connection.open();
     // Any name has an effective configuration, so a typing error would print the defaults.
-    api.json(connection.itemRequest("GET", "applications", app));
+    JsonNode detail = api.json(connection.itemRequest("GET", "applications", app));
+    for (String each : profile == null ? new String[0] : profile.split(",", -1)) {
+      if (!contains(detail.path("profiles"), each.strip())) {
+        terminal.note("Warning: '%s' is not a known profile of %s.".formatted(each, app));
+      }
+    }
     ApiRequest request =
         connection
             .itemRequest("GET", "effective", app)
@@ -95,6 +101,25 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
     try (InputStream body = api.send(request).body()) {
       terminal.content(body.readAllBytes());
     }
+  }
+
+  private void noteHalts(JsonNode items) throws IOException {
+    if (items.isEmpty()) {
+      return;
+    }
+    var all =
+        connection.open().listVisible("rollouts", () -> connection.request("GET", "rollouts"));
+    for (JsonNode rollout : all.rows()) {
+      String item = rollout.path("name").asText();
+      if (contains(items, item) && rollout.path("state").asText().equals("halted")) {
+        terminal.note(
+            "The rollout of %s has halted. %s".formatted(item, rollout.path("why").asText()));
+      }
+    }
+  }
+
+  private static boolean contains(JsonNode array, String text) {
+    return array.valueStream().anyMatch(each -> each.asText().equals(text));
   }
 
   private static String keyLine(JsonNode process, String field, String verb) {

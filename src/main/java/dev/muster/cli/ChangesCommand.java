@@ -128,7 +128,7 @@ final class ChangesCommand implements Callable<Integer> {
                 item ->
                     item.path("unified").asText("").isEmpty()
                         ? item.path("name").asText()
-                            + ": no diff; the content is unchanged, secret, binary, very large or not retained"
+                            + ": no diff; the content is unpublished, unchanged, secret, binary, very large or not retained"
                         : item.path("unified").asText().stripTrailing())
             .collect(Collectors.joining("\n", "\n", ""));
   }

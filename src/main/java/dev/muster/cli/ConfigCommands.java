@@ -75,7 +75,7 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
           ApiClient.JSON
               .createObjectNode()
               .put("item", item)
-              .put("contentBase64", bytes(file))
+              .put("contentBase64", bytes(file, terminal))
               .put("contentType", type)
               .put("secret", secret ? true : null)
               .put("base", revision),
@@ -89,7 +89,7 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
             .param("secret", secret ? true : null)
             .header("Content-Type", type)
             .ifMatch(revision)
-            .body(read(file)));
+            .body(read(file, terminal)));
   }
 
   @Command(description = "Delete an item. Its history is kept.")
@@ -119,7 +119,7 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
     ApiRequest request =
         file == null
             ? request("GET", "diff", item)
-            : request("POST", "diff", item).body(read(file));
+            : request("POST", "diff", item).body(read(file, terminal));
     JsonNode diff = connection.open().json(request.param("from", from).param("to", to));
     boolean same = diff.path("same").asBoolean();
     String lines = diff.path("unified").asText("").stripTrailing();
@@ -214,16 +214,19 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
     return connection.itemRequest(method, collection, item);
   }
 
-  static BodyPublisher read(String file) throws IOException {
-    return BodyPublishers.ofByteArray(bytes(file));
+  static BodyPublisher read(String file, Terminal terminal) throws IOException {
+    return BodyPublishers.ofByteArray(bytes(file, terminal));
   }
 
-  private static byte[] bytes(String file) throws IOException {
+  private static byte[] bytes(String file, Terminal terminal) throws IOException {
     try (InputStream content = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
       byte[] bytes = content.readNBytes(Limits.NODE_DATA_BYTES_MAX + 1);
       if (bytes.length > Limits.NODE_DATA_BYTES_MAX) {
         throw new CliException(
             file + " exceeds the item limit of " + Limits.NODE_DATA_BYTES_MAX + " bytes.");
+      }
+      if (bytes.length == 0) {
+        terminal.note("Warning: " + (file.equals("-") ? "Standard input" : file) + " is empty.");
       }
       return bytes;
     }

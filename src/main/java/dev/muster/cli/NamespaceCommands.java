@@ -75,7 +75,7 @@ record NamespaceCommands(ConnectionOptions connection, Terminal terminal) {
           String file)
       throws IOException {
     var request = new ApiRequest("PUT", "namespaces", name, "prometheus");
-    request.header("Content-Type", "application/json").body(ConfigCommands.read(file));
+    request.header("Content-Type", "application/json").body(ConfigCommands.read(file, terminal));
     terminal.result(connection.open().json(request), "Saved the connection to Prometheus.");
   }
 }

@@ -95,7 +95,9 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
       @Mixin AttributionOptions attribution)
       throws IOException {
     send(
-        targeting.applyTo(request("PUT", item, attribution)).body(ConfigCommands.read(file)),
+        targeting
+            .applyTo(request("PUT", item, attribution))
+            .body(ConfigCommands.read(file, terminal)),
         "Started",
         item);
     return wait.forRollout(connection, terminal, item);

@@ -33,6 +33,9 @@ final class ServicesCommand implements Callable<Integer> {
       terminal.result(
           all,
           Terminal.table(all, "id", "address", "port", "health", "zone", "version", "draining"));
+      if (all.isEmpty()) {
+        terminal.note("No instance of '" + name + "' is registered.");
+      }
     }
     return 0;
   }

@@ -93,6 +93,37 @@ class AppCommandsTest extends CliFixture {
   }
 
   @Test
+  void namesAHaltedRollout() throws IOException {
+    put("cart.yaml", "pool: 1");
+    ok("rollout", "start", "cart.yaml", file("next.yaml", "pool: 2"), "--steps", "10:1h,100");
+    given().post(api("/rollouts/cart.yaml?state=halted")).then().statusCode(200);
+
+    assertContains("The rollout of cart.yaml has halted.", exits(3, "app", "status", "cart").err());
+  }
+
+  @Test
+  void warnsOfLikelyTypingErrors() throws IOException {
+    put("cart.yaml", "pool: 1");
+    put("cart-prod.yaml", "pool: 2");
+
+    assertEquals("", ok("app", "config", "cart", "--profile", "prod").err());
+    assertContains("'prd' is not", ok("app", "config", "cart", "--profile", "prd").err());
+    assertContains("No instance of 'crat'", ok("services", "crat").err());
+    assertContains("is empty", ok("config", "put", "cart.yaml", file("empty.yaml", "")).err());
+  }
+
+  @Test
+  void aRepeatedChangeCanBeRolledBack() throws IOException {
+    put("cart.yaml", "pool: 1");
+    long changed = put("cart.yaml", "pool: 2");
+    ok("rollout", "start", "cart.yaml", file("same.yaml", "pool: 2"), "--steps", "10:1h,100");
+    ok("rollout", "promote", "cart.yaml");
+
+    given().post(api("/rollback?revision=" + changed)).then().statusCode(200);
+    assertEquals("pool=1\n", ok("app", "config", "cart").out());
+  }
+
+  @Test
   void anUnknownApplicationIsAnError() throws IOException {
     put("application.yaml", "pool: 1");
 

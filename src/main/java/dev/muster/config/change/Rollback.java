@@ -89,7 +89,7 @@ public final class Rollback {
           if (later != null) {
             throw new Rejected(
                     ErrorCode.BASE_MOVED,
-                    "Item '%s' has changed again in revision %d. Roll that back first, or go back to revision %d with 'to'."
+                    "Item '%s' has changed again in revision %d. Roll that back first, or roll back to revision %d."
                         .formatted(item, later.revision(), revision - 1),
                     Map.of("item", item))
                 .toException();

@@ -50,10 +50,13 @@ public record Lineage(List<Release> releases) {
     return null;
   }
 
-  /** Returns the newest change that stands after a release and is not a rollback, or null. */
+  /**
+   * Returns the newest change that stands after a release and is neither a rollback nor a
+   * repetition of it, or null.
+   */
   public @Nullable Release changeAfter(Release release) {
     return releases.stream()
-        .filter(at -> at.number() > release.number() && !at.isRollback())
+        .filter(at -> at.number() > release.number() && !at.isRollback() && !at.repeats(release))
         .findFirst()
         .orElse(null);
   }

@@ -108,6 +108,13 @@ public final class Releases {
       return new Content(contentType, content, metadata.isSecret());
     }
 
+    /** Returns whether both releases leave the item in the same state. */
+    public boolean repeats(Release other) {
+      return isDeletion() == other.isDeletion()
+          && itemContent().equals(other.itemContent())
+          && metadata.equals(other.metadata);
+    }
+
     static Release of(String name, Node node) {
       PSortedMap<String, String> attributes = node.attributes();
       String[] change = attributes.getOrDefault(CHANGE, "UNKNOWN 0").split(" ", 2);
