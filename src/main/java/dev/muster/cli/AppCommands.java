@@ -86,7 +86,9 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
     // Any name has an effective configuration, so a typing error would print the defaults.
     JsonNode detail = api.json(connection.itemRequest("GET", "applications", app));
     for (String each : profile == null ? new String[0] : profile.split(",", -1)) {
-      if (!contains(detail.path("profiles"), each.strip())) {
+      if (!each.isBlank()
+          && !each.equals("default")
+          && !contains(detail.path("profiles"), each.strip())) {
         terminal.note("Warning: '%s' is not a known profile of %s.".formatted(each, app));
       }
     }

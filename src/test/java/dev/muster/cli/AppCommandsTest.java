@@ -106,7 +106,7 @@ class AppCommandsTest extends CliFixture {
     put("cart.yaml", "pool: 1");
     put("cart-prod.yaml", "pool: 2");
 
-    assertEquals("", ok("app", "config", "cart", "--profile", "prod").err());
+    assertEquals("", ok("app", "config", "cart", "--profile", "default,prod").err());
     assertContains("'prd' is not", ok("app", "config", "cart", "--profile", "prd").err());
     assertContains("No instance of 'crat'", ok("services", "crat").err());
     assertContains("is empty", ok("config", "put", "cart.yaml", file("empty.yaml", "")).err());

@@ -27,7 +27,6 @@ import dev.muster.store.replicated.write.LargeTransactions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -112,9 +111,8 @@ final class BakeProgress {
 
   /** Completes with whether the bake time has ended. */
   private CompletableFuture<Boolean> advance(State state, Watched watched, long elapsedMillis) {
-    Bake bake =
-        Objects.requireNonNullElse(
-            Bake.find(state, watched.found.namespace(), watched.release), watched.found);
+    Bake stored = Bake.find(state, watched.found.namespace(), watched.release);
+    Bake bake = stored != null && stored.node() != null ? stored : watched.found;
     Map<String, Release> releases = bake.standing(state);
     if (bake.outcome() != Bake.Outcome.BAKING) {
       return CompletableFuture.completedFuture(true);

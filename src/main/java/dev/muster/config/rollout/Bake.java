@@ -98,14 +98,15 @@ public record Bake(
           namespace, revision, release.millis(), plan, Outcome.BAKING, "", Roster.EMPTY, null);
     }
     // A record this young would still exist if a leader had watched the change.
-    return ageMillis < OVERTIME_MILLIS && state.settings().has(Feature.RETESTS)
+    return ageMillis < plan.checks().bakeMillis() + OVERTIME_MILLIS
+            && state.settings().has(Feature.RETESTS)
         ? new Bake(
             namespace,
             revision,
             release.millis(),
             plan,
             Outcome.UNVERIFIED,
-            "No leader watched the change during its bake time.",
+            "No leader has recorded a result.",
             Roster.EMPTY,
             null)
         : null;

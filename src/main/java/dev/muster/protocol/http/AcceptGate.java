@@ -79,7 +79,9 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
 
   private void startNewest(ChannelHandlerContext listener) {
     long now = clockNanos.getAsLong();
-    if (hasWaited(BACKLOG_NANOS, now) && now - reportedNanos >= BACKLOG_NANOS) {
+    if (gates.isPaused()) {
+      reportedNanos = now; // A pause is no overload.
+    } else if (hasWaited(BACKLOG_NANOS, now) && now - reportedNanos >= BACKLOG_NANOS) {
       reportedNanos = now;
       gates.reportBacklog();
     }

@@ -102,7 +102,7 @@ class BakeTest {
   void aBakeTimeThatNoLeaderWatchedIsUnverified() {
     bakeDirectWrites(Style.OWN);
     fleet.publish("cart.yml", Effect.GOOD);
-    fleet.runWithoutLeader(11 * MINUTE);
+    fleet.runWithoutLeader(20 * MINUTE);
     fleet.run(MINUTE);
     assertEquals(Bake.Outcome.UNVERIFIED, fleet.bake("cart.yml").outcome());
     assertFalse(latest().isRollback());

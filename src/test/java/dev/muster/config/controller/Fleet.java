@@ -406,12 +406,12 @@ final class Fleet implements AutoCloseable {
     store.resume();
   }
 
-  /** Promotions and rollbacks are planned on workers. Simulated time must not pass meanwhile. */
   void runWithoutLeader(long millis) {
     now += millis;
     electLeader();
   }
 
+  /** Promotions and rollbacks are planned on workers. Simulated time must not pass meanwhile. */
   private void awaitWorkers() {
     rollouts.round().join();
   }

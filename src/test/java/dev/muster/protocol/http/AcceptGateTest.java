@@ -94,9 +94,12 @@ class AcceptGateTest {
   void connectionsWaitUntilEveryPauseHasEnded() {
     Vertx vertx = Vertx.vertx();
     try {
+      AtomicInteger reports = new AtomicInteger();
+      gates.onBacklog(reports::incrementAndGet);
       List<Object> owners = List.of("first", "second");
       owners.forEach(owner -> gates.pause(owner, vertx));
       EmbeddedChannel connection = accept(1).get(0);
+      nowNanos += AcceptGate.BACKLOG_NANOS;
       for (Object owner : owners) {
         assertNull(listener.readInbound());
         gates.resume(owner);
@@ -104,6 +107,7 @@ class AcceptGateTest {
         listener.runPendingTasks();
       }
       assertSame(connection, serveNext());
+      assertEquals(0, reports.get(), "a pause is no overload");
     } finally {
       vertx.close();
     }

@@ -22,6 +22,6 @@ public record BakeStatus(String state, String ends, @Nullable String why) {
     return new BakeStatus(
         (isReplaced ? Bake.Outcome.ENDED : bake.outcome()).text(),
         Instant.ofEpochMilli(bake.publishedMillis() + bake.plan().checks().bakeMillis()).toString(),
-        why.isEmpty() ? null : why);
+        why.isEmpty() || (isReplaced && !isBaking) ? null : why);
   }
 }
