@@ -37,6 +37,12 @@ final class ProcessWatch {
   /** A record can still say "ended" for a moment after a restart under the same name. */
   private static final long RECORD_DELAY_MILLIS = 10_000;
 
+  /**
+   * Spring Cloud registers an instance as healthy before the last steps of its start, which can
+   * still fail.
+   */
+  private static final long REGISTERED_MILLIS_MIN = 5_000;
+
   private final Cohort cohort;
   private final Map<String, Life> lives = new HashMap<>();
 
@@ -87,6 +93,7 @@ final class ProcessWatch {
 
     long ageMillis;
     long waitedMillis;
+    long registeredMillis;
     long wellMillis;
     long onsetMillis;
     long stepMillis;
@@ -292,10 +299,19 @@ final class ProcessWatch {
   private void advance(Life life, Member member, RolloutPlan plan, long elapsedMillis) {
     Standing before = life.standing;
     boolean wasSeen = life.last != member;
+    boolean wasRegistered = wasSeen && life.last.isRegistered();
     boolean isSameContent = member.isCanary() == life.last.isCanary();
     life.last = member;
     life.hadChange |= member.use() != Use.NONE;
-    if (!life.isUp && hasComeUp(life)) {
+    boolean seemsUp = !life.isUp && hasComeUp(life);
+    life.registeredMillis = seemsUp && wasRegistered ? life.registeredMillis + elapsedMillis : 0;
+    boolean mayStillFail =
+        life.startedWithChange
+            && life.isNew
+            && member.use() == Use.RECEIVED
+            && member.isRegistered()
+            && life.registeredMillis < REGISTERED_MILLIS_MIN;
+    if (seemsUp && !mayStillFail) {
       life.isUp = true;
       life.waitedMillis = 0;
       unrelated.remove(Cause.NOT_STARTED);
@@ -306,7 +322,10 @@ final class ProcessWatch {
         losses.removeIf(loss -> loss.cause() == Cause.NOT_STARTED);
       }
     }
-    life.standing = life.isUp ? standing(life, elapsedMillis) : starting(life, plan, elapsedMillis);
+    life.standing =
+        life.isUp
+            ? standing(life, elapsedMillis)
+            : starting(life, plan, seemsUp ? 0 : elapsedMillis);
     boolean staysWell = isSameContent && before == life.standing && observed(life).isWell();
     life.wellMillis = staysWell ? life.wellMillis + elapsedMillis : 0;
     life.ageMillis += life.isUp && wasSeen ? elapsedMillis : 0;

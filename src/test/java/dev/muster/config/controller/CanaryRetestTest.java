@@ -144,6 +144,17 @@ class CanaryRetestTest {
   }
 
   @Test
+  void aProcessThatEndsJustAfterItsRegistrationHasFailedToStart() {
+    fleet.deploy("cart", Style.READS_ONCE, 3);
+    commit(WAITING, Effect.GOOD);
+    Pod canary = fleet.redeploy(fleet.pods.get(0));
+    fleet.run(4 * SECOND);
+    fleet.stop(canary);
+    fleet.run(3 * MINUTE);
+    assertTrue(fleet.outcome().contains("could not start"), fleet.outcome());
+  }
+
+  @Test
   void aLaptopTakesNoSeat() {
     fleet.deploy("till", Style.OWN, 2);
     commit(WAITING, Effect.CRASH_AT_START);
