@@ -279,9 +279,12 @@ final class ProcessWatch {
               && life.ageMillis >= retest.onsetMillis() / 2
               && life.ageMillis <= retest.onsetMillis() + Verdict.RECOVERY_MILLIS;
       shortLives += endsAlike ? 1 : 0;
+      // A deployment ends each process once, which must not clear a suspected change.
+      boolean mayBeDeployment = retest != null && retest.awaitsResult() && departures <= wellBefore;
       boolean isJob =
           life.isNew
               && !registers
+              && !mayBeDeployment
               && lives.values().stream().allMatch(each -> each.isNew || each.isGone);
       if (isJob || shortLives > Math.max(1, wellBefore)) {
         unrelated.add(Cause.EXITED);

@@ -59,6 +59,15 @@ class TrialSimulationTest {
         score::toString);
   }
 
+  /** In this seed, workers are redeployed while a change that ends them is withdrawn. */
+  @Test
+  void aDeploymentOfWorkersDoesNotClearABadChange() {
+    try (var simulation = new TrialSimulation(93, TrialSimulation.PLAN, this::record)) {
+      simulation.run();
+    }
+    assertEquals(0, count(Fate.BAD_COMMIT_PUBLISHED), score::toString);
+  }
+
   @Test
   void controlActingOnTheFirstFailureHarmsGoodChanges() {
     RolloutChecks checks = TrialSimulation.PLAN.checks();
