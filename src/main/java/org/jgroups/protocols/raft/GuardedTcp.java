@@ -1,15 +1,15 @@
 package org.jgroups.protocols.raft;
 
+import dev.muster.concurrent.Scheduler;
 import java.io.DataInput;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jgroups.annotations.MBean;
 import org.jgroups.blocks.cs.Connection;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 @MBean(description = "TCP transport for Raft members")
 public class GuardedTcp extends TCP {
   /** Longer than the failure detector's timeout. Members ping each other twice a second. */
-  private static final long SILENCE_SECONDS = 5;
+  private static final Duration SILENCE = Duration.ofSeconds(5);
 
   /** The messages queued for each connection in progress. Guarded by itself. */
   private final Map<Address, Queue<byte[]>> queues = new HashMap<>();
@@ -38,7 +38,7 @@ public class GuardedTcp extends TCP {
   /** The connections, by peer, that have received nothing since the last check. */
   private final Map<Address, Connection> silent = new ConcurrentHashMap<>();
 
-  private @Nullable Future<?> silenceCheck;
+  private @Nullable Scheduler silenceCheck;
 
   public GuardedTcp() {
     setId(ClassConfigurator.getProtocolId(TCP.class)); // JGroups assigns ids by exact class.
@@ -47,15 +47,14 @@ public class GuardedTcp extends TCP {
   @Override
   public void start() throws Exception {
     super.start();
-    silenceCheck =
-        timer.scheduleWithFixedDelay(
-            this::closeSilentConnections, SILENCE_SECONDS, SILENCE_SECONDS, TimeUnit.SECONDS);
+    silenceCheck = new Scheduler("muster-connections");
+    silenceCheck.repeat(SILENCE, this::closeSilentConnections);
   }
 
   @Override
   public void stop() {
     if (silenceCheck != null) {
-      silenceCheck.cancel(false);
+      silenceCheck.shutdownNow();
     }
     super.stop();
   }
