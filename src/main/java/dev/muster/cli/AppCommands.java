@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -80,7 +81,12 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
               names = "--as",
               description =
                   "properties (default), yaml, flat, typed, env, or json with each value's origin.")
-          @Nullable String form)
+          @Nullable String form,
+      @Option(
+              names = "--show-secrets",
+              description =
+                  "Do not mask secrets on a terminal. --as, --json and redirected output never mask them.")
+          boolean showSecrets)
       throws IOException {
     ApiClient api = connection.open();
     // Any name has an effective configuration, so a typing error would print the defaults.
@@ -92,17 +98,38 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
         terminal.note("Warning: '%s' is not a known profile of %s.".formatted(each, app));
       }
     }
-    ApiRequest request =
-        connection
-            .itemRequest("GET", "effective", app)
-            .param("asApplication", true)
-            .param("profile", profile)
-            .param("labels", labels)
-            .param("as", form != null ? form : terminal.json ? "json" : "properties")
-            .linearizable();
-    try (InputStream body = api.send(request).body()) {
-      terminal.content(body.readAllBytes());
+    Function<String, ApiRequest> effective =
+        as ->
+            connection
+                .itemRequest("GET", "effective", app)
+                .param("asApplication", true)
+                .param("profile", profile)
+                .param("labels", labels)
+                .param("as", as)
+                .linearizable();
+    byte[] content;
+    try (InputStream body =
+        api.send(effective.apply(form != null ? form : terminal.json ? "json" : "properties"))
+            .body()) {
+      content = body.readAllBytes();
     }
+    if (terminal.isOnScreen() && form == null && !showSecrets) {
+      // Only JSON marks secrets, but unlike the read above it does not fail if one is withheld.
+      JsonNode properties = api.json(effective.apply("json")).path("properties");
+      if (properties.valueStream().anyMatch(property -> property.has("secret"))) {
+        printMasked(properties);
+        return;
+      }
+    }
+    terminal.content(content);
+  }
+
+  private void printMasked(JsonNode properties) {
+    for (JsonNode property : properties) {
+      String value = property.has("secret") ? "********" : property.path("value").asText();
+      terminal.result(property, property.path("key").asText() + "=" + value.replace("\n", "\\n"));
+    }
+    terminal.note("Secrets are masked. Add --show-secrets to print them.");
   }
 
   private void noteHalts(JsonNode items) throws IOException {

@@ -51,10 +51,10 @@ public final class Cli {
       Map<String, String> environment,
       PrintStream out,
       PrintStream err,
-      boolean interactive,
+      Terminal.Attached attached,
       Runnable server) {
     connection = new ConnectionOptions(environment);
-    terminal = new Terminal(out, err, interactive);
+    terminal = new Terminal(out, err, attached);
     this.out = out;
     this.err = err;
     commands = new CommandLine(this);
@@ -156,9 +156,11 @@ public final class Cli {
   /** Runs a command line and returns its exit code. */
   public static int run(Runnable server, String... arguments) {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-    // Java cannot detect whether standard error is a terminal, so bin/muster sets this property.
-    return new Cli(System.getenv(), out, System.err, Boolean.getBoolean("cli.interactive"), server)
-        .execute(arguments);
+    // Java cannot detect which streams go to a terminal, so bin/muster sets these properties.
+    var attached =
+        new Terminal.Attached(
+            Boolean.getBoolean("cli.screen"), Boolean.getBoolean("cli.interactive"));
+    return new Cli(System.getenv(), out, System.err, attached, server).execute(arguments);
   }
 
   int execute(String... arguments) {

@@ -22,14 +22,24 @@ final class Terminal {
   private final PrintStream out;
   private final PrintStream err;
   private final boolean interactive;
+  private final boolean showsOutput;
 
   @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print results as JSON.")
   boolean json;
 
-  Terminal(PrintStream out, PrintStream err, boolean interactive) {
+  /** Which of the standard streams go to a terminal. */
+  record Attached(boolean output, boolean error) {}
+
+  Terminal(PrintStream out, PrintStream err, Attached attached) {
     this.out = out;
     this.err = err;
-    this.interactive = interactive;
+    this.interactive = attached.error;
+    this.showsOutput = attached.output;
+  }
+
+  /** Returns whether results appear as text on a screen, and not in a file or a pipe. */
+  boolean isOnScreen() {
+    return showsOutput && !json;
   }
 
   /** Prints the result as JSON if that was requested, and otherwise the text. */

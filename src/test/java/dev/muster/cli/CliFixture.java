@@ -25,6 +25,7 @@ abstract class CliFixture {
   final Map<String, String> environment = new HashMap<>();
   String namespace;
   Path directory;
+  Terminal.Attached attached = new Terminal.Attached(false, true);
 
   record Run(int exit, String out, String err) {
     JsonNode json() throws IOException {
@@ -58,7 +59,7 @@ abstract class CliFixture {
                 environment,
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(err, true, UTF_8),
-                true,
+                attached,
                 null)
             .execute(arguments);
     return new Run(exit, out.toString(UTF_8), err.toString(UTF_8));

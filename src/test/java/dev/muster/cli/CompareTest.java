@@ -318,7 +318,7 @@ class CompareTest {
                 environment,
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(err, true, UTF_8),
-                false,
+                new Terminal.Attached(false, false),
                 () -> {})
             .execute(arguments);
     Run run = new Run(out.toString(UTF_8), err.toString(UTF_8));

@@ -136,7 +136,7 @@ class CutOverIT {
               "MUSTER_URL", node.uri().toString(),
               "MUSTER_TOKEN", Files.readString(tokenFile()).trim());
       int code =
-          new Cli(environment, stream, stream, false, null)
+          new Cli(environment, stream, stream, new Terminal.Attached(false, false), null)
               .execute(("-n " + namespace + " bridge " + arguments).split(" "));
       assertEquals(exit, code, () -> output.toString(UTF_8));
       return output.toString(UTF_8);

@@ -194,7 +194,7 @@ class MigrateTest {
             environment,
             new PrintStream(out, true, UTF_8),
             new PrintStream(err, true, UTF_8),
-            false,
+            new Terminal.Attached(false, false),
             () -> {});
     Run run = new Run(cli.execute(arguments), out.toString(UTF_8), err.toString(UTF_8));
     assertEquals(exit, run.exit(), run::toString);

@@ -59,6 +59,19 @@ class PlanSecretsTest extends CliFixture {
   }
 
   @Test
+  void masksSecretValuesOnlyOnAScreen() throws IOException {
+    ok("config", "put", "application.yaml", file("secret", "password: hunter2"), "--secret");
+    ok("config", "put", "web.yaml", file("plain", "pool: 1\nurl: db://${password}"));
+    String plaintext = "password=hunter2\npool=1\nurl=db://hunter2\n";
+    assertEquals(plaintext, ok("app", "config", "web").out());
+
+    attached = new Terminal.Attached(true, false);
+    assertEquals("password=********\npool=1\nurl=********\n", ok("app", "config", "web").out());
+    assertEquals(plaintext, ok("app", "config", "web", "--show-secrets").out());
+    assertEquals(plaintext, ok("app", "config", "web", "--as", "properties").out());
+  }
+
+  @Test
   void rollbackNeedsTheSamePermissionAsItsDryRun() throws IOException {
     ok("config", "put", "db.yaml", file("plain", "a: 1\n"));
     ok("config", "put", "db.yaml", file("secret", "a: 2\n"), "--secret");

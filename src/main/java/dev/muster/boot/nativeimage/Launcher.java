@@ -30,7 +30,8 @@ public final class Launcher {
    * and returns the command.
    */
   public static String[] launch(String... arguments) {
-    System.setProperty("cli.interactive", Boolean.toString(isStandardErrorATerminal()));
+    System.setProperty("cli.interactive", Boolean.toString(isTerminal(2)));
+    System.setProperty("cli.screen", Boolean.toString(isTerminal(1)));
     SshCryptography.configure();
     // JAVA_OPTS may also hold options that only a JVM knows.
     Arrays.stream(System.getenv().getOrDefault("JAVA_OPTS", "").split("\\s+"))
@@ -88,9 +89,9 @@ public final class Launcher {
     return Math.multiplyExact(Long.parseLong(size.group(1)), 1L << shift);
   }
 
-  private static boolean isStandardErrorATerminal() {
+  private static boolean isTerminal(int fileDescriptor) {
     try {
-      return Files.readSymbolicLink(Path.of("/proc/self/fd/2"))
+      return Files.readSymbolicLink(Path.of("/proc/self/fd/" + fileDescriptor))
           .toString()
           .matches("/dev/(pts/|tty).*");
     } catch (IOException notLinux) {
