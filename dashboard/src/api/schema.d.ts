@@ -4300,9 +4300,9 @@ export interface components {
         FailoverGap: {
             /** @description What is missing, and why */
             detail: string;
-            /** @description `items`, `settings`, `source`, `label`, `webhook`, `access`, `namespace`, `old-primary` or `version` */
+            /** @description `items`, `settings`, `source`, `label`, `webhook`, `prometheus`, `access`, `namespace`, `old-primary` or `version` */
             kind: string;
-            /** @description The item, label, webhook, role, token, user or namespace; empty if the gap is general, or the caller may not know the name */
+            /** @description The item, label, webhook, role, token, user, namespace or URL; empty if the gap is general, or the caller may not know the name */
             name: string;
         };
         FileProblem: {

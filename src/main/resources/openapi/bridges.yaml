@@ -200,8 +200,8 @@ StandbyBridge:
   bridge: The bridge's name
 
 FailoverGap:
-  kind: "`items`, `settings`, `source`, `label`, `webhook`, `access`, `namespace`, `old-primary` or `version`"
-  name: The item, label, webhook, role, token, user or namespace; empty if the gap is general, or the caller may not know the name
+  kind: "`items`, `settings`, `source`, `label`, `webhook`, `prometheus`, `access`, `namespace`, `old-primary` or `version`"
+  name: The item, label, webhook, role, token, user, namespace or URL; empty if the gap is general, or the caller may not know the name
   detail: What is missing, and why
 
 OldPrimary:

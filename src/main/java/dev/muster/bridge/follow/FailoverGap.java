@@ -10,7 +10,8 @@ import java.util.Map;
 /**
  * Something that a standby would lack after its promotion.
  *
- * @param name that of the item, label, webhook, role, token, user or namespace, or empty
+ * @param name that of the item, label, webhook, role, token, user or namespace, the URL of
+ *     Prometheus, or empty
  */
 public record FailoverGap(String kind, String name, String detail) {
   public static final String ITEMS = "items";
@@ -19,6 +20,7 @@ public record FailoverGap(String kind, String name, String detail) {
   public static final String SOURCE = "source";
   public static final String LABEL = "label";
   public static final String WEBHOOK = "webhook";
+  public static final String PROMETHEUS = "prometheus";
   public static final String ACCESS = "access";
   public static final String NAMESPACE = "namespace";
   public static final String OLD_PRIMARY = "old-primary";

@@ -6,6 +6,7 @@ import dev.muster.config.DisplayText;
 import dev.muster.config.change.source.SourceTransfer;
 import dev.muster.config.change.source.SourceTransfer.SourceCopy;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.MetricServer;
 import dev.muster.outbound.HttpUrl;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.store.core.Feature;
@@ -73,7 +74,7 @@ public record FailoverGaps(State state, Bridge bridge) {
         String detail = rest + "have not been read since the bridge was changed.";
         gaps.add(new FailoverGap(FailoverGap.SETTINGS, "", detail));
       }
-      gaps.addAll(report.gaps());
+      report.gaps().stream().filter(gap -> !hasOwnConnection(gap)).forEach(gaps::add);
       StandbyRecord.Dormant dormant = record().dormantOf(target);
       if (dormant != null) {
         addFreeze(dormant, nowMillis, gaps);
@@ -92,6 +93,12 @@ public record FailoverGaps(State state, Bridge bridge) {
                       new FailoverGap(FailoverGap.NAMESPACE, name, "It has no standby here.")));
     }
     return gaps;
+  }
+
+  /** Returns whether a gap is a connection to Prometheus that has been set in this region too. */
+  private boolean hasOwnConnection(FailoverGap gap) {
+    MetricServer own = MetricServer.find(state, bridge.namespace());
+    return gap.kind().equals(FailoverGap.PROMETHEUS) && own != null && own.hasUrl(gap.name());
   }
 
   private void addItems(List<FailoverGap> gaps) {

@@ -11,6 +11,7 @@ import dev.muster.config.label.LabelView;
 import dev.muster.config.label.SharedLabel;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.MetricServer;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.SecretException;
@@ -83,6 +84,7 @@ public record SetupReader(
             NamespaceNodes.source(namespace),
             NamespaceNodes.labels(namespace),
             NamespaceNodes.webhooks(namespace),
+            MetricServer.path(namespace),
             ChangeRequest.path(namespace))
         .map(state.tree()::find)
         .forEach(node -> inputs.add(node == null ? 0 : node.stat().subtreeRevision()));
@@ -104,6 +106,12 @@ public record SetupReader(
       String detail =
           "The followed region is a standby, and does not pass on what is dormant in it.";
       gaps.add(new FailoverGap(FailoverGap.SETTINGS, "", detail));
+    }
+    MetricServer prometheus = MetricServer.find(state, namespace);
+    if (prometheus != null) {
+      String detail =
+          "The connection is not followed. Set it here with 'muster namespace prometheus'.";
+      gaps.add(new FailoverGap(FailoverGap.PROMETHEUS, prometheus.url(), detail));
     }
     return new NamespaceSetup(
         ClusterIdentity.of(state),

@@ -113,6 +113,7 @@ public class FailoverService {
           case FailoverGap.ACCESS -> call.isAllowed(Verb.ADMIN, ACCESS);
           case FailoverGap.NAMESPACE -> call.isAllowed(Verb.READ, Addresses.NAMESPACES);
           case FailoverGap.WEBHOOK -> call.isAllowed(Verb.ADMIN, Addresses.namespace(namespace));
+          case FailoverGap.PROMETHEUS -> call.isAllowed(Verb.READ, Addresses.namespace(namespace));
           default -> true;
         };
     return mayKnow || gap.name().isEmpty()

@@ -26,7 +26,7 @@ public class MetricServerWriter {
   private final ReplicatedStore store;
   private final Credentials credentials;
 
-  MetricServerWriter(ReplicatedStore store, Credentials credentials) {
+  public MetricServerWriter(ReplicatedStore store, Credentials credentials) {
     this.store = store;
     this.credentials = credentials;
   }

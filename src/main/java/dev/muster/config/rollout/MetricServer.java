@@ -30,8 +30,13 @@ public record MetricServer(
   /** Anyone who may publish can choose a check's URL, so no other URL gets the credential. */
   public static MetricServer forCheck(State state, String namespace, String url) {
     MetricServer stored = find(state, namespace);
-    return stored != null && stored.url.replaceFirst("/+$", "").equals(url.replaceFirst("/+$", ""))
+    return stored != null && stored.hasUrl(url)
         ? stored
         : new MetricServer(url, "", "", "", TIMEOUT_SECONDS_DEFAULT);
+  }
+
+  /** Compares the URL with another one, ignoring trailing slashes. */
+  public boolean hasUrl(String other) {
+    return url.replaceFirst("/+$", "").equals(other.replaceFirst("/+$", ""));
   }
 }

@@ -13,6 +13,7 @@ import dev.muster.bridge.follow.OldPrimary.OldPrimaryState;
 import dev.muster.config.NamespaceAttributes;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.MetricServerWriter;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.SchemaWriter;
@@ -22,6 +23,7 @@ import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.DefaultRollout;
+import dev.muster.config.rollout.MetricServer;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.Credentials;
@@ -102,6 +104,26 @@ class FailoverTest {
     assertEquals(OldPrimaryState.SUPERSEDED, east.upkeep().state());
     assertStatus("synced", west.follow(east, true, true));
     assertNull(ChangeRule.rejection(west.store.local(), NS));
+  }
+
+  @Test
+  void aConnectionToPrometheusIsAGapUntilTheStandbyHasItsOwn() {
+    west.follow(east, true, true);
+    assertEquals(List.of(), west.gaps());
+
+    connect(east, "https://metrics.test");
+    west.follow(east, true, true);
+    assertEquals(List.of("prometheus https://metrics.test"), west.gaps());
+    connect(west, "https://other.test");
+    assertEquals(List.of("prometheus https://metrics.test"), west.gaps());
+    connect(west, "https://metrics.test/");
+    assertEquals(List.of(), west.gaps());
+  }
+
+  private static void connect(Standby region, String url) {
+    done(
+        new MetricServerWriter(region.store, new Credentials(region.secrets))
+            .put(NS, "", none -> new MetricServer(url, none, "shop", "", 10)));
   }
 
   @Test
