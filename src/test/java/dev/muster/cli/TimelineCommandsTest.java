@@ -63,6 +63,16 @@ class TimelineCommandsTest extends CliFixture {
   }
 
   @Test
+  void aRollbackThatChangesNothingWarnsOfNoMix() throws IOException {
+    put("cart.yml", "pool: 1");
+    put("cart.yml", "pool: 2");
+    put("cart-prod.yml", "timeout: 5");
+
+    assertContains("a mix", ok("config", "rollback", "cart.yml", "1").err());
+    assertEquals("", ok("config", "rollback", "cart.yml", "1").err());
+  }
+
+  @Test
   void goesBackToATimeButNotToTheFutureOrNonsense() throws IOException {
     put("cart.yml", "pool: 1");
     String at = ok("changes", "--json").json().at("/0/at").asText();

@@ -69,8 +69,12 @@ public class PublishWarnings {
   }
 
   public Uni<Versioned<ItemWritten>> rolledBack(Call call, ItemKey key, WriteResult writeResult) {
+    WriteResult.Written result = WriteResults.written(writeResult);
+    if (result.effect() == WriteResult.Effect.UNCHANGED) {
+      return written(call, key, writeResult, false, gitWarning(key, true));
+    }
     State state = store.local();
-    long revision = WriteResults.written(writeResult).stat().modifiedRevision();
+    long revision = result.stat().modifiedRevision();
     return Workers.run(
             true,
             () ->
