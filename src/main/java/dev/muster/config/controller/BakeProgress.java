@@ -114,14 +114,18 @@ final class BakeProgress {
     Bake stored = Bake.find(state, watched.found.namespace(), watched.release);
     Bake bake = stored != null && stored.node() != null ? stored : watched.found;
     Map<String, Release> releases = bake.standing(state);
-    if (bake.outcome() != Bake.Outcome.BAKING) {
+    if (bake.node() != null && bake.outcome() != Bake.Outcome.BAKING) {
       return CompletableFuture.completedFuture(true);
     } else if (releases.isEmpty()) {
       return submit(state, bake, bake.end(state, Bake.Outcome.ENDED, bake.roster().account()));
     }
+    Trial trial = Trial.of(bake, releases);
+    if (bake.outcome() == Bake.Outcome.UNVERIFIED) {
+      // The bake time ended before any leader saw it. Without a record, that would be forgotten.
+      return endWithoutEvidence(state, trial, bake, bake.outcome(), bake.verdict());
+    }
     ClusterClock clock = store.clock();
     long ageMillis = clock.ageMillis(bake.publishedMillis());
-    Trial trial = Trial.of(bake, releases);
     Evidence evidence = new EvidenceReader(state, trial, registry, clock::ageMillis).read();
     Findings findings =
         watched.watch.observe(
@@ -200,16 +204,18 @@ final class BakeProgress {
             bake.plan().checks().publishesUntried()
                 && findings.metrics().values().stream()
                     .allMatch(each -> each.passes() || each.result() == MetricWatch.Result.NO_DATA);
-        List<Change> changes =
-            bake.end(
-                state,
-                isAccepted ? Bake.Outcome.PASSED : Bake.Outcome.UNVERIFIED,
-                why + " " + account);
-        changes.addAll(Outbox.emit(state, RolloutEvents.unverified(trial, why)));
-        return submit(state, bake, changes);
+        Bake.Outcome outcome = isAccepted ? Bake.Outcome.PASSED : Bake.Outcome.UNVERIFIED;
+        return endWithoutEvidence(state, trial, bake, outcome, (why + " " + account).strip());
       }
     }
     return submit(state, bake, bake.end(state, Bake.Outcome.PASSED, account));
+  }
+
+  private CompletableFuture<Boolean> endWithoutEvidence(
+      State state, Trial trial, Bake bake, Bake.Outcome outcome, String why) {
+    List<Change> changes = bake.end(state, outcome, why);
+    changes.addAll(Outbox.emit(state, RolloutEvents.unverified(trial, why)));
+    return submit(state, bake, changes);
   }
 
   private CompletableFuture<Boolean> submit(State state, Bake bake, List<Change> changes) {

@@ -104,8 +104,23 @@ class BakeTest {
     fleet.publish("cart.yml", Effect.GOOD);
     fleet.runWithoutLeader(20 * MINUTE);
     fleet.run(MINUTE);
+    fleet.electLeader();
+    fleet.run(Bake.OVERTIME_MILLIS);
     assertEquals(Bake.Outcome.UNVERIFIED, fleet.bake("cart.yml").outcome());
     assertFalse(latest().isRollback());
+    assertOnlyEvent("rollout.unverified");
+  }
+
+  @Test
+  void aNewLeaderDoesNotReportABakeTimeThatHasPassed() {
+    bakeDirectWrites(Style.OWN);
+    fleet.publish("cart.yml", Effect.GOOD);
+    assertStays();
+    for (int minute = 0; minute < 20; minute++) {
+      fleet.electLeader();
+      fleet.run(MINUTE);
+    }
+    assertEquals(List.of(), fleet.events());
   }
 
   @Test
