@@ -60,7 +60,13 @@ public enum Feature {
    * Allows the retests of canaries and bake times, the records of bake times, writes without one,
    * and a namespace's connection to Prometheus.
    */
-  RETESTS(16);
+  RETESTS(16),
+
+  /**
+   * Allows request counts between members, trials that judge requests and record their baselines
+   * and evidence, and namespaces that require a canary.
+   */
+  SIGNALS(17);
 
   private final int number;
 
