@@ -1,0 +1,117 @@
+package dev.muster.config.traffic;
+
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A way in which requests fare clearly worse than before. There is no fixed limit, because some
+ * applications always fail a share of their requests.
+ *
+ * @param bucket the index of the latency bound above which a request is slow
+ */
+public record Regression(Kind kind, int bucket, RequestCounts before, RequestCounts after) {
+  private static final int FAILURES_MIN = 5;
+  private static final double CLEAR_LOG_RATIO = Math.log(1_000);
+  private static final double POSSIBLE_LOG_RATIO = Math.log(20);
+  static final int FIRST_SLOW_BUCKET = RequestCounts.BOUNDS_MILLIS.indexOf(250);
+
+  /**
+   * A past without server errors counts as at least this many requests. A process that was idle
+   * before is then suspected if it fails more than half of its requests.
+   */
+  private static final int PRESUMED_REQUESTS = 10;
+
+  /** What counts as a failed request. */
+  public enum Kind {
+    SERVER_ERRORS(0.01),
+    /** Anybody can cause these, so their share must rise much further. */
+    CLIENT_ERRORS(0.25),
+    SLOW(0.25);
+
+    /** By how much the share must exceed twice the earlier one. */
+    private final double margin;
+
+    Kind(double margin) {
+      this.margin = margin;
+    }
+  }
+
+  /** Returns the first way in which the later requests are clearly worse, or null. */
+  public static @Nullable Regression find(RequestCounts before, RequestCounts after) {
+    return candidates(before, after)
+        .filter(each -> each.failures(after) >= FAILURES_MIN && each.logRatio() >= CLEAR_LOG_RATIO)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns whether the later requests look worse, even if they are too few to be sure. */
+  public static boolean isPossible(RequestCounts before, RequestCounts after) {
+    return candidates(before, after).anyMatch(each -> each.logRatio() >= POSSIBLE_LOG_RATIO);
+  }
+
+  private static Stream<Regression> candidates(RequestCounts before, RequestCounts after) {
+    int bucket = slowBucket(before);
+    return Stream.of(Kind.values())
+        .map(kind -> new Regression(kind, bucket, before, after))
+        .filter(each -> each.share(after) >= 2 * each.share(before) + each.kind.margin);
+  }
+
+  /** Returns the bound after the one that covers the 90th percentile, and at least 250 ms. */
+  private static int slowBucket(RequestCounts before) {
+    int bucket = FIRST_SLOW_BUCKET;
+    while (bucket < before.slower().size() - 1
+        && 10 * before.slower().get(bucket - 1) > before.all()) {
+      bucket++;
+    }
+    return bucket;
+  }
+
+  private long failures(RequestCounts counts) {
+    long failures =
+        switch (kind) {
+          case SERVER_ERRORS -> counts.serverErrors();
+          case CLIENT_ERRORS -> counts.clientErrors();
+          case SLOW -> counts.slower().get(bucket);
+        };
+    return Math.min(failures, counts.all());
+  }
+
+  private double share(RequestCounts counts) {
+    return (double) failures(counts) / Math.max(1, counts.all());
+  }
+
+  private double logRatio() {
+    int presumed = kind == Kind.SERVER_ERRORS && failures(before) == 0 ? PRESUMED_REQUESTS : 0;
+    return logRatio(
+        failures(before), Math.max(presumed, before.all()), failures(after), after.all());
+  }
+
+  /**
+   * Returns the logarithm of how much better two failure rates explain two samples than one common
+   * rate does. This is half the statistic of a G-test.
+   */
+  static double logRatio(long firstFailures, long firstAll, long secondFailures, long secondAll) {
+    return logLikelihood(firstFailures, firstAll)
+        + logLikelihood(secondFailures, secondAll)
+        - logLikelihood(firstFailures + secondFailures, firstAll + secondAll);
+  }
+
+  private static double logLikelihood(long failures, long all) {
+    double share = (double) failures / all;
+    return failures == 0 || failures >= all
+        ? 0
+        : failures * Math.log(share) + (all - failures) * Math.log1p(-share);
+  }
+
+  /** Returns a sentence with the numbers, about a process or an application. */
+  public String describe(String subject) {
+    String verb =
+        switch (kind) {
+          case SERVER_ERRORS -> "failed";
+          case CLIENT_ERRORS -> "returned a 4xx status for";
+          case SLOW -> "took over " + RequestCounts.BOUNDS_MILLIS.get(bucket) + " ms for";
+        };
+    return "%s %s %d of %d requests with the change, and %d of %d without it."
+        .formatted(subject, verb, failures(after), after.all(), failures(before), before.all());
+  }
+}
