@@ -54,6 +54,9 @@
         <configuration>
           <systemPropertyVariables>
             <client.version>${project.version}</client.version>
+            <jdk.net.hosts.file>${project.basedir}/src/test/hosts</jdk.net.hosts.file>
+            <!-- As on two cores, where the JDK starts a thread for each asynchronous task. -->
+            <java.util.concurrent.ForkJoinPool.common.parallelism>1</java.util.concurrent.ForkJoinPool.common.parallelism>
           </systemPropertyVariables>
         </configuration>
       </plugin>

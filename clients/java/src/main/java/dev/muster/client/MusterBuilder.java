@@ -72,6 +72,13 @@ public final class MusterBuilder {
    */
   public MusterBuilder server(URI server) {
     String scheme = server.getScheme();
+    if (server.getHost() == null && String.valueOf(server.getAuthority()).contains("_")) {
+      throw new IllegalArgumentException(
+          "the host name in '"
+              + server
+              + "' has an underscore, which Java's HTTP client does not accept. Use another name;"
+              + " in a Docker stack, the service's name without the stack's prefix, or a network alias");
+    }
     if (!("http".equals(scheme) || "https".equals(scheme)) || server.getHost() == null) {
       throw new IllegalArgumentException(
           "a server URL must look like http://10.0.0.1:8080, not '" + server + "'");

@@ -21,7 +21,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** A certificate authority that writes PEM files into a directory. */
 public final class TestCa {
-  /** The files of a certificate for 127.0.0.1. */
+  /** The files of a certificate for 127.0.0.1 or, if its name ends in ".test", for that name. */
   public record Issued(Path certificate, Path key) {}
 
   private final Path directory;
@@ -65,7 +65,10 @@ public final class TestCa {
         .addExtension(
             Extension.subjectAlternativeName,
             false,
-            new GeneralNames(new GeneralName(GeneralName.iPAddress, "127.0.0.1")))
+            new GeneralNames(
+                name.endsWith(".test")
+                    ? new GeneralName(GeneralName.dNSName, name)
+                    : new GeneralName(GeneralName.iPAddress, "127.0.0.1")))
         .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
   }
 

@@ -15,18 +15,23 @@ import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Sends one request to one server asynchronously. */
+/** Sends one request to one server asynchronously, trying each address of its name. */
 public final class HttpTransport {
   public static final int RESPONSE_BYTES_MAX = 32 << 20;
   private static final String USER_AGENT = "muster-java/0.5.0";
+  private static final Set<Integer> NOT_ROUTED = Set.of(400, 403, 404, 421);
 
-  private final Supplier<HttpClient> client;
+  private final HttpClients clients;
+  private final ServerAddresses addresses = new ServerAddresses();
+  private final Executor executor;
   private final Timer timer;
   private final String clientName;
   private final String labels;
@@ -51,18 +56,15 @@ public final class HttpTransport {
     this.token = token;
     this.timer = timer;
     this.clientName = clientName;
-    HttpClient.Builder builder =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .followRedirects(HttpClient.Redirect.NEVER)
-            .connectTimeout(Duration.ofMillis(connectTimeoutMillis))
-            .executor(executor);
-    if (tls.isEmpty()) {
-      HttpClient fixed = builder.build();
-      this.client = () -> fixed;
-    } else {
-      this.client = new ReloadingClient(builder, tls, timer);
-    }
+    this.executor = executor;
+    Supplier<HttpClient.Builder> builder =
+        () ->
+            HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .connectTimeout(Duration.ofMillis(connectTimeoutMillis))
+                .executor(executor);
+    this.clients = new HttpClients(builder, tls, timer);
   }
 
   /**
@@ -83,7 +85,7 @@ public final class HttpTransport {
       URI server, Call call, long minRevision, long timeoutMillis) {
     byte[] body = call.body();
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(server + "/api/v1/" + call.path()))
+        HttpRequest.newBuilder()
             .method(
                 call.method(),
                 body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
@@ -109,44 +111,125 @@ public final class HttpTransport {
         request.setHeader("Muster-Labels", labels);
       }
     }
-    CompletableFuture<HttpResponse<byte[]>> exchange =
-        client.get().sendAsync(request.build(), LimitedBody.handler(RESPONSE_BYTES_MAX));
-    CompletableFuture<ApiResponse> result = new CompletableFuture<>();
-    // HttpRequest's own timeout covers only the response headers.
-    Timer.Task timeout =
-        timer.after(
-            timeoutMillis,
-            () ->
+    return new Attempts(server, call, request).start(timeoutMillis);
+  }
+
+  /**
+   * The attempts of one request. It moves to the next address only if it has not reached Muster.
+   */
+  private final class Attempts {
+    private final CompletableFuture<ApiResponse> result = new CompletableFuture<>();
+    private final URI server;
+    private final Call call;
+    private final HttpRequest.Builder request;
+
+    /** The URL that later requests try first if the current attempt fails. */
+    private volatile URI alternative;
+
+    Attempts(URI server, Call call, HttpRequest.Builder request) {
+      this.server = server;
+      this.call = call;
+      this.request = request;
+      this.alternative = server;
+    }
+
+    CompletableFuture<ApiResponse> start(long timeoutMillis) {
+      // HttpRequest's own timeout covers only the response headers.
+      Timer.Task timeout =
+          timer.after(
+              timeoutMillis,
+              () -> {
+                addresses.prefer(server, alternative);
                 result.completeExceptionally(
-                    new HttpTimeoutException("no response within " + timeoutMillis + " ms")));
-    var unused =
-        exchange.whenComplete(
-            (response, failure) -> {
-              if (failure != null) {
-                result.completeExceptionally(Failures.unwrap(failure));
-              } else {
-                String cluster =
-                    response
-                        .headers()
-                        .firstValue(Call.CLUSTER)
-                        .orElse(Objects.requireNonNullElse(call.cluster(), ""));
-                result.complete(
-                    new ApiResponse(
-                        server,
-                        cluster,
-                        response.statusCode(),
-                        response.headers(),
-                        response.body(),
-                        false));
+                    new HttpTimeoutException("no response within " + timeoutMillis + " ms"));
+              });
+      var unused = result.whenComplete((ignored, failure) -> timeout.cancel());
+      proceed(() -> attempt(addresses.resolve(server), 0, null));
+      return result;
+    }
+
+    /** Runs a step on the executor, unless the request has ended. */
+    private void proceed(Runnable step) {
+      executor.execute(
+          () -> {
+            try {
+              if (!result.isDone()) {
+                step.run();
               }
-            });
-    var unusedAfter =
-        result.whenComplete(
-            (ignored, failure) -> {
-              timeout.cancel();
-              exchange.cancel(true);
-            });
-    return result;
+            } catch (RuntimeException e) {
+              result.completeExceptionally(e);
+            }
+          });
+    }
+
+    private void attempt(List<URI> urls, int index, @Nullable Throwable earlier) {
+      if (index == urls.size()) {
+        result.completeExceptionally(earlier);
+        return;
+      }
+      URI url = urls.get(index);
+      alternative = urls.get((index + 1) % urls.size());
+      var unused =
+          sendTo(url)
+              .whenComplete(
+                  (response, failure) ->
+                      proceed(
+                          () -> {
+                            if (response == null || !isFromWorkingNode(response)) {
+                              addresses.prefer(server, alternative);
+                            }
+                            if (response != null) {
+                              result.complete(response);
+                            } else if (isUnsent(failure)) {
+                              attempt(
+                                  urls, index + 1, moreTelling(earlier, Failures.unwrap(failure)));
+                            } else {
+                              result.completeExceptionally(Failures.unwrap(failure));
+                            }
+                          }));
+    }
+
+    private CompletableFuture<ApiResponse> sendTo(URI url) {
+      boolean hasName = url.equals(server);
+      CompletableFuture<ApiResponse> exchange =
+          Exchanges.send(
+              hasName || url.getScheme().equals("http")
+                  ? clients.standard()
+                  : clients.verifying(server.getHost()),
+              request.uri(URI.create(url + "/api/v1/" + call.path())).build(),
+              this::toResponse);
+      var unused = result.whenComplete((ignored, failure) -> exchange.cancel(true));
+      return hasName ? exchange : exchange.thenCompose(response -> requireRouted(url, response));
+    }
+
+    private ApiResponse toResponse(HttpResponse.ResponseInfo head, byte[] body) {
+      String cluster =
+          head.headers()
+              .firstValue(Call.CLUSTER)
+              .orElse(Objects.requireNonNullElse(call.cluster(), ""));
+      return new ApiResponse(server, cluster, head.statusCode(), head.headers(), body, false);
+    }
+  }
+
+  /**
+   * Treats a reverse proxy that has no route for an IP address as unreachable. The JDK does not let
+   * the client put the server's name in the Host header.
+   */
+  private static CompletableFuture<ApiResponse> requireRouted(URI url, ApiResponse response) {
+    return NOT_ROUTED.contains(response.status()) && response.code().isEmpty()
+        ? CompletableFuture.failedFuture(
+            new ConnectException("a proxy at " + url + " responded with " + response.status()))
+        : CompletableFuture.completedFuture(response);
+  }
+
+  private static boolean isFromWorkingNode(ApiResponse response) {
+    boolean isMuster = response.revision() >= 0 || !response.code().isEmpty();
+    return isMuster && response.status() < 500 && !response.isCutOff();
+  }
+
+  /** Keeps a rejected certificate from being hidden by an address that is merely down. */
+  private static Throwable moreTelling(@Nullable Throwable earlier, Throwable latest) {
+    return earlier != null && latest instanceof ConnectException ? earlier : latest;
   }
 
   /** Returns whether the failure proves that the request never reached the server. */

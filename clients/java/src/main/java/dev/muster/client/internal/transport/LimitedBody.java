@@ -3,37 +3,35 @@ package dev.muster.client.internal.transport;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects and decompresses a response body, and fails if it exceeds a size limit. */
-final class LimitedBody implements BodySubscriber<byte[]> {
+final class LimitedBody<T> implements BodySubscriber<T> {
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final CompletableFuture<byte[]> body = new CompletableFuture<>();
+  private final CompletionStage<T> result;
   private final int bytesMax;
   private final boolean isGzip;
   private Flow.@Nullable Subscription subscription;
 
-  LimitedBody(int bytesMax, boolean isGzip) {
+  /** Creates a subscriber that passes the complete body to {@code then}. */
+  LimitedBody(int bytesMax, boolean isGzip, Function<byte[], CompletionStage<T>> then) {
     this.isGzip = isGzip;
     this.bytesMax = bytesMax;
-  }
-
-  static BodyHandler<byte[]> handler(int bytesMax) {
-    return head ->
-        new LimitedBody(bytesMax, head.headers().allValues("Content-Encoding").contains("gzip"));
+    this.result = body.thenCompose(then);
   }
 
   @Override
-  public CompletionStage<byte[]> getBody() {
-    return body;
+  public CompletionStage<T> getBody() {
+    return result;
   }
 
   @Override

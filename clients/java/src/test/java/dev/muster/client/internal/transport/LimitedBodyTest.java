@@ -23,7 +23,7 @@ class LimitedBodyTest {
     try (var gzip = new GZIPOutputStream(compressed)) {
       gzip.write(new byte[count]);
     }
-    var body = new LimitedBody(1_000, true);
+    var body = new LimitedBody<byte[]>(1_000, true, CompletableFuture::completedFuture);
     body.onNext(List.of(ByteBuffer.wrap(compressed.toByteArray())));
     body.onComplete();
     return body.getBody().toCompletableFuture();
