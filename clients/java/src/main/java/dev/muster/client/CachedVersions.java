@@ -48,6 +48,21 @@ record CachedVersions(@Nullable DiskCache cache, String path) {
     }
   }
 
+  /**
+   * Takes the right to fill {@link Slot#ATTEMPTED}, unless another client has it. The lock ends
+   * with its process, which tells a failed start from a running one. Processes that start meanwhile
+   * use the same version without the lock, so that overlapping failures still reach the next one.
+   */
+  boolean tryLockAttempt() {
+    return cache == null || cache.tryLock(path);
+  }
+
+  void unlockAttempt() {
+    if (cache != null) {
+      cache.unlock(path);
+    }
+  }
+
   /** Returns the different versions to start with, newest first. */
   List<Version> newestFirst() {
     List<Version> versions = new ArrayList<>();
@@ -65,14 +80,15 @@ record CachedVersions(@Nullable DiskCache cache, String path) {
    * older one comes first. After the oldest, the newest gets another attempt, because the starts
    * may have failed for another reason.
    *
-   * @param isSameStart whether the unfinished start is the caller's own
+   * @param isAttemptRunning whether the unfinished start is still in progress, and so has not
+   *     failed
    */
-  List<Version> inStartOrder(boolean isSameStart) {
+  List<Version> inStartOrder(boolean isAttemptRunning) {
     List<Version> versions = newestFirst();
     Version attempted = read(Slot.ATTEMPTED);
     for (int i = 0; i < versions.size(); i++) {
       if (versions.get(i).hasValuesOf(attempted)) {
-        Collections.rotate(versions, isSameStart ? -i : -i - 1);
+        Collections.rotate(versions, isAttemptRunning ? -i : -i - 1);
         break;
       }
     }

@@ -1,8 +1,8 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.framework.HostName;
 import java.security.SecureRandom;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Validates and generates client names. */
 final class ClientName {
@@ -24,18 +24,10 @@ final class ClientName {
 
   /** Generates a unique name from the hostname, the process id and a random suffix. */
   static String unique() {
-    return unique(System.getenv("HOSTNAME"), System.getenv("COMPUTERNAME"));
+    return unique(HostName.find());
   }
 
-  /** Uses the first non-blank hostname. Avoids a lookup, which can take seconds without DNS. */
-  static String unique(@Nullable String... hosts) {
-    String host = "java";
-    for (String each : hosts) {
-      if (each != null && !each.isBlank()) {
-        host = each;
-        break;
-      }
-    }
+  static String unique(String host) {
     String sanitized = host.replaceAll("[^A-Za-z0-9._-]", "-");
     return sanitized.substring(0, Math.min(sanitized.length(), Limits.CLIENT_NAME_LENGTH_MAX / 2))
         + "-"

@@ -50,6 +50,7 @@ final class EffectiveWatcher implements EffectiveWatch {
   private final EffectivePoll poll;
   private final CompletableFuture<@Nullable Void> ready = new CompletableFuture<>();
   private final LayerVerdicts verdicts = new LayerVerdicts();
+  private final SecretKeys secretKeys = new SecretKeys();
   private final CachedVersions cache;
   private final Phase phase;
   private final CompletableFuture<?> started;
@@ -217,7 +218,8 @@ final class EffectiveWatcher implements EffectiveWatch {
   /** Returns whether the cache had a version to offer in place of the one that failed to load. */
   private boolean fallBackOnCache(MusterException failure) {
     fallbackCause = failure;
-    List<Version> versions = cache.inStartOrder(phase == Phase.AFTER_CACHE);
+    boolean isAttemptRunning = phase == Phase.AFTER_CACHE || isAnotherProcessStarting();
+    List<Version> versions = cache.inStartOrder(isAttemptRunning);
     Version newest = cache.newestFirst().stream().findFirst().orElse(null);
     if (!versions.isEmpty() && !versions.get(0).hasValuesOf(newest)) {
       skipped = newest;
@@ -252,7 +254,7 @@ final class EffectiveWatcher implements EffectiveWatch {
   /** Offers cached versions until one is accepted, or the listener has used up its one start. */
   private void offerCached(List<Version> versions) {
     for (Version version : versions) {
-      if (!started.isDone()) {
+      if (!started.isDone() && !isAnotherProcessStarting()) {
         record(Slot.ATTEMPTED, null); // A write alone would keep a newer version.
         record(Slot.ATTEMPTED, version);
       }
@@ -263,6 +265,18 @@ final class EffectiveWatcher implements EffectiveWatch {
         return;
       }
     }
+  }
+
+  /**
+   * Returns whether another process is in the middle of a start from the cache. If not, this one
+   * holds the lock until its own start ends.
+   */
+  private boolean isAnotherProcessStarting() {
+    boolean isLocked = cache.tryLockAttempt();
+    if (started.isDone()) {
+      cache.unlockAttempt();
+    }
+    return !isLocked;
   }
 
   /** Gives an application that has started with older values the newest cached ones as a change. */
@@ -292,6 +306,7 @@ final class EffectiveWatcher implements EffectiveWatch {
 
   private @Nullable String offer(Version version) {
     EffectiveConfig config = version.config();
+    secretKeys.addFrom(config);
     boolean isStart = !ready.isDone() && !started.isDone();
     try {
       Unused unused =
@@ -337,7 +352,10 @@ final class EffectiveWatcher implements EffectiveWatch {
       boolean isBlamed =
           !running.contains(layer) || (carrier != null && carrier.item().equals(layer.item()));
       String failure = isBlamed ? rejection : null;
-      Verdict verdict = failure == null ? verdicts.of(layer) : Verdict.failed(failure);
+      Verdict verdict =
+          failure == null
+              ? secretKeys.removeFrom(verdicts.of(layer))
+              : Verdict.failed(secretKeys.redact(failure));
       Runnable report =
           () -> reports.report(this, cluster, layer.item(), layer.revision(), verdict);
       if (failure == null) {
@@ -366,6 +384,7 @@ final class EffectiveWatcher implements EffectiveWatch {
       record(Slot.ATTEMPTED, null);
       deferred.values().forEach(Runnable::run);
       deferred.clear();
+      cache.unlockAttempt();
     }
     if (skipped != null) {
       poll.repeat();
@@ -434,6 +453,9 @@ final class EffectiveWatcher implements EffectiveWatch {
     }
     mailbox.close();
     poll.close();
+    if (phase != Phase.EARLY) {
+      cache.unlockAttempt(); // After the early phase, the same start goes on with another watch.
+    }
     reports.forgetRestarts(this);
     onClose.accept(this);
     ready.completeExceptionally(new MusterException(MusterException.CLOSED, "The watch is closed"));

@@ -81,7 +81,10 @@ public final class InstanceSelector<T> {
         instance -> instance.standing().isKept());
   }
 
-  /** Returns whether a call failed because a connection could not be made. */
+  /**
+   * Returns whether a call failed because a connection could not be made. That does not prove that
+   * nothing was sent: an HTTP client that retries or follows redirects may connect several times.
+   */
   public static boolean isConnectFailure(Throwable failure) {
     return CallOutcome.of(failure) == CallOutcome.NOT_CONNECTED;
   }

@@ -139,26 +139,17 @@ final class LayerVerdicts {
     // The changed keys come first, because a long list is cut.
     List<String> overridden =
         latest.unused.overridden().stream()
-            .filter(key -> isDefinedIn(key, layer::equals))
+            .filter(key -> isDefinedIn(key, layer))
             .sorted()
             .sorted(Comparator.comparing(key -> !isChanged.test(key)))
             .toList();
     return new Verdict(
-        null,
-        !restart.isEmpty(),
-        overridden.stream().anyMatch(isChanged),
-        withoutSecrets(restart),
-        withoutSecrets(overridden));
+        null, !restart.isEmpty(), overridden.stream().anyMatch(isChanged), restart, overridden);
   }
 
-  /** A typing error can turn a secret value into part of a key. */
-  private List<String> withoutSecrets(List<String> keys) {
-    return keys.stream().filter(key -> !isDefinedIn(key, Layer::isSecret)).toList();
-  }
-
-  private boolean isDefinedIn(String key, Predicate<Layer> layers) {
+  private boolean isDefinedIn(String key, Layer layer) {
     Property property = latest.property(key);
-    return property != null && layers.test(property.layer());
+    return property != null && layer.equals(property.layer());
   }
 
   private static List<String> items(Stream<Layer> layers) {

@@ -53,10 +53,8 @@ class ClientNameTest {
     String name = ClientName.unique();
     assertEquals(name, ClientName.validate(name));
     assertNotEquals(name, ClientName.unique());
-    assertTrue(
-        ClientName.unique(null, "cart 7/".repeat(100)).startsWith("cart-7-cart-7-"), "the host");
+    assertTrue(ClientName.unique("cart 7/".repeat(100)).startsWith("cart-7-cart-7-"), "the host");
     ClientName.validate(ClientName.unique("cart 7/".repeat(100)));
-    assertTrue(ClientName.unique(null, "").startsWith("java-"));
   }
 
   @ParameterizedTest

@@ -269,4 +269,41 @@ class EffectiveWatchTest extends ClientFixture {
         MusterException.CLOSED,
         assertThrows(MusterException.class, () -> Futures.join(watch.ready())).code());
   }
+
+  private void respondWithSecret(String expectedEtag, long revision, String key) throws Exception {
+    String json =
+        """
+        {"layers":[{"item":"a.yaml","revision":%d,"secret":true}],"ignored":[],
+         "properties":[{"key":"%s","value":"","item":"a.yaml"}]}""";
+    respond(expectedEtag, FakeServer.json(200, revision, json.formatted(revision, key)));
+  }
+
+  @Test
+  void reportsNoKeyThatASecretHasHadInAnySpelling() throws Exception {
+    client.applyEffective(
+        EffectiveQuery.ofApp("cart"),
+        config ->
+            config.properties().containsKey("mail.password")
+                ? Set.of("mail.passwordHunter2", "mail.password-hunter2", "mail.password", "url")
+                : Set.of());
+    respondWithSecret(null, 7, "%prod.mail.passwordHunter2");
+    expectReport("revision=7");
+    respondWithSecret("\"7\"", 9, "mail.password");
+    server.respondTo(
+        request -> request.body().contains("\"restartKeys\":[\"url\"]"),
+        FakeServer.json(200, 1, "{}"));
+  }
+
+  @Test
+  void aRejectionNamesNoKeyOfASecret() throws Exception {
+    client.watchEffective(
+        EffectiveQuery.ofApp("cart"),
+        config -> {
+          throw new ConfigRejectedException("mail.passwordhunter2 is invalid");
+        });
+    respondWithSecret(null, 7, "mail.passwordHunter2");
+    server.respondTo(
+        request -> request.path().endsWith("invalid") && !request.path().contains("hunter2"),
+        FakeServer.json(200, 1, "{}"));
+  }
 }

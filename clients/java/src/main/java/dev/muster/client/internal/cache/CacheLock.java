@@ -66,7 +66,7 @@ public final class CacheLock {
     }
   }
 
-  private static boolean tryLock(FileChannel channel) throws IOException {
+  static boolean tryLock(FileChannel channel) throws IOException {
     try {
       FileLock lock = channel.tryLock();
       return lock != null;

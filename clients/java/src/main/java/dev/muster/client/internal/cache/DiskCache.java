@@ -49,6 +49,7 @@ public final class DiskCache {
   private static final String MAGIC_WITHOUT_CLUSTER = "muster-cache 1 ";
 
   private static final String SUFFIX = ".cache";
+  private static final String LOCK_SUFFIX = ".lock";
   private static final String TEMPORARY_PREFIX = "new-";
   private static final String TEMPORARY = ".tmp";
   private static final int SHA256_HEX_CHARS = 64;
@@ -64,6 +65,8 @@ public final class DiskCache {
 
   /** Changes to the directory share the read lock, so that {@link #close} can wait for them. */
   private final ReadWriteLock changes = new ReentrantReadWriteLock();
+
+  private final HeldLocks locks = new HeldLocks();
 
   private volatile boolean isClosed;
 
@@ -219,6 +222,18 @@ public final class DiskCache {
     }
   }
 
+  /**
+   * Locks a resource until it is unlocked, the cache is closed or the process ends. The lock is
+   * advisory. Returns false if another client holds it.
+   */
+  public boolean tryLock(String resource) {
+    return locks.tryLock(file(resource, LOCK_SUFFIX));
+  }
+
+  public void unlock(String resource) {
+    locks.unlock(file(resource, LOCK_SUFFIX));
+  }
+
   private void unlessClosed(Runnable change) {
     changes.readLock().lock();
     try {
@@ -233,6 +248,7 @@ public final class DiskCache {
   /** Waits for the writes in progress and ignores later ones, so the directory can be removed. */
   public void close(long timeoutMillis) {
     isClosed = true;
+    locks.close();
     try {
       if (changes.writeLock().tryLock(timeoutMillis, TimeUnit.MILLISECONDS)) {
         changes.writeLock().unlock();
@@ -274,7 +290,11 @@ public final class DiskCache {
   }
 
   private Path file(String resource) {
-    return directory.resolve(sha256(resource.getBytes(StandardCharsets.UTF_8)) + SUFFIX);
+    return file(resource, SUFFIX);
+  }
+
+  private Path file(String resource, String suffix) {
+    return directory.resolve(sha256(resource.getBytes(StandardCharsets.UTF_8)) + suffix);
   }
 
   private static byte[] encode(String resource, ResourceSnapshot snapshot) {
