@@ -354,6 +354,31 @@ RejectedItem:
   client: The first of them by name
   failure: The reason that this client reported
 
+ApplicationTraffic:
+  stepSeconds: The time that each point covers
+  points: Every step of the last hour, oldest first
+  processes: The processes that have sent counts in the last 90 seconds
+
+TrafficPoint:
+  at: The start of the step
+  total: The requests of all processes. Absent if this node has no counts for the step
+  withChange: During a canary or a retest, the requests of the processes that had the change
+  withoutChange: During a canary or a retest, the requests of the other processes
+
+ProcessTraffic:
+  client: The process's client name
+  seconds: The time that the figures cover. It is about a minute, or less after a change or a start
+  figures: The process's latest requests
+
+TrafficFigures:
+  requests: The number of requests
+  serverErrors: The requests that ended with a status of 500 or above
+  clientErrors: The requests that ended with a status from 400 to 499
+  perSecond: The rate of requests. Absent until every process has reported on the step
+  serverErrorShare: The share of server errors, from 0 to 1. Absent without requests
+  clientErrorShare: The share of client errors, from 0 to 1. Absent without requests
+  p90Millis: The 90th percentile of the time until the response starts, estimated from buckets and at most 10,000. Absent without requests
+
 ApplicationList, ApplicationDetail, Keys:
   truncated: Whether the search stopped at a limit, so that results may be missing
 

@@ -7,6 +7,8 @@ import dev.muster.config.controller.RolloutUpdates;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.traffic.Traffic;
+import dev.muster.config.traffic.TrafficRelay;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -25,8 +27,8 @@ import jakarta.inject.Singleton;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Creates the subscription registry, its cluster queries and the recorders of deliveries and
- * processes.
+ * Creates the subscription registry, its cluster queries and the recorders of deliveries, processes
+ * and request counts.
  */
 class SubscriberProducer {
   /** How long unwritten delivery records may delay a shutdown. */
@@ -86,6 +88,24 @@ class SubscriberProducer {
     ProcessRecorder recorder = ProcessRecorder.open(store);
     Presence.serve(peers, recorder, registry::connectedNames);
     return recorder;
+  }
+
+  @Produces
+  @Singleton
+  Traffic traffic(ReplicatedStore store) {
+    return new Traffic(store.clock());
+  }
+
+  /** Starts eagerly, because other nodes send their counts even if this one has no clients. */
+  @Produces
+  @Singleton
+  @Startup
+  TrafficRelay trafficRelay(Traffic traffic, Peers peers, ReplicatedStore store) {
+    return TrafficRelay.open(traffic, peers, store);
+  }
+
+  void close(@Disposes TrafficRelay relay) {
+    relay.close();
   }
 
   void close(@Disposes ProcessRecorder recorder) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses request headers and rejects malformed values. */
 public final class Headers {
   private static final String WANTS_EVENTS = Headers.class.getName() + ".wantsEvents";
+  private static final String WAIT_LIMIT = Headers.class.getName() + ".waitLimit";
 
   public static final String MIN_REVISION = "Muster-Min-Revision";
   public static final String LAST_EVENT_ID = "Last-Event-ID";
@@ -57,7 +58,13 @@ public final class Headers {
 
   /** Returns the seconds in {@code Prefer: wait=N}, capped at the limit, or 0 if absent. */
   public static int waitSeconds(RoutingContext context) {
-    return (int) Math.min(requestedSeconds(context), RequestLimits.WAIT_SECONDS_MAX);
+    int limit = context.get(WAIT_LIMIT, RequestLimits.WAIT_SECONDS_MAX);
+    return (int) Math.min(requestedSeconds(context), limit);
+  }
+
+  /** Lowers the limit of {@link #waitSeconds} for one request. */
+  public static void limitWait(RoutingContext context, int seconds) {
+    context.put(WAIT_LIMIT, seconds);
   }
 
   /**

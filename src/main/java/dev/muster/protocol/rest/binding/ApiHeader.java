@@ -21,6 +21,9 @@ public enum ApiHeader {
       ClientHeaders.NAME, "A unique client name, for subscriber lists, canaries and draining"),
   CLIENT_LABELS(
       ClientHeaders.LABELS, "The client's labels for canaries, for example `zone=a,tier=gold`"),
+  REQUEST_COUNTS(
+      CountsHeader.NAME,
+      "The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md"),
   SESSION_SECRET("Muster-Session-Secret", "The secret returned when the session was created"),
   SESSION_SECRET_IF_BOUND("Muster-Session-Secret", "Required if the request names a session"),
   SESSION_SECRET_UNLESS_FORCED(

@@ -12,6 +12,7 @@ import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
+import dev.muster.protocol.rest.binding.CountsHeader;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.WatchableEndpoints;
@@ -49,11 +50,17 @@ public class PollResource {
   private final BatchPollService polls;
   private final WatchableEndpoints watchable;
   private final ResponseCache cache;
+  private final CountsHeader counts;
 
-  PollResource(BatchPollService polls, WatchableEndpoints watchable, ResponseCache cache) {
+  PollResource(
+      BatchPollService polls,
+      WatchableEndpoints watchable,
+      ResponseCache cache,
+      CountsHeader counts) {
     this.polls = polls;
     this.watchable = watchable;
     this.cache = cache;
+    this.counts = counts;
   }
 
   @POST
@@ -68,7 +75,12 @@ public class PollResource {
               + " immediately with the updated revisions. Each of the `watches` is served like a"
               + " long poll of its path, and the first one to end ends the request.")
   @Performs(Action.BROWSE)
-  @Accepts({ApiHeader.PREFER, ApiHeader.CLIENT_NAME, ApiHeader.CLIENT_LABELS})
+  @Accepts({
+    ApiHeader.PREFER,
+    ApiHeader.CLIENT_NAME,
+    ApiHeader.CLIENT_LABELS,
+    ApiHeader.REQUEST_COUNTS
+  })
   @RequestBody(
       required = true,
       content =
@@ -76,6 +88,7 @@ public class PollResource {
   @Produces(HttpResult.JSON)
   @APIResponseSchema(PollResponse.PollResult.class)
   public Uni<HttpResult> poll(@BeanParam ReadParams read) {
+    counts.acceptWithPoll();
     Call call = call();
     RoutingContext context = context();
     ReadOptions options =

@@ -16,6 +16,7 @@ import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
+import dev.muster.protocol.rest.binding.CountsHeader;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
@@ -69,6 +70,7 @@ public class InstancesResource {
   private final RegistrationService registrations;
   private final DrainService drains;
   private final ResponseCache cache;
+  private final CountsHeader counts;
   private final ClusterClock clock;
 
   InstancesResource(
@@ -76,11 +78,13 @@ public class InstancesResource {
       RegistrationService registrations,
       DrainService drains,
       ResponseCache cache,
+      CountsHeader counts,
       ClusterClock clock) {
     this.catalog = catalog;
     this.registrations = registrations;
     this.drains = drains;
     this.cache = cache;
+    this.counts = counts;
     this.clock = clock;
   }
 
@@ -236,11 +240,14 @@ public class InstancesResource {
       summary = "Renew a lease and optionally report health; on 404, register again")
   @Performs(Action.INSTANCE_PUT)
   @Produces(HttpResult.JSON)
+  @Accepts(ApiHeader.REQUEST_COUNTS)
   @APIResponseSchema(LeaseRenewed.class)
   public Uni<HttpResult> renew(@BeanParam InstancePath path, @Nullable Heartbeat body) {
     var health = body == null ? null : HealthReport.of(body.status(), body.output());
+    InstanceKey key = path.key();
+    counts.acceptWithHeartbeat(key);
     return registrations
-        .renew(call(), path.key(), health)
+        .renew(call(), key, health)
         .map(result -> withLease(result, result.get().ttlSeconds()));
   }
 

@@ -8,12 +8,14 @@ import dev.muster.config.application.process.Processes;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.traffic.Traffic;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
+import dev.muster.service.config.traffic.ApplicationTraffic;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
@@ -27,7 +29,9 @@ import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +41,12 @@ public class ApplicationService {
   private final EffectiveConfigs configs;
   private final BlockingQueries queries;
   private final ReplicatedStore store;
+  private final Traffic traffic;
 
-  ApplicationService(EffectiveConfigs configs, BlockingQueries queries, ReplicatedStore store) {
+  ApplicationService(
+      EffectiveConfigs configs, BlockingQueries queries, ReplicatedStore store, Traffic traffic) {
     this.store = store;
+    this.traffic = traffic;
     this.configs = configs;
     this.queries = queries;
   }
@@ -99,6 +106,30 @@ public class ApplicationService {
               : Observation.of(version, () -> found)
                   .withFingerprint(() -> fingerprint(view.find(name, 0)));
         });
+  }
+
+  /** Returns the requests of an application, and of the processes that {@link #get} lists. */
+  public Uni<Versioned<ApplicationTraffic>> traffic(
+      Call call, String namespace, String name, ReadOptions options) {
+    Function<State, ApplicationTraffic> reader =
+        state -> {
+          NamespaceChecks.requireExists(state, namespace);
+          var view = new ApplicationView(call, state, namespace, configs, store.clock().millis());
+          ApplicationDetail found = view.find(name, state.revision());
+          if (found == null) {
+            throw unknown(name);
+          }
+          List<String> clients =
+              found.processes().stream()
+                  .map(ApplicationProcess::client)
+                  .filter(Objects::nonNull)
+                  .distinct()
+                  .toList();
+          return ApplicationTraffic.of(
+              traffic, new Traffic.Key(namespace, name), clients, store.clock());
+        };
+    return call.list(Addresses.configs(NamespaceChecks.requireName(namespace)))
+        .run(() -> queries.readOnWorker(call, options, reader));
   }
 
   private static MusterException unknown(String name) {

@@ -54,7 +54,10 @@ public interface Peers {
     MEMBERSHIP(28),
 
     /** Confirms the leader and its revision for a read without a log entry. */
-    READ_INDEX(29);
+    READ_INDEX(29),
+
+    /** The request counts that a node has received from processes. */
+    TRAFFIC(30);
 
     private final int number;
 

@@ -4,6 +4,7 @@ import static dev.muster.LimitsPage.number;
 import static dev.muster.LimitsPage.row;
 
 import dev.muster.LimitsPage;
+import dev.muster.config.traffic.TrafficLimits;
 import dev.muster.store.core.Limits;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +32,16 @@ class ProcessLimitsPageTest {
         row(
             "Applications with reads per namespace",
             number(ProcessLimits.READING_APPLICATIONS_MAX)),
+        row(
+            "Processes with request counts",
+            "%s, for %d minutes",
+            number(TrafficLimits.PROCESSES_MAX),
+            TimeUnit.MILLISECONDS.toMinutes(TrafficLimits.HISTORY_MILLIS)),
+        row(
+            "Applications with request counts",
+            "%s, for %d minutes",
+            number(TrafficLimits.APPLICATIONS_MAX),
+            TimeUnit.MILLISECONDS.toMinutes(TrafficLimits.CHART_MILLIS)),
         row("Processes or rejected items per response", number(ProcessLimits.LISTED_MAX)),
         row(
             "Applications that one rollout affects",

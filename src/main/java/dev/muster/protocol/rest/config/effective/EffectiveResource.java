@@ -12,6 +12,7 @@ import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
+import dev.muster.protocol.rest.binding.CountsHeader;
 import dev.muster.protocol.rest.binding.CurrentRequest;
 import dev.muster.protocol.rest.binding.MaxBytes;
 import dev.muster.protocol.rest.binding.Performs;
@@ -61,16 +62,19 @@ public class EffectiveResource {
   private final EffectiveService configs;
   private final ApplicationRules applicationRules;
   private final ResponseCache cache;
+  private final CountsHeader counts;
   private final ConfigServerSettings spring;
 
   EffectiveResource(
       EffectiveService configs,
       ApplicationRules applicationRules,
       ResponseCache cache,
+      CountsHeader counts,
       ConfigServerSettings spring) {
     this.applicationRules = applicationRules;
     this.configs = configs;
     this.cache = cache;
+    this.counts = counts;
     this.spring = spring;
   }
 
@@ -84,7 +88,7 @@ public class EffectiveResource {
       summary = "Get an application's effective configuration",
       description =
           "Merges the application's layers and resolves references. Supports long polling. A client that sends `Muster-Client` takes part in rollouts. See docs/guides/effective-configuration.md.")
-  @Accepts({ApiHeader.CLIENT_NAME, ApiHeader.CLIENT_LABELS})
+  @Accepts({ApiHeader.CLIENT_NAME, ApiHeader.CLIENT_LABELS, ApiHeader.REQUEST_COUNTS})
   @APIResponse(
       responseCode = "200",
       description = "The configuration",
@@ -144,6 +148,7 @@ public class EffectiveResource {
             .isPresent()) {
       throw MusterException.invalidParameter("as", "must be a JSON format in a batch poll");
     }
+    counts.acceptWithPoll();
     ReadOptions options = poll.options();
     var tracking = ConfigHttp.tracking(poll);
     Function<AppQuery, Uni<Versioned<Resolved<byte[]>>>> resolve =

@@ -1,0 +1,145 @@
+package dev.muster.config.traffic;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * One process's intervals in a fixed number of bytes. An interval is a row of variable-length
+ * numbers, with its times relative to the previous row, and usually takes 15 to 20 bytes. When the
+ * buffer is full, older intervals are merged and the oldest are dropped. Not thread-safe.
+ */
+final class IntervalBuffer {
+  private static final int CAPACITY_BYTES = 1_280;
+  private static final int TIMES = 4;
+  private static final int ROW_BYTES_MAX = 9 * (TIMES + RequestCounts.SIZE);
+
+  /** The full resolution, which the last minute and the time just before a change keep. */
+  private static final long FINE_MILLIS = 5_000;
+
+  private static final long RECENT_MILLIS = 60_000;
+  private static final long BEFORE_CHANGE_MILLIS = 30_000;
+
+  /** Elsewhere, a merged interval may be as long as its age divided by this number. */
+  private static final int AGE_DIVISOR = 3;
+
+  private final ByteBuffer rows = ByteBuffer.allocate(CAPACITY_BYTES);
+  private final long[] lastTimes = new long[TIMES];
+
+  void add(Interval interval) {
+    if (rows.remaining() < ROW_BYTES_MAX) {
+      compact();
+    }
+    write(interval);
+  }
+
+  void clear() {
+    rows.clear();
+    Arrays.fill(lastTimes, 0);
+  }
+
+  /** Returns the intervals, oldest first. */
+  List<Interval> toList() {
+    List<Interval> intervals = new ArrayList<>();
+    ByteBuffer in = rows.duplicate().flip();
+    long[] times = new long[TIMES];
+    long[] counts = new long[RequestCounts.SIZE];
+    while (in.hasRemaining()) {
+      Arrays.setAll(times, i -> times[i] + readNumber(in));
+      Arrays.setAll(counts, i -> readNumber(in));
+      intervals.add(
+          new Interval(times[0], times[1], times[2], times[3], RequestCounts.ofArray(counts)));
+    }
+    return intervals;
+  }
+
+  /** Frees enough room for several rows, so that most calls of {@link #add} only append. */
+  private void compact() {
+    Deque<Interval> kept = merged(toList());
+    while (!rewrite(kept)) {
+      kept.removeFirst();
+    }
+  }
+
+  private boolean rewrite(Collection<Interval> intervals) {
+    clear();
+    for (Interval interval : intervals) {
+      write(interval);
+      if (rows.remaining() < 2 * ROW_BYTES_MAX) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Merges neighbours from the newest backwards, but never across a change, a start or a gap. */
+  private static Deque<Interval> merged(List<Interval> intervals) {
+    Interval newest = intervals.get(intervals.size() - 1);
+    Deque<Interval> kept = new ArrayDeque<>(List.of(newest));
+    for (int i = intervals.size() - 2; i >= 0; i--) {
+      Interval older = intervals.get(i);
+      Interval newer = kept.getFirst();
+      if (newest.toMillis() - older.toMillis() > TrafficLimits.HISTORY_MILLIS) {
+        break;
+      }
+      boolean merges =
+          older.startedMillis() == newer.startedMillis()
+              && older.appliedMillis() == newer.appliedMillis()
+              && older.toMillis() == newer.fromMillis()
+              && newer.toMillis() - older.fromMillis() <= lengthMax(newer.toMillis(), newest);
+      kept.addFirst(merges ? join(older, kept.removeFirst()) : older);
+    }
+    return kept;
+  }
+
+  private static long lengthMax(long toMillis, Interval newest) {
+    long ageMillis = newest.toMillis() - toMillis;
+    long untilChangeMillis = newest.appliedMillis() - toMillis;
+    boolean precedesChange = untilChangeMillis >= 0 && untilChangeMillis < BEFORE_CHANGE_MILLIS;
+    return ageMillis < RECENT_MILLIS || precedesChange ? FINE_MILLIS : ageMillis / AGE_DIVISOR;
+  }
+
+  private static Interval join(Interval older, Interval newer) {
+    return new Interval(
+        older.startedMillis(),
+        older.appliedMillis(),
+        older.fromMillis(),
+        newer.toMillis(),
+        older.counts().plus(newer.counts()));
+  }
+
+  private void write(Interval row) {
+    long[] times = {row.startedMillis(), row.appliedMillis(), row.fromMillis(), row.toMillis()};
+    for (int i = 0; i < TIMES; i++) {
+      writeNumber(times[i] - lastTimes[i]);
+      lastTimes[i] = times[i];
+    }
+    for (long count : row.counts().toArray()) {
+      writeNumber(count);
+    }
+  }
+
+  /** Writes a zigzag varint, as Protocol Buffers does. */
+  private void writeNumber(long value) {
+    long rest = (value << 1) ^ (value >> 63);
+    for (; (rest & ~0x7FL) != 0; rest >>>= 7) {
+      rows.put((byte) (rest | 0x80));
+    }
+    rows.put((byte) rest);
+  }
+
+  private static long readNumber(ByteBuffer in) {
+    long value = 0;
+    for (int shift = 0; ; shift += 7) {
+      byte next = in.get();
+      value |= (next & 0x7FL) << shift;
+      if (next >= 0) {
+        return (value >>> 1) ^ -(value & 1);
+      }
+    }
+  }
+}

@@ -1,0 +1,26 @@
+package dev.muster.config.traffic;
+
+import java.util.concurrent.TimeUnit;
+
+/** The limits on the request counts in a node's memory. */
+public final class TrafficLimits {
+  /** The processes that have a history, on a heap of at least 2 GiB. */
+  public static final int PROCESSES_MAX = 50_000;
+
+  /** The applications that have a chart, on a heap of at least 2 GiB. */
+  public static final int APPLICATIONS_MAX = 5_000;
+
+  /** How long a process's intervals are kept, also after the process has ended. */
+  public static final long HISTORY_MILLIS = TimeUnit.MINUTES.toMillis(15);
+
+  /** How long an application's totals are kept. */
+  public static final long CHART_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+  /** The resolution of an application's totals. */
+  public static final long STEP_MILLIS = 15_000;
+
+  /** After this time without a report, a process is silent. It exceeds the longest poll. */
+  public static final long SILENCE_MILLIS = 90_000;
+
+  private TrafficLimits() {}
+}
