@@ -2222,6 +2222,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/traffic/{app}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get an application's requests, errors and latency in the last hour
+         * @description The counts are in the node's memory, so a restart leaves a gap. See docs/reference/request-counts.md.
+         */
+        get: operations["getTraffic"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/webhooks": {
         parameters: {
             query?: never;
@@ -2767,6 +2787,17 @@ export interface components {
             service?: string;
             /** @description `current`, `unknown`, `needs-restart`, `behind`, `rolling-out`, `rejecting` or `denied` */
             status: string;
+        };
+        ApplicationTraffic: {
+            /** @description Every step of the last hour, oldest first */
+            points: components["schemas"]["TrafficPoint"][];
+            /** @description The processes that have sent counts in the last 90 seconds */
+            processes: components["schemas"]["ProcessTraffic"][];
+            /**
+             * Format: int64
+             * @description The time that each point covers
+             */
+            stepSeconds: number;
         };
         Approval: {
             /** @description When the approval was given (RFC 3339) */
@@ -6333,6 +6364,17 @@ export interface components {
             /** @description `current`, `unknown`, `needs-restart`, `behind`, `rolling-out`, `rejecting` or `denied` */
             status: string;
         };
+        ProcessTraffic: {
+            /** @description The process's client name */
+            client: string;
+            /** @description The process's latest requests */
+            figures: components["schemas"]["TrafficFigures"];
+            /**
+             * Format: int64
+             * @description The time that the figures cover. It is about a minute, or less after a change or a start
+             */
+            seconds: number;
+        };
         Proclaimed: {
             /** @description The election's name */
             name: string;
@@ -8243,6 +8285,53 @@ export interface components {
             /** @description The tokens on this page, without their secrets */
             tokens: components["schemas"]["TokenInfo"][];
         };
+        TrafficFigures: {
+            /**
+             * Format: int64
+             * @description The requests that ended with a status from 400 to 499
+             */
+            clientErrors: number;
+            /**
+             * Format: double
+             * @description The share of client errors, from 0 to 1. Absent without requests
+             */
+            clientErrorShare?: number;
+            /**
+             * Format: int64
+             * @description The 90th percentile of the time until the response starts, estimated from buckets and at most 10,000. Absent without requests
+             */
+            p90Millis?: number;
+            /**
+             * Format: double
+             * @description The rate of requests. Absent until every process has reported on the step
+             */
+            perSecond?: number;
+            /**
+             * Format: int64
+             * @description The number of requests
+             */
+            requests: number;
+            /**
+             * Format: int64
+             * @description The requests that ended with a status of 500 or above
+             */
+            serverErrors: number;
+            /**
+             * Format: double
+             * @description The share of server errors, from 0 to 1. Absent without requests
+             */
+            serverErrorShare?: number;
+        };
+        TrafficPoint: {
+            /** @description The start of the step */
+            at: string;
+            /** @description The requests of all processes. Absent if this node has no counts for the step */
+            total?: components["schemas"]["TrafficFigures"];
+            /** @description During a canary or a retest, the requests of the processes that had the change */
+            withChange?: components["schemas"]["TrafficFigures"];
+            /** @description During a canary or a retest, the requests of the other processes */
+            withoutChange?: components["schemas"]["TrafficFigures"];
+        };
         Transfer: {
             /** @description The applications whose effective values change, as far as the caller may read them */
             applications: components["schemas"]["ApplicationChange"][];
@@ -8833,6 +8922,8 @@ export interface components {
         MIN_REVISION: number;
         /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
         PREFER: string;
+        /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md */
+        REQUEST_COUNTS: string;
         /** @description The secret returned when the session was created */
         SESSION_SECRET: string;
         /** @description Required if the request names a session */
@@ -12644,6 +12735,8 @@ export interface operations {
                 "Muster-Labels"?: components["parameters"]["CLIENT_LABELS"];
                 /** @description Delays the response until this node has applied the revision */
                 "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md */
+                "Muster-Requests"?: components["parameters"]["REQUEST_COUNTS"];
                 /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
                 Prefer?: components["parameters"]["PREFER"];
             };
@@ -17067,7 +17160,10 @@ export interface operations {
     renewLease: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md */
+                "Muster-Requests"?: components["parameters"]["REQUEST_COUNTS"];
+            };
             path: {
                 id: string;
                 namespace: string;
@@ -17681,6 +17777,44 @@ export interface operations {
             507: components["responses"]["Status507"];
         };
     };
+    getTraffic: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                app: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ApplicationTraffic"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
     listWebhooks: {
         parameters: {
             query?: {
@@ -17971,6 +18105,8 @@ export interface operations {
                 "Muster-Labels"?: components["parameters"]["CLIENT_LABELS"];
                 /** @description Delays the response until this node has applied the revision */
                 "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md */
+                "Muster-Requests"?: components["parameters"]["REQUEST_COUNTS"];
                 /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
                 Prefer?: components["parameters"]["PREFER"];
             };

@@ -68,6 +68,7 @@ class RolloutIT {
     clients.forEach(each -> each.thread.start());
     try {
       awaitDelivered(clients, "good");
+      assertCountsReachEveryNode();
       startRollout();
       Await.until(
           TIMEOUT,
@@ -102,6 +103,25 @@ class RolloutIT {
     clients.forEach(each -> logged.put(each.name, each.logged()));
     leaving.forEach(each -> logged.get(each.name).add(0, BEHIND));
     assertEquals(logged, deliveryStatus());
+  }
+
+  /** Any node may be the next leader, so each needs the counts that only one has received. */
+  private void assertCountsReachEveryNode() throws IOException {
+    client.put(anyNode(), SHOP + "/configs/till.yml", "a: 1").expect(201);
+    String[] headers = {
+      "Muster-Client", "till-1", "Muster-Requests", "shop 1 5000,44,41,0,0,0,0,0,0,0"
+    };
+    URI receiver = anyNode();
+    for (URI node : cluster.uris()) {
+      Await.until(
+          TIMEOUT,
+          () -> node + " has the counts",
+          () -> {
+            client.get(receiver, SHOP + "/effective/till", headers).expect(200);
+            JsonNode traffic = client.get(node, SHOP + "/traffic/till").json();
+            return traffic.at("/processes/0/figures/serverErrors").asInt() == 41;
+          });
+    }
   }
 
   /** Starts a rollout of the bad content to a percentage of the clients that report results. */

@@ -99,6 +99,13 @@ public final class Traffic implements RequestHistory {
     return history == null || !isRetained(history.lastMillis()) ? List.of() : history.intervals();
   }
 
+  /** Returns whether a history belongs to a process that still sends counts. */
+  public boolean isCurrent(List<Interval> history) {
+    return !history.isEmpty()
+        && clock.ageMillis(history.get(history.size() - 1).toMillis())
+            <= TrafficLimits.SILENCE_MILLIS;
+  }
+
   /** Returns every step of an application's last hour, oldest first. */
   public List<Chart.Step> chart(Key key) {
     Application application = find(key);

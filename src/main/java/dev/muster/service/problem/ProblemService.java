@@ -4,6 +4,7 @@ import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.traffic.Traffic;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
@@ -34,6 +35,7 @@ public class ProblemService {
   private final ClusterNodes nodes;
   private final EffectiveConfigs configs;
   private final Finding.AddOns addOns;
+  private final RequestProblems requests;
 
   /** Scans one state at a time, however many callers ask. Only it uses {@link #latest}. */
   private final Scheduler scanner = new Scheduler("muster-problems");
@@ -51,12 +53,14 @@ public class ProblemService {
       BlockingQueries queries,
       ClusterNodes nodes,
       EffectiveConfigs configs,
-      Finding.AddOns addOns) {
+      Finding.AddOns addOns,
+      Traffic traffic) {
     this.store = store;
     this.queries = queries;
     this.nodes = nodes;
     this.configs = configs;
     this.addOns = addOns;
+    this.requests = new RequestProblems(traffic, store.clock());
   }
 
   @PreDestroy
@@ -107,6 +111,7 @@ public class ProblemService {
       var data = new DataProblems(store, state);
       List<Finding> found = data.find(scan == null ? Map.of() : scan.waits);
       found.addAll(new AccessProblems(state, store.clock().millis()).find(configs));
+      found.addAll(requests.find(state));
       found.addAll(addOns.find(state));
       scan =
           new Scan(

@@ -124,7 +124,16 @@ public record ProblemView(Call call, State state) {
     if (at.kind().scope == Scope.ITEM) {
       detail = visibleIn(at).redact(detail);
     }
-    var fields = Map.of("namespace", at.namespace(), "subject", subject, "detail", detail);
+    var fields =
+        Map.of(
+            "namespace",
+            at.namespace(),
+            "subject",
+            subject,
+            "detail",
+            detail,
+            "items",
+            nameItems(at));
     return new ListedProblem(
         kind,
         at.kind().check,
@@ -136,6 +145,11 @@ public record ProblemView(Call call, State state) {
         applications(at).toList(),
         message(kind, fields),
         message(kind + ".remedy", fields));
+  }
+
+  private String nameItems(Finding at) {
+    String first = items(at).findFirst().orElse("a file that you may not read");
+    return at.items().size() > 1 ? first + " and other files" : first;
   }
 
   private static String message(String key, Map<String, String> fields) {

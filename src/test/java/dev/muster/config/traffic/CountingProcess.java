@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Counts requests as a client of the application {@code shop/cart} does. */
-final class CountingProcess {
+public final class CountingProcess {
   static final Traffic.Key CART = new Traffic.Key("shop", "cart");
 
   private final String client;
@@ -20,25 +20,25 @@ final class CountingProcess {
   Sender sender = new Sender("cart", true);
   Role role = Role.NONE;
 
-  CountingProcess(String client, ClusterClock clock) {
+  public CountingProcess(String client, ClusterClock clock) {
     this.client = client;
     this.clock = clock;
     this.startedMillis = clock.millis();
   }
 
-  void serve(long all, long failed) {
+  public void serve(long all, long failed) {
     serve(new RequestCounts(all, failed, 0, RequestCounts.NONE.slower()));
   }
 
-  void serve(RequestCounts more) {
+  public void serve(RequestCounts more) {
     counts = counts.plus(more);
   }
 
-  void applyChange() {
+  public void applyChange() {
     changes.add(now());
   }
 
-  Arrival report() {
+  public Arrival report() {
     int omitted = Math.max(0, changes.size() - RequestReport.CHANGES_MAX);
     var snapshots = Stream.concat(changes.stream().skip(omitted), Stream.of(now())).toList();
     var report = new RequestReport(CART.namespace(), startedMillis, snapshots);

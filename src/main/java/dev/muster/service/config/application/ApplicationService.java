@@ -125,8 +125,7 @@ public class ApplicationService {
                   .filter(Objects::nonNull)
                   .distinct()
                   .toList();
-          return ApplicationTraffic.of(
-              traffic, new Traffic.Key(namespace, name), clients, store.clock());
+          return ApplicationTraffic.of(traffic, new Traffic.Key(namespace, name), clients);
         };
     return call.list(Addresses.configs(NamespaceChecks.requireName(namespace)))
         .run(() -> queries.readOnWorker(call, options, reader));

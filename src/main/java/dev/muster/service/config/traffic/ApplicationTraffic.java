@@ -5,7 +5,6 @@ import dev.muster.config.traffic.Interval;
 import dev.muster.config.traffic.RequestCounts;
 import dev.muster.config.traffic.Traffic;
 import dev.muster.config.traffic.TrafficLimits;
-import dev.muster.store.replicated.ClusterClock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,14 +54,11 @@ public record ApplicationTraffic(
   }
 
   /** Describes an application, and those of the clients that are not silent. */
-  public static ApplicationTraffic of(
-      Traffic traffic, Traffic.Key key, List<String> clients, ClusterClock clock) {
+  public static ApplicationTraffic of(Traffic traffic, Traffic.Key key, List<String> clients) {
     List<ProcessTraffic> processes = new ArrayList<>();
     for (String client : clients) {
       List<Interval> history = traffic.of(key.namespace(), key.application(), client);
-      if (!history.isEmpty()
-          && clock.ageMillis(history.get(history.size() - 1).toMillis())
-              <= TrafficLimits.SILENCE_MILLIS) {
+      if (traffic.isCurrent(history)) {
         processes.add(ProcessTraffic.of(client, history));
       }
     }

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -145,6 +146,34 @@ class RequestCountsTest extends AccessFixture {
     } finally {
       threads.shutdownNow();
     }
+  }
+
+  @Test
+  void failuresSinceAChangeAreAProblemUntilTheRollback() {
+    start(admin);
+    String revision = write("/configs/till.yml", "a: 2").header("Muster-Revision");
+    poll(counting(admin, "90000,310,0,0,0,0,0,0,0,0 90001,354,41,0,0,0,0,0,0,0"), null);
+    String own =
+        "problems.findAll { it.kind == 'requests-failing' && it.namespace == '%s' }.summary"
+            .formatted(namespace);
+    Await.that("the problem is listed")
+        .untilAsserted(
+            () ->
+                problems(reader)
+                    .body(
+                        own,
+                        contains(
+                            containsString(
+                                "till.yml (revision " + revision + "): till failed 41 of 44"))));
+    problems(tokenWithGrant("read", "/namespaces/" + namespace + "/services/till"))
+        .body(own, contains(not(containsString("till.yml"))));
+
+    as(admin).post(base + "/rollback?revision=" + revision).then().statusCode(200);
+    problems(reader).body(own, empty());
+  }
+
+  private ValidatableResponse problems(String token) {
+    return as(token).get("/api/v1/problems").then();
   }
 
   private Response waitFor(RequestSpecification request, String etag) {

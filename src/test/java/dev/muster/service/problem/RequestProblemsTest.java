@@ -1,0 +1,190 @@
+package dev.muster.service.problem;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.config.application.process.ManualProcesses;
+import dev.muster.config.application.process.ProcessRecord.Identity;
+import dev.muster.config.application.process.ProcessRecord.Kind;
+import dev.muster.config.application.process.Reading;
+import dev.muster.config.change.ItemWriter;
+import dev.muster.config.item.Publication;
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.traffic.CountingProcess;
+import dev.muster.config.traffic.RequestCounts;
+import dev.muster.config.traffic.Traffic;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
+import dev.muster.store.replicated.ClusterClock;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.write.Precondition;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests when failing requests are blamed on a change, and when they are not. */
+class RequestProblemsTest {
+  private static final long MINUTE = 60_000;
+  private static final String OWN = "cart.yml";
+  private static final String SHARED = "application.yml";
+  private static final Precondition ANY = new Precondition.None();
+
+  private long now = 1_800_000_000_000L;
+  private final ClusterClock clock = () -> now;
+  private final LocalStore store = new LocalStore(() -> now, Runnable::run);
+  private final ItemWriter items = new ItemWriter(store);
+  private final Traffic traffic = new Traffic(clock);
+  private final RequestProblems problems = new RequestProblems(traffic, clock);
+  private final List<CountingProcess> running = new ArrayList<>();
+  private final Set<String> everBlamed = new HashSet<>();
+  private List<Finding> found = List.of();
+
+  @BeforeEach
+  void startTheApplication() {
+    for (Feature feature : Feature.values()) {
+      store.submitFromOtherNode(new Command.EnableFeature(feature));
+    }
+    new Namespaces(store).ensure("shop").join();
+    write(OWN);
+    write(SHARED);
+    start("cart-1", true);
+    run(3 * MINUTE, 0);
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  @Test
+  void warnsAfterOnePollAndForAnHour() {
+    long revision = change(OWN);
+    now += 30_000;
+    running.get(0).serve(44, 41);
+    traffic.record(running.get(0).report());
+    assertEquals(
+        List.of(
+            "(revision %d): cart failed 41 of 44 requests with the change, and 0 of 360 without it."
+                .formatted(revision)),
+        problems.find(store.local()).stream().map(Finding::detail).toList());
+
+    change(SHARED);
+    run(59 * MINUTE, 9);
+    assertEquals(1, found.size());
+    assertEquals(Set.of(OWN), everBlamed);
+    run(MINUTE, 9);
+    assertEquals(List.of(), found);
+  }
+
+  @Test
+  void endsWithARecoveryAndStaysAwayInALaterOutage() {
+    change(OWN);
+    run(MINUTE, 10);
+    assertEquals(1, found.size());
+    run(10_000, 0);
+    assertEquals(List.of(), found);
+    run(130_000, 0);
+    run(MINUTE, 10);
+    assertEquals(List.of(), found);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5000, 10", "60000, 10", "1200000, 2"})
+  void isQuietIfTheFailuresAreOlder(long millis, int failed) {
+    run(millis, failed);
+    change(OWN);
+    run(5 * MINUTE, failed);
+    assertEquals(Set.of(), everBlamed);
+  }
+
+  @Test
+  void isQuietIfTheFailuresBeginLaterOrTheItemIsNotRead() {
+    change(OWN);
+    run(3 * MINUTE, 0);
+    change("pay.yml");
+    run(MINUTE, 10);
+    assertEquals(Set.of(), everBlamed);
+  }
+
+  @Test
+  void blamesOnlyTheSecondOfTwoChanges() {
+    change(SHARED);
+    run(10_000, 0);
+    change(OWN);
+    run(MINUTE, 10);
+    assertEquals(Set.of(OWN), everBlamed);
+  }
+
+  @Test
+  void blamesADeletedFile() {
+    write("cart.properties");
+    run(MINUTE, 0);
+    items.delete("shop", "cart.properties", Publication.ANONYMOUS, ANY).join();
+    running.forEach(CountingProcess::applyChange);
+    run(MINUTE, 10);
+    assertEquals(Set.of("cart.properties"), everBlamed);
+  }
+
+  @Test
+  void blamesAValueThatActsAtTheNextStart() {
+    change(OWN);
+    run(30 * MINUTE, 0);
+    running.clear();
+    start("cart-2", true);
+    run(30_000, 10);
+    assertEquals(Set.of(OWN), everBlamed);
+  }
+
+  @Test
+  void ignoresASlowStartAndALaptop() {
+    change(OWN);
+    CountingProcess cold = start("cart-2", true);
+    cold.serve(new RequestCounts(500, 0, 0, Collections.nCopies(6, 500L)));
+    start("laptop", false).serve(500, 500);
+    run(MINUTE, 0);
+    assertEquals(Set.of(), everBlamed);
+  }
+
+  private CountingProcess start(String client, boolean mayRegister) {
+    var records = new ManualProcesses(store);
+    var identity = new Identity(client, "cart", "", "rest", Kind.OWN, Map.of(), mayRegister);
+    List.of(OWN, SHARED).forEach(item -> records.record("shop", identity, Reading.ofItem(item, 1)));
+    records.flush();
+    var process = new CountingProcess(client, clock);
+    running.add(process);
+    return process;
+  }
+
+  private long change(String item) {
+    write(item);
+    running.forEach(CountingProcess::applyChange);
+    return store.local().revision();
+  }
+
+  private void write(String item) {
+    items
+        .put("shop", item, "text/plain", Bytes.utf8("a: " + now), Publication.ANONYMOUS, ANY)
+        .join();
+  }
+
+  /** Every five seconds, lets each process fail some of ten requests, and scans for problems. */
+  private void run(long millis, int failed) {
+    for (long end = now + millis; now < end; ) {
+      now += 5_000;
+      for (CountingProcess each : running) {
+        each.serve(10, failed);
+        traffic.record(each.report());
+      }
+      found = problems.find(store.local());
+      found.forEach(problem -> everBlamed.addAll(problem.items()));
+    }
+  }
+}
