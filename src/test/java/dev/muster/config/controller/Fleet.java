@@ -210,8 +210,11 @@ final class Fleet implements AutoCloseable {
 
   /** Publishes an item directly, and returns the revision. */
   long publish(String item, Effect effect) {
+    return publish(item, content(effect));
+  }
+
+  long publish(String item, Content content) {
     now++;
-    Content content = content(effect);
     WriteResult result =
         new ItemWriter(store)
             .put(NS, item, content.type(), content.data(), Publication.ANONYMOUS, NONE)
@@ -302,6 +305,8 @@ final class Fleet implements AutoCloseable {
   Pod start(Pod pod) {
     seats.offer(pod.identity, pod.spec(), item -> true).join();
     pod.isUp = false;
+    pod.startup = null;
+    pod.readyMillis = now + pod.startupMillis;
     pod.revisions = new TreeMap<>();
     pods.add(pod);
     load(pod);
@@ -379,6 +384,13 @@ final class Fleet implements AutoCloseable {
   void tick(long millis) {
     now += millis;
     termMillis += millis;
+    for (Pod pod : List.copyOf(pods)) {
+      if (pod.startup != null && now >= pod.readyMillis) {
+        pod.startup.run();
+        pod.startup = null;
+        loadedRevision = 0; // It has yet to see what has changed during its start.
+      }
+    }
     processes.flush();
     List<Pod> watching = pods.stream().filter(pod -> pod.style != Style.READS_ONCE).toList();
     processes.reap(termMillis, watching.stream().map(Pod::client).toList());
@@ -391,6 +403,7 @@ final class Fleet implements AutoCloseable {
             state.tree().subtreeRevision(NamespaceNodes.configs(NS)));
     watching.stream()
         .filter(pod -> revision != loadedRevision || pod.revisions.isEmpty())
+        .filter(pod -> pod.startup == null)
         .forEach(this::load);
     loadedRevision = revision;
   }
@@ -456,9 +469,14 @@ final class Fleet implements AutoCloseable {
     pod.hasCanary = hasCanary;
     pod.affectedMillis = pod.isUp && effects.equals(pod.effects) ? pod.affectedMillis : now;
     pod.effects = effects;
+    pod.contents = contents;
     processes.record(NS, pod.identity, Reading.ofEffective(pod.spec(), revisions));
     news.forEach((item, revision) -> deliveries.recordSent(NS, item, pod.client(), 0, revision));
-    react(pod, news, contents);
+    if (now < pod.readyMillis) {
+      pod.startup = () -> react(pod, news, contents);
+    } else {
+      react(pod, news, contents);
+    }
   }
 
   private void react(Pod pod, Map<String, Long> news, List<Bytes> contents) {

@@ -5,6 +5,7 @@ import dev.muster.config.controller.Pod.Effect;
 import dev.muster.config.controller.Pod.Style;
 import dev.muster.config.rollout.MetricCheck;
 import dev.muster.config.rollout.RolloutSteps;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * Runs 30 applications in a {@link Fleet} as an orchestrator would, and lets them fail for reasons
@@ -36,25 +38,51 @@ final class HostileWorld {
   private final NavigableMap<Long, List<Runnable>> agenda = new TreeMap<>();
   private final Set<Pod> restarting = new HashSet<>();
 
+  /** The processes that run, but whose heartbeats are lost. */
+  private final Set<Pod> unheard = new HashSet<>();
+
+  private long prometheusDownUntilMillis;
+
   /** One application, with the processes that should run. */
   static final class Deployment {
     final String name;
     final Style style;
     final int size;
     final List<Pod> pods = new ArrayList<>();
-    boolean isDependencyDown;
 
-    /** The latest period in which all of its requests failed. */
-    long errorsFromMillis;
+    /** The mean load of its processes, and the share of it that always fails. */
+    double requestsPerSecond;
 
-    long errorsUntilMillis;
+    double errorShare;
+    long dependencyDownUntilMillis;
+    long scannedUntilMillis;
+
+    /** The periods in which all of its requests failed: their ends, by their starts. */
+    final NavigableMap<Long, Long> errorPeriods = new TreeMap<>();
+
+    /** Whether it has an outage that no change has caused. */
+    boolean isInTrouble;
+
+    /** When it last had a random fault of any kind. */
+    long faultMillis;
+
+    Harm harm;
+    Incident incident;
 
     Deployment(String name, Style style, int size) {
       this.name = name;
       this.style = style;
       this.size = size;
     }
+
+    @Override
+    public String toString() {
+      return "%s (%d %s, %.1f/s)".formatted(name, size, style, requestsPerSecond);
+    }
   }
+
+  /** A failure of all processes, which lasts until they are cured. */
+  record Incident(Effect effect, Predicate<Pod> isCured) {}
 
   HostileWorld(Fleet fleet, Random random) {
     this.fleet = fleet;
@@ -64,10 +92,16 @@ final class HostileWorld {
       var deployment =
           new Deployment("app" + i, STYLES.get((i + offset) % STYLES.size()), SIZES.get(i));
       deployment.pods.addAll(fleet.deploy(deployment.name, deployment.style, deployment.size));
+      deployment.pods.forEach(pod -> pod.slot = deployment.pods.indexOf(pod));
+      deployment.requestsPerSecond = between(100, 100_000) / 1e3;
+      deployment.errorShare = between(5, 300) / 1e4;
       deployments.add(deployment);
     }
     fleet.prometheus =
-        (namespace, url, query) -> CompletableFuture.completedFuture(errorRate(query));
+        (namespace, check, query) ->
+            fleet.now() < prometheusDownUntilMillis
+                ? CompletableFuture.failedFuture(new IOException("connection refused"))
+                : CompletableFuture.completedFuture(errorRate(query));
   }
 
   /** Returns the check whose query {@link #errorRate} understands. */
@@ -84,12 +118,17 @@ final class HostileWorld {
     }
     long window = RolloutSteps.parseDuration(fields[2]);
     long failing =
-        Math.min(fleet.now(), deployment.errorsUntilMillis)
-            - Math.max(fleet.now() - window, deployment.errorsFromMillis);
-    double background = (double) Math.max(0, failing) / window + random.nextDouble(0.005);
+        deployment.errorPeriods.entrySet().stream()
+            .mapToLong(
+                each ->
+                    Math.min(fleet.now(), each.getValue())
+                        - Math.max(fleet.now() - window, each.getKey()))
+            .filter(overlap -> overlap > 0)
+            .sum();
+    double background = (double) failing / window + 0.003;
     return deployment.pods.stream()
         .filter(pod -> fields[3].contains(pod.address + ":"))
-        .mapToDouble(pod -> pod.effects.contains(Effect.ERRORS) ? 1 : background)
+        .mapToDouble(pod -> Math.min(1, pod.extraErrorShare + background))
         .average();
   }
 
@@ -106,6 +145,22 @@ final class HostileWorld {
       supervise(deployment, running);
       injectFaults(deployment, millis);
     }
+    running.clear();
+    running.addAll(fleet.pods);
+    for (Deployment deployment : deployments) {
+      deployment.isInTrouble =
+          deployment.errorPeriods.values().stream().anyMatch(end -> end > fleet.now());
+      if (deployment.harm != null) {
+        deployment.harm.advance(running, millis);
+      }
+      deployment.pods.stream().filter(running::contains).forEach(pod -> update(deployment, pod));
+    }
+    if (happens(millis, 7 * DAY)) { // A third of the applications share a dependency.
+      startOutage(deployments.stream().filter(each -> random.nextInt(3) == 0).toList(), true);
+    }
+    if (happens(millis, DAY)) {
+      prometheusDownUntilMillis = fleet.now() + between(10 * SECOND, 10 * MINUTE);
+    }
     if (happens(millis, DAY / 4)) {
       fleet.runWithoutQuorum(5 * SECOND);
       fleet.electLeader();
@@ -115,36 +170,130 @@ final class HostileWorld {
   private void injectFaults(Deployment deployment, long millis) {
     Pod pod = deployment.pods.get(random.nextInt(deployment.pods.size()));
     long processMillis = millis * deployment.pods.size();
-    if (happens(processMillis, 2 * DAY) && fleet.pods.remove(pod)) {
-      after(10 * SECOND, () -> fleet.expireLease(pod));
+    if (strikes(deployment, processMillis, 2 * DAY)) {
+      kill(pod);
     }
-    if (happens(processMillis, 2 * DAY)) {
-      setUnready(pod, true);
-      after(between(5 * SECOND, 2 * MINUTE), () -> setUnready(pod, deployment.isDependencyDown));
+    if (strikes(deployment, processMillis, 2 * DAY)) {
+      pod.unreadyUntilMillis = watchUntil(between(5 * SECOND, 2 * MINUTE));
     }
-    if (happens(processMillis, 7 * DAY)) {
-      fleet.expireLease(pod); // Its heartbeats are lost, but it runs.
-      after(between(5 * SECOND, MINUTE), () -> setUnready(pod, deployment.isDependencyDown));
+    if (strikes(deployment, processMillis, 7 * DAY)
+        && pod.isUp
+        && fleet.pods.contains(pod)
+        && unheard.add(pod)) {
+      fleet.expireLease(pod);
+      after(
+          between(5 * SECOND, MINUTE),
+          () -> {
+            unheard.remove(pod);
+            if (pod.isUp && fleet.pods.contains(pod)) {
+              fleet.setUnready(pod, pod.isUnready);
+            }
+          });
     }
-    if (happens(millis, 7 * DAY)) {
-      long duration = between(10 * SECOND, 15 * MINUTE);
-      failRequests(deployment, duration);
-      setDependencyDown(deployment, true);
-      after(duration, () -> setDependencyDown(deployment, false));
+    if (strikes(deployment, millis, 7 * DAY)) {
+      startOutage(List.of(deployment), true);
     }
-    if (happens(millis, DAY) && !deployment.isDependencyDown) {
-      failRequests(deployment, between(5 * SECOND, MINUTE));
+    if (strikes(deployment, millis, DAY)) {
+      startOutage(List.of(deployment), false);
     }
-    if (happens(millis, DAY)) {
+    if (strikes(deployment, millis, DAY)) {
+      deployment.scannedUntilMillis = watchUntil(between(10 * SECOND, 5 * MINUTE));
+    }
+    if (strikes(deployment, millis, DAY)) {
       replaceInBatches(deployment, List.copyOf(deployment.pods));
     }
-    if (happens(millis, 14 * DAY)) {
+    if (strikes(deployment, millis, 14 * DAY)) {
       startBadBuild(
           deployment, fleet.create(deployment.name, deployment.style), 1 + random.nextInt(10));
     }
-    if (deployment.size > 3 && happens(millis, DAY / 4)) {
+    if (deployment.size > 3 && strikes(deployment, millis, DAY / 4)) {
       autoscale(deployment);
     }
+  }
+
+  private boolean strikes(Deployment deployment, long millis, long meanIntervalMillis) {
+    boolean strikes = happens(millis, meanIntervalMillis);
+    deployment.faultMillis =
+        strikes || deployment.isInTrouble ? fleet.now() : deployment.faultMillis;
+    return strikes;
+  }
+
+  /**
+   * Fails all requests, either briefly or because a dependency is down, which also fails the health
+   * checks. Three outages in ten come back.
+   */
+  private void startOutage(List<Deployment> victims, boolean isDependencyDown) {
+    long duration =
+        isDependencyDown ? between(10 * SECOND, 15 * MINUTE) : between(5 * SECOND, MINUTE);
+    long endMillis = watchUntil(duration);
+    for (Deployment victim : victims) {
+      victim.errorPeriods.put(fleet.now(), endMillis);
+      if (isDependencyDown) {
+        victim.dependencyDownUntilMillis = endMillis;
+      }
+    }
+    if (random.nextInt(10) < 3) {
+      after(
+          duration + between(20 * SECOND, 5 * MINUTE),
+          () -> startOutage(victims, isDependencyDown));
+    }
+  }
+
+  /** Returns the end of a fault, around which time passes in small steps. */
+  private long watchUntil(long millis) {
+    after(millis, () -> after(25 * SECOND, () -> {}));
+    return fleet.now() + millis;
+  }
+
+  private void kill(Pod pod) {
+    if (fleet.pods.remove(pod) && pod.isUp) {
+      after(10 * SECOND, () -> fleet.expireLease(pod));
+    }
+  }
+
+  /** Gives a running process the health and the requests that follow from all current faults. */
+  private void update(Deployment deployment, Pod pod) {
+    Harm harm = deployment.harm;
+    Incident incident = deployment.incident;
+    Predicate<Effect> isHarmed = effect -> harm != null && harm.causes(effect, pod);
+    Effect uncured = incident == null || incident.isCured.test(pod) ? Effect.GOOD : incident.effect;
+    if (fleet.now() < deployment.dependencyDownUntilMillis
+        || uncured == Effect.WRONG_PASSWORD
+        || isHarmed.test(Effect.WRONG_PASSWORD)) {
+      pod.unreadyUntilMillis =
+          Math.max(pod.unreadyUntilMillis, fleet.now() + between(SECOND, 30 * SECOND));
+    }
+    boolean wasUnready = pod.isUnready;
+    pod.isUnready = fleet.now() < pod.unreadyUntilMillis;
+    if (pod.isUnready != wasUnready && pod.isUp && !unheard.contains(pod)) {
+      fleet.setUnready(pod, pod.isUnready);
+    }
+    boolean failsAll = uncured == Effect.ERRORS || pod.effects.contains(Effect.ERRORS);
+    pod.extraErrorShare = isHarmed.test(Effect.ERRORS) ? harm.errorShare : failsAll ? 1 : 0;
+    updateLoad(deployment, pod);
+    if (isHarmed.test(Effect.KILLS)) {
+      kill(pod);
+    } else if (isHarmed.test(Effect.EXITS)) {
+      fleet.stop(pod);
+    }
+  }
+
+  /**
+   * The load differs fourfold between processes, and users leave one that fails. A scanner adds two
+   * requests a second, and a process is slow for its first 40 s.
+   */
+  private void updateLoad(Deployment deployment, Pod pod) {
+    double failing =
+        deployment.isInTrouble ? 1 : Math.min(1, deployment.errorShare + pod.extraErrorShare);
+    double users =
+        deployment.requestsPerSecond
+            * (0.5 + pod.slot % 4 * 0.5)
+            * (pod.isUnready ? 0.01 : 1 - 0.8 * failing);
+    double scans = fleet.now() < deployment.scannedUntilMillis ? 2 : 0;
+    pod.requestsPerSecond = pod.style == Style.OWN ? users + scans : 0;
+    pod.serverErrorShare = failing * users / (users + scans);
+    pod.clientErrorShare = (scans + 0.02 * (1 - failing) * users) / (users + scans);
+    pod.latencyMillis = fleet.now() - pod.readyMillis < 40 * SECOND ? 1_500 : 20;
   }
 
   /** Ends the processes whose liveness probe fails, and restarts those that have ended. */
@@ -177,12 +326,14 @@ final class HostileWorld {
   private void replace(Deployment deployment, Pod pod, Pod next) {
     fleet.stop(pod);
     if (deployment.pods.remove(pod)) {
+      next.slot = pod.slot;
       start(deployment, next);
     }
   }
 
   private void start(Deployment deployment, Pod pod) {
-    pod.isUnready = deployment.isDependencyDown;
+    pod.startupMillis = between(5 * SECOND, 45 * SECOND);
+    after(pod.startupMillis, () -> {});
     deployment.pods.add(fleet.start(pod));
   }
 
@@ -208,27 +359,13 @@ final class HostileWorld {
     boolean grows = deployment.pods.size() < deployment.size;
     for (int i = 0; i < deployment.size / 4; i++) {
       if (grows) {
-        start(deployment, fleet.create(deployment.name, deployment.style));
+        Pod added = fleet.create(deployment.name, deployment.style);
+        added.slot = deployment.pods.stream().mapToInt(pod -> pod.slot).max().orElseThrow() + 1;
+        start(deployment, added);
       } else {
         fleet.stop(deployment.pods.remove(random.nextInt(deployment.pods.size())));
       }
     }
-  }
-
-  private void setDependencyDown(Deployment deployment, boolean isDown) {
-    deployment.isDependencyDown = isDown;
-    deployment.pods.forEach(pod -> setUnready(pod, isDown));
-  }
-
-  private void setUnready(Pod pod, boolean isUnready) {
-    if (fleet.pods.contains(pod)) {
-      fleet.setUnready(pod, isUnready);
-    }
-  }
-
-  private void failRequests(Deployment deployment, long millis) {
-    deployment.errorsFromMillis = fleet.now();
-    deployment.errorsUntilMillis = fleet.now() + millis;
   }
 
   void after(long millis, Runnable action) {

@@ -4,6 +4,7 @@ import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.store.core.Bytes;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,6 +70,33 @@ final class Pod {
 
   /** When it last received a configuration with other effects. */
   long affectedMillis;
+
+  /** The files that it last received. */
+  List<Bytes> contents = List.of();
+
+  /** How long its start takes. */
+  long startupMillis;
+
+  /** The rest of its start, which is due at {@link #readyMillis}; null once that is done. */
+  Runnable startup;
+
+  long readyMillis;
+
+  /** Its place in its deployment, which its successor inherits. */
+  int slot;
+
+  /** Until when it is unready in a {@link HostileWorld}. */
+  long unreadyUntilMillis;
+
+  /** The requests that it serves. A process without any sends no counts. */
+  double requestsPerSecond;
+
+  double serverErrorShare;
+  double clientErrorShare;
+  long latencyMillis;
+
+  /** The share of server errors that is due to a change or an incident. */
+  double extraErrorShare;
 
   Pod(String application, String profile, Style style, int number, Map<String, String> labels) {
     this.application = application;

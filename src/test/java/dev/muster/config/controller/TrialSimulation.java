@@ -4,27 +4,29 @@ import static dev.muster.config.controller.HostileWorld.MINUTE;
 import static dev.muster.config.controller.HostileWorld.SECOND;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.controller.HostileWorld.Deployment;
 import dev.muster.config.controller.Pod.Effect;
 import dev.muster.config.controller.Pod.Style;
 import dev.muster.config.history.Releases;
-import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Bake;
+import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.store.core.State;
+import dev.muster.config.rollout.Roster;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,16 +54,24 @@ final class TrialSimulation implements AutoCloseable {
     GOOD_PUBLISHED,
     /** It halted, or still waited when the patience ran out. */
     GOOD_STOPPED,
-    /** It stayed published, but {@code rollout.rollback_failed} called a person. */
+    /** It stayed published, but its bake time called a person. */
     GOOD_ALERTED,
     GOOD_ROLLED_BACK,
-    BAD_COMMIT_STOPPED,
-    BAD_COMMIT_PUBLISHED,
-    BAD_WRITE_ROLLED_BACK,
-    BAD_WRITE_ALERTED,
-    BAD_WRITE_KEPT,
-    /** No process ran the bad value while its dependencies worked. */
-    BAD_UNTRIED
+    FIX_KEPT,
+    /** It was taken from a process although only its incident made the application fail. */
+    FIX_WITHDRAWN,
+    BAD_HALTED,
+    /** Its rollout still waited when the patience ran out. */
+    BAD_WAITING,
+    /** A canary still had it after the whole application had been down for 90 s. */
+    BAD_KEPT_BY_CANARY,
+    BAD_ROLLED_BACK,
+    /** Its bake time ended as failed or unverified. */
+    BAD_ALERTED,
+    /** Its bake time passed although its harm was {@linkplain Harm#isEvident evident}. */
+    BAD_PASSED,
+    /** Its bake time passed while there was nothing to see. */
+    BAD_UNSEEN
   }
 
   private final long seed;
@@ -83,29 +93,87 @@ final class TrialSimulation implements AutoCloseable {
     this.score = score;
     this.world = new HostileWorld(fleet, random);
     this.source = new SimulatedSource(fleet, true);
-    fleet.run(10 * SECOND);
+    pause(5 * MINUTE);
     fleet.configure(ChangeRule.Update.NONE, plan);
   }
 
-  /** Makes 100 good changes, and then a bad one to each of ten applications. */
+  /**
+   * Makes 100 good changes, a bad one to the shared file, and then a bad one to each of ten
+   * applications while three others fix an incident.
+   */
   void run() {
     for (int i = 0; i < 10; i++) {
-      attempts.add(new Attempt(null, goodEffect(random), random.nextInt(4) == 0));
+      startGood(null);
       settle();
       if (i % 3 == 1) {
-        world.deployments.forEach(
-            each -> attempts.add(new Attempt(each, goodEffect(random), random.nextInt(4) == 0)));
+        world.deployments.forEach(this::startGood);
         settle();
       }
     }
+    runBadChanges();
+  }
+
+  void runBadChanges() {
     List<Deployment> victims = new ArrayList<>(world.deployments);
     Collections.shuffle(victims, random);
-    victims
-        .subList(0, 10)
-        .forEach(
-            each ->
-                attempts.add(new Attempt(each, harm(random, each.style), random.nextBoolean())));
+    Effect shared =
+        Stream.generate(() -> harm(random, victims.get(0).style))
+            .filter(each -> !Harm.actsOnLoad(each))
+            .findFirst()
+            .orElseThrow();
+    startBad(null, victims.remove(0), shared);
     settle();
+    victims.stream()
+        .skip(10)
+        .filter(each -> each.style != Style.JOB)
+        .limit(3)
+        .forEach(this::startIncident);
+    victims.subList(0, 10).forEach(each -> startBad(each, each, harm(random, each.style)));
+    pause(5 * MINUTE);
+    settle();
+  }
+
+  /** Commits a change that fails a fifth of the requests to each application that counts them. */
+  void runFailingRequests() {
+    List<Deployment> victims =
+        world.deployments.stream().filter(each -> each.style == Style.OWN).toList();
+    // The least loaded process gets half of this.
+    victims.forEach(each -> each.requestsPerSecond = Math.max(2, each.requestsPerSecond));
+    pause(5 * MINUTE);
+    for (Deployment victim : victims) {
+      Content content = fleet.content(Effect.GOOD);
+      victim.harm = new Harm(victim, content.data(), Effect.ERRORS, Harm.Shape.IMMEDIATE, 0, 0.2);
+      attempts.add(new Attempt(victim, content, victim.harm, false));
+    }
+    settle();
+  }
+
+  private void startGood(@Nullable Deployment owner) {
+    attempts.add(
+        new Attempt(owner, fleet.content(goodEffect(random)), null, random.nextInt(4) == 0));
+  }
+
+  private void startBad(@Nullable Deployment owner, Deployment victim, Effect effect) {
+    Content content = fleet.content(Harm.actsOnLoad(effect) ? effect : Effect.GOOD);
+    victim.harm = Harm.random(random, victim, content.data(), effect);
+    attempts.add(new Attempt(owner, content, victim.harm, random.nextBoolean()));
+  }
+
+  /** The fix follows after one to four minutes, and cures a process within two more. */
+  private void startIncident(Deployment victim) {
+    Content fix = fleet.content(Effect.GOOD);
+    long cureMillis = random.nextLong(2 * MINUTE);
+    Map<Pod, Long> fixedMillis = new HashMap<>();
+    victim.incident =
+        new HostileWorld.Incident(
+            random.nextBoolean() ? Effect.ERRORS : Effect.WRONG_PASSWORD,
+            pod ->
+                pod.contents.contains(fix.data())
+                    && fleet.now() - fixedMillis.computeIfAbsent(pod, first -> fleet.now())
+                        >= cureMillis);
+    world.after(
+        random.nextLong(MINUTE, 4 * MINUTE),
+        () -> attempts.add(new Attempt(victim, fix, null, random.nextBoolean())));
   }
 
   static Effect goodEffect(Random random) {
@@ -123,52 +191,63 @@ final class TrialSimulation implements AutoCloseable {
 
   private void settle() {
     while (!attempts.isEmpty()) {
-      world.tick(attempts.stream().anyMatch(Attempt::isBad));
-      List<String> events = fleet.takeEvents();
-      attempts.removeIf(attempt -> attempt.hasEnded(events));
+      tick();
     }
+  }
+
+  private void pause(long millis) {
+    for (long end = fleet.now() + millis; fleet.now() < end; ) {
+      tick();
+    }
+  }
+
+  private void tick() {
+    world.tick(attempts.stream().anyMatch(each -> each.harm != null || each.isFix));
+    List<String> events = fleet.takeEvents();
+    attempts.removeIf(attempt -> attempt.hasEnded(events));
   }
 
   /** One change, from its start until its fate is known. */
   private final class Attempt {
     private final @Nullable Deployment owner;
+    private final @Nullable Harm harm;
     private final String item;
-    private final Effect effect;
-    private final boolean isDirect;
+    private final boolean isFix;
     private final long startMillis = fleet.now();
     private final List<String> events = new ArrayList<>();
     private long restartedMillis = fleet.now() - 80 * SECOND;
-    private boolean hasHarmed;
+    private long keptMillis = fleet.now();
+    private String account = "";
 
     /** Changes an application's file or, without an owner, the shared one. */
-    Attempt(@Nullable Deployment owner, Effect effect, boolean isDirect) {
+    Attempt(@Nullable Deployment owner, Content content, @Nullable Harm harm, boolean isDirect) {
       this.owner = owner;
+      this.harm = harm;
       this.item = (owner == null ? "application" : owner.name) + ".yml";
-      this.effect = effect;
-      this.isDirect = isDirect;
+      this.isFix = owner != null && owner.incident != null;
       if (isDirect) {
-        fleet.publish(item, effect);
+        fleet.publish(item, content);
       } else {
-        source.commit(item, fleet.content(effect));
+        source.commit(item, content);
         assertNotNull(Rollouts.find(fleet.store.local(), Fleet.NS, item), this::toString);
       }
     }
 
-    boolean isBad() {
-      return HARMS.contains(effect);
-    }
-
     boolean hasEnded(List<String> newEvents) {
       newEvents.stream().filter(event -> event.contains(" " + item)).forEach(events::add);
-      if (isBad()) {
-        observeHarm();
+      if (harm != null) {
+        redeploySlowly();
       }
-      Fate fate = fate();
+      Rollout rollout = Rollouts.find(fleet.store.local(), Fleet.NS, item);
+      Fate fate = rollout == null ? fate(fleet.bake(item)) : fate(rollout);
       if (fate == null) {
         return false;
       }
-      score.accept(fate, toString());
-      if (fate == Fate.GOOD_STOPPED || fate == Fate.GOOD_ROLLED_BACK) {
+      score.accept(isFix && fate != Fate.FIX_WITHDRAWN ? Fate.FIX_KEPT : fate, toString());
+      if (harm != null) {
+        harm.victim.harm = null;
+      }
+      if (rollout != null || Releases.latest(fleet.store.local(), Fleet.NS, item).isRollback()) {
         // The team reverts its commit, so that later ones do not wait for it.
         source.commit(item, Content.of(Configs.find(fleet.store.local(), Fleet.NS, item)));
       }
@@ -179,65 +258,80 @@ final class TrialSimulation implements AutoCloseable {
      * A value that acts only at a start meets a slow deployment, which replaces broken pods first.
      * It does not replace a healthy pod that has only just started.
      */
-    private void observeHarm() {
-      boolean failsAtStart =
-          effect == Effect.CRASH_AT_START
-              || (effect == Effect.WRONG_TYPE && owner.style.kind != Kind.OWN);
-      List<Pod> harmed =
-          owner.pods.stream()
-              .filter(pod -> pod.effects.contains(effect) && !(failsAtStart && pod.isUp))
-              .toList();
-      hasHarmed |= harmed.stream().anyMatch(pod -> !pod.isUnready && (isDirect || pod.hasCanary));
-      if ((failsAtStart || owner.style == Style.READS_ONCE)
-          && fleet.now()
-                  - Math.max(
-                      restartedMillis,
-                      harmed.isEmpty() && !failsAtStart ? owner.pods.get(0).affectedMillis : 0)
-              >= 100 * SECOND) {
+    private void redeploySlowly() {
+      List<Pod> pods = harm.victim.pods;
+      Pod next =
+          pods.stream()
+              .filter(
+                  pod ->
+                      harm.failsStarts()
+                          ? harm.isHeldBy(pod) && !pod.isUp
+                          : harm.causes(harm.effect, pod) && harm.isHeldBy(pod))
+              .findFirst()
+              .orElse(pods.get(0));
+      long sinceMillis = Math.max(restartedMillis, harm.failsStarts() ? 0 : next.readyMillis);
+      if ((harm.failsStarts() || harm.victim.style == Style.READS_ONCE)
+          && fleet.now() - sinceMillis >= 100 * SECOND) {
         restartedMillis = fleet.now();
-        world.replace(owner, (harmed.isEmpty() ? owner.pods : harmed).get(0));
+        world.replace(harm.victim, next);
       }
     }
 
-    private @Nullable Fate fate() {
-      State state = fleet.store.local();
-      Rollout rollout = Rollouts.find(state, Fleet.NS, item);
+    private boolean isFixWithdrawn(Roster roster) {
+      account = roster.account();
+      return isFix && roster.has(Phase.WITHDRAWN) && owner.faultMillis < startMillis - MINUTE;
+    }
+
+    private @Nullable Fate fate(Rollout rollout) {
+      if (isFixWithdrawn(rollout.roster())) {
+        return Fate.FIX_WITHDRAWN;
+      }
       boolean isOverdue = fleet.now() - startMillis > PATIENCE_MILLIS;
-      if (rollout != null) {
-        Fate stopped = isBad() ? Fate.BAD_COMMIT_STOPPED : Fate.GOOD_STOPPED;
-        return rollout.isHalted() || isOverdue ? stopped : null;
+      if (harm == null) {
+        return rollout.isHalted() || isOverdue ? Fate.GOOD_STOPPED : null;
+      } else if (rollout.isHalted()) {
+        return Fate.BAD_HALTED;
       }
-      if (isBad() && !isDirect) {
-        return hasHarmed ? Fate.BAD_COMMIT_PUBLISHED : Fate.BAD_UNTRIED;
+      boolean isServed =
+          harm.victim.pods.stream()
+              .map(Pod::client)
+              .anyMatch(rollout.roster().canaries()::containsKey);
+      keptMillis = isServed ? keptMillis : fleet.now();
+      boolean isTotal = harm.effect != Effect.ERRORS || harm.errorShare == 1;
+      if (isTotal && Math.min(harm.downMillis(), fleet.now() - keptMillis) >= 90 * SECOND) {
+        return Fate.BAD_KEPT_BY_CANARY;
       }
-      Release latest = Releases.latest(state, Fleet.NS, item);
-      if (latest.isRollback()) {
-        return isBad() ? Fate.BAD_WRITE_ROLLED_BACK : Fate.GOOD_ROLLED_BACK;
+      return isOverdue ? Fate.BAD_WAITING : null;
+    }
+
+    private @Nullable Fate fate(Bake bake) {
+      if (bake.outcome() == Bake.Outcome.BAKING) {
+        return isFixWithdrawn(bake.roster()) ? Fate.FIX_WITHDRAWN : null;
       }
-      if (fleet.bake(item).outcome() == Bake.Outcome.BAKING) {
-        return null;
+      account = bake.verdict();
+      boolean hasPassed = bake.outcome() == Bake.Outcome.PASSED;
+      if (bake.outcome() == Bake.Outcome.ROLLED_BACK) {
+        return harm == null ? Fate.GOOD_ROLLED_BACK : Fate.BAD_ROLLED_BACK;
+      } else if (harm == null) {
+        boolean hasAlerted =
+            events.stream().anyMatch(event -> event.startsWith("rollout.rollback_failed"));
+        return hasPassed && !hasAlerted ? Fate.GOOD_PUBLISHED : Fate.GOOD_ALERTED;
+      } else if (!hasPassed) {
+        return Fate.BAD_ALERTED;
       }
-      boolean hasAlerted =
-          events.stream().anyMatch(event -> event.startsWith("rollout.rollback_failed"));
-      if (!isBad()) {
-        return hasAlerted ? Fate.GOOD_ALERTED : Fate.GOOD_PUBLISHED;
-      }
-      if (!hasHarmed) {
-        return Fate.BAD_UNTRIED;
-      }
-      return hasAlerted ? Fate.BAD_WRITE_ALERTED : Fate.BAD_WRITE_KEPT;
+      return harm.isEvident() ? Fate.BAD_PASSED : Fate.BAD_UNSEEN;
     }
 
     @Override
     public String toString() {
-      String readers = owner == null ? "all" : owner.size + " " + owner.style;
-      return "seed %d: %s in %s for %s %s"
+      return "seed %d, %s, %s, %d s: %s %s"
           .formatted(
               seed,
-              effect,
               item,
-              readers,
-              events.subList(Math.max(0, events.size() - 2), events.size()));
+              harm == null ? owner : harm,
+              (fleet.now() - startMillis) / SECOND,
+              events.subList(Math.max(0, events.size() - 1), events.size()),
+              account);
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,14 +22,14 @@ class TrialSimulationTest {
   private static final long FIRST_SEED = Long.getLong("muster.seed", 1);
   private static final int SEEDS = Integer.getInteger("muster.trial.seeds", 3);
   private static final Set<Fate> RIGHT =
-      Set.of(Fate.GOOD_PUBLISHED, Fate.BAD_COMMIT_STOPPED, Fate.BAD_WRITE_ROLLED_BACK);
+      Set.of(Fate.GOOD_PUBLISHED, Fate.FIX_KEPT, Fate.BAD_HALTED, Fate.BAD_ROLLED_BACK);
 
   private final Map<Fate, Integer> score = new EnumMap<>(Fate.class);
 
-  private void simulate(int seeds, RolloutPlan plan) {
+  private void simulate(int seeds, RolloutPlan plan, Consumer<TrialSimulation> scenario) {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
       try (var simulation = new TrialSimulation(seed, plan, this::record)) {
-        simulation.run();
+        scenario.accept(simulation);
       }
     }
     System.out.println("Score: " + score);
@@ -48,24 +49,35 @@ class TrialSimulationTest {
   @Test
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void goodChangesArePublishedAndBadOnesAreNot() {
-    simulate(SEEDS, TrialSimulation.PLAN);
+    simulate(SEEDS, TrialSimulation.PLAN, TrialSimulation::run);
 
     int good = 100 * SEEDS;
-    assertTrue(count(Fate.GOOD_STOPPED, Fate.GOOD_ALERTED) <= good / 200, score::toString);
+    assertTrue(count(Fate.GOOD_STOPPED, Fate.GOOD_ALERTED) <= good / 100, score::toString);
     assertTrue(count(Fate.GOOD_ROLLED_BACK) <= good / 2_000, score::toString);
-    assertEquals(
-        0,
-        count(Fate.BAD_COMMIT_PUBLISHED, Fate.BAD_WRITE_KEPT, Fate.BAD_WRITE_ALERTED),
-        score::toString);
+    assertNoWrongVerdict();
   }
 
-  /** In this seed, workers are redeployed while a change that ends them is withdrawn. */
+  private void assertNoWrongVerdict() {
+    assertEquals(
+        0, count(Fate.BAD_PASSED, Fate.BAD_KEPT_BY_CANARY, Fate.FIX_WITHDRAWN), score::toString);
+  }
+
+  /** Without the good changes, a seed takes a fraction of the time. */
   @Test
-  void aDeploymentOfWorkersDoesNotClearABadChange() {
-    try (var simulation = new TrialSimulation(93, TrialSimulation.PLAN, this::record)) {
-      simulation.run();
-    }
-    assertEquals(0, count(Fate.BAD_COMMIT_PUBLISHED), score::toString);
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void badChangesDoNotPassAndFixesStay() {
+    simulate(SEEDS, TrialSimulation.PLAN, TrialSimulation::runBadChanges);
+    assertNoWrongVerdict();
+  }
+
+  @Test
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void requestsAloneHaltAChangeThatFailsAFifthOfThem() {
+    simulate(
+        SEEDS,
+        Fleet.plan("10:2m,100").withChecks(new RolloutChecks(false, null, 1_000)),
+        TrialSimulation::runFailingRequests);
+    assertTrue(count(Fate.BAD_HALTED) >= 0.95 * count(Fate.values()), score::toString);
   }
 
   @Test
@@ -74,7 +86,8 @@ class TrialSimulationTest {
     simulate(
         1,
         TrialSimulation.PLAN.withChecks(
-            new RolloutChecks(true, checks.metric(), checks.bakeMillis(), false, true)));
+            new RolloutChecks(true, checks.metric(), checks.bakeMillis(), false, true)),
+        TrialSimulation::run);
     assertTrue(count(Fate.GOOD_STOPPED, Fate.GOOD_ROLLED_BACK) > 0, score::toString);
   }
 }
