@@ -38,6 +38,7 @@ PlannedRollout, RolloutSummary:
   metric: A Prometheus query whose result must stay within a limit for each application's canaries
   bake: How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time
   retest: "`false` halts or rolls back at the first failure; by default Muster first tries to reproduce it"
+  requests: "`ignore` accepts a change that fails requests on purpose; by default Muster judges it by the requests that processes serve"
 
 BakeStatus:
   state: One of `baking`, `passed`, `unverified`, `failed`, `rolled-back` and `ended`

@@ -1,6 +1,7 @@
 package dev.muster.boot;
 
 import dev.muster.config.controller.MetricSource;
+import dev.muster.config.rollout.MetricCheck;
 import dev.muster.config.rollout.MetricServer;
 import dev.muster.config.secret.Credentials;
 import dev.muster.outbound.Prometheus;
@@ -16,9 +17,10 @@ record PrometheusMetrics(
     ReplicatedStore store, Credentials credentials, Prometheus prometheus, Executor worker)
     implements MetricSource {
   @Override
-  public CompletableFuture<OptionalDouble> query(String namespace, String url, String query) {
+  public CompletableFuture<OptionalDouble> query(
+      String namespace, MetricCheck check, String query) {
     return CompletableFuture.supplyAsync(
-        () -> prometheus.highest(endpoint(namespace, url), query), worker);
+        () -> prometheus.highest(endpoint(namespace, check.url()), query, check.max()), worker);
   }
 
   private Prometheus.Endpoint endpoint(String namespace, String url) {

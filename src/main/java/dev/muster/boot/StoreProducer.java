@@ -29,6 +29,8 @@ import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.MasterKeyRotation;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
+import dev.muster.config.traffic.RequestHistory;
+import dev.muster.config.traffic.Traffic;
 import dev.muster.coordination.sync.HandoverTask;
 import dev.muster.discovery.health.CriticalReaper;
 import dev.muster.discovery.health.InstanceStatusWriter;
@@ -110,7 +112,8 @@ class StoreProducer {
         BridgeConnector bridgeConnector,
         InstanceLimits instanceLimits,
         Prometheus prometheus,
-        Supplier<AuditLog> auditLog) {
+        Supplier<AuditLog> auditLog,
+        RequestHistory requests) {
       this.raftStore = raft;
       this.store = new EvictingStore(raft, ForkJoinPool.commonPool());
 
@@ -157,6 +160,7 @@ class StoreProducer {
                         var unused = auditLog.get().record(entry);
                       },
                       metrics,
+                      requests,
                       rollbacks,
                       worker),
                   new ProcessReaper(
@@ -193,7 +197,8 @@ class StoreProducer {
       BridgeConnector bridgeConnector,
       InstanceLimits instanceLimits,
       OutboundHttp http,
-      Instance<AuditLog> auditLog) { // Lazy: it depends on this bean.
+      Instance<Traffic> traffic,
+      Instance<AuditLog> auditLog) { // Lazy: both depend on this bean.
     UnknownVariables.check(ConfigProvider.getConfig(), DataDirectory.raft(config.data().dir()));
     RaftConfig raft;
     try {
@@ -242,7 +247,8 @@ class StoreProducer {
               bridgeConnector,
               instanceLimits,
               new Prometheus(http),
-              auditLog::get);
+              auditLog::get,
+              (namespace, application, client) -> traffic.get().of(namespace, application, client));
       ProtectionMetrics.registerGauges(registry, node.leaseMonitor);
       CapacityMetrics.register(registry, node.store, node.taskStore);
       BridgeMetrics.register(registry, node.store, node.regionLag);

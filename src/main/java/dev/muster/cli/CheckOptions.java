@@ -8,6 +8,8 @@ import picocli.CommandLine.Option;
 
 /** The options that say what a rollout asks of its canaries. */
 final class CheckOptions {
+  static final String REQUESTS = "With ignore, accept a change that fails requests on purpose.";
+
   @Option(names = "--failures", description = "Tolerate this many failed canaries.")
   @Nullable Integer failures;
 
@@ -42,8 +44,12 @@ final class CheckOptions {
       description = "With false, act on the first failure without reproducing it.")
   @Nullable Boolean retest;
 
+  @Option(names = "--requests", paramLabel = "judge|ignore", description = REQUESTS)
+  @Nullable String requests;
+
   boolean isAnySet() {
-    return Stream.of(failures, service, untried, metricUrl, metricQuery, metricMax, bake, retest)
+    return Stream.of(
+            failures, service, untried, metricUrl, metricQuery, metricMax, bake, retest, requests)
         .anyMatch(Objects::nonNull);
   }
 
@@ -56,7 +62,8 @@ final class CheckOptions {
         .param("metricQuery", metricQuery)
         .param("metricMax", metricMax)
         .param("bake", bake)
-        .param("retest", retest);
+        .param("retest", retest)
+        .param("requests", requests);
   }
 
   /** Changes the given fields of a namespace's setting {@code rollout}. */
@@ -72,6 +79,11 @@ final class CheckOptions {
     }
     ObjectNode given = rollout.objectNode().put("failures", failures).put("service", service);
     rollout.setAll(
-        given.put("untried", untried).put("bake", bake).put("retest", retest).removeNulls());
+        given
+            .put("untried", untried)
+            .put("bake", bake)
+            .put("retest", retest)
+            .put("requests", requests)
+            .removeNulls());
   }
 }

@@ -76,7 +76,8 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
                 "service",
                 "untried",
                 "bake",
-                "retest")
+                "retest",
+                "requests")
             + "\n"
             + Terminal.details(
                 status, "received", "applied", "needsRestart", "failed", "revision"));
@@ -127,10 +128,18 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "Continue a paused or halted rollout.")
   int resume(
       @Parameters(paramLabel = "ITEM") String item,
+      @Option(
+              names = "--requests",
+              paramLabel = "judge|ignore",
+              description = CheckOptions.REQUESTS)
+          @Nullable String requests,
       @Mixin WaitOptions wait,
       @Mixin AttributionOptions attribution)
       throws IOException {
-    send(request("POST", item, attribution).param("state", "running"), "Resumed", item);
+    send(
+        request("POST", item, attribution).param("state", "running").param("requests", requests),
+        "Resumed",
+        item);
     return wait.forRollout(connection, terminal, item);
   }
 

@@ -19,6 +19,11 @@ public record Registrant(
   /** Holds the fields, separated by spaces. None of them can contain one. */
   private static final String ATTRIBUTE = "registrant";
 
+  private static final String RESTARTS = "restarts";
+
+  /** A client repeats its registration for this long if it gets no response. */
+  private static final long RETRY_MILLIS = 10_000;
+
   public Registrant(String protocol, @Nullable String address, @Nullable String library) {
     this(protocol, address, library, null);
   }
@@ -35,6 +40,28 @@ public record Registrant(
 
   private static @Nullable String field(String[] fields, int index) {
     return index >= fields.length || fields[index].isEmpty() ? null : fields[index];
+  }
+
+  /** Returns how often a new process has taken over an instance that was still registered. */
+  public static int restarts(Node instance) {
+    return Integer.parseInt(instance.attributes().getOrDefault(RESTARTS, "0"));
+  }
+
+  /**
+   * Returns whether repeating an instance's registration shows that its process has crashed and
+   * restarted. Muster's own client registers once per start, while many others register again as a
+   * heartbeat.
+   */
+  public boolean isRestartOf(Node instance, State state, long nowMillis) {
+    return library != null
+        && library.startsWith("muster-java/")
+        && state.settings().has(Feature.SIGNALS)
+        && nowMillis >= instance.stat().modifiedMillis() + RETRY_MILLIS;
+  }
+
+  public static PSortedMap<String, String> countRestart(
+      Node instance, PSortedMap<String, String> attributes) {
+    return attributes.plus(RESTARTS, Integer.toString(restarts(instance) + 1));
   }
 
   /** Adds this to an instance's attributes, once all members support it. */

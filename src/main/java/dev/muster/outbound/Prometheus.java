@@ -21,12 +21,13 @@ public record Prometheus(OutboundHttp http) {
       String url, String credential, String tenant, String caCertificate, Duration timeout) {}
 
   /**
-   * Returns the highest value of a query's result, or nothing if it has no number or may be
-   * partial. Blocks.
+   * Returns the highest value of a query's result, or nothing if it has no number. Blocks.
    *
-   * @throws RemoteException if the server is not allowed or unreachable, or rejects the query
+   * @param max a higher value counts even if the result may be partial
+   * @throws RemoteException if the server is not allowed or unreachable, if it rejects the query,
+   *     or if its result may be partial
    */
-  public OptionalDouble highest(Endpoint server, String query) {
+  public OptionalDouble highest(Endpoint server, String query, double max) {
     Map<String, String> headers = new HashMap<>(RemoteServer.basicOrBearer(server.credential));
     if (!server.tenant.isEmpty()) {
       headers.put("x-scope-orgid", server.tenant);
@@ -47,12 +48,11 @@ public record Prometheus(OutboundHttp http) {
     }
     // Prometheus 2 also lists remarks on a query's style as warnings.
     JsonNode body = response.json("");
-    if (body.path("isPartial").asBoolean()
-        || body.path("warnings")
-            .valueStream()
-            .anyMatch(each -> !each.asText().startsWith("PromQL info"))) {
-      return OptionalDouble.empty();
-    }
+    boolean isPartial =
+        body.path("isPartial").asBoolean()
+            || body.path("warnings")
+                .valueStream()
+                .anyMatch(each -> !each.asText().startsWith("PromQL info"));
     JsonNode result = response.json("/data/result");
     Stream<JsonNode> samples =
         switch (response.json("/data/resultType").asText()) {
@@ -60,10 +60,15 @@ public record Prometheus(OutboundHttp http) {
           case "vector" -> result.valueStream().map(series -> series.path("value"));
           default -> throw response.failure("a range or a string instead of a number");
         };
-    return samples
-        .mapToDouble(sample -> number(sample.path(1).asText()))
-        .filter(value -> !Double.isNaN(value))
-        .max();
+    OptionalDouble highest =
+        samples
+            .mapToDouble(sample -> number(sample.path(1).asText()))
+            .filter(value -> !Double.isNaN(value))
+            .max();
+    if (isPartial && highest.orElse(max) <= max) {
+      throw response.failure("a result that may be partial");
+    }
+    return highest;
   }
 
   private static double number(String text) {

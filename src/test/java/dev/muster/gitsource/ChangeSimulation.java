@@ -378,7 +378,7 @@ final class ChangeSimulation implements AutoCloseable {
       Set<String> tried = overtaking.overtaken(store.local()).keySet();
       checker.tried(tried, withCanary(rollout));
       log.add("promote " + rollout.itemNames() + ", tried by " + tried);
-      rollouts.promote(rollout, true, new Guard.Exists(Path.ROOT), List.of()).join();
+      rollouts.promote(rollout, true, "", new Guard.Exists(Path.ROOT), List.of()).join();
       observeSource(false);
     }
   }

@@ -55,7 +55,8 @@ class PrometheusTest {
                 "",
                 "",
                 Duration.ofSeconds(10)),
-            "a&b");
+            "a&b",
+            0.01);
   }
 
   private OptionalDouble result(String type, String result) {
@@ -90,9 +91,13 @@ class PrometheusTest {
   }
 
   @Test
-  void aPartialResponseIsNoData() {
+  void aPartialResponseCountsOnlyAboveTheLimit() {
+    data = "{'resultType':'scalar','result':[1,'0.9']},'warnings':['store 2 is unavailable']";
+    assertEquals(OptionalDouble.of(0.9), query(http));
+    data = "{'resultType':'vector','result':[]},'isPartial':true";
+    assertThrows(RemoteException.class, () -> query(http));
     data = "{'resultType':'scalar','result':[1,'0']},'warnings':['store 2 is unavailable']";
-    assertEquals(OptionalDouble.empty(), query(http));
+    assertThrows(RemoteException.class, () -> query(http));
     data = data.replace("store 2 is unavailable", "PromQL info: metric might not be a counter");
     assertEquals(OptionalDouble.of(0), query(http));
   }
@@ -118,7 +123,7 @@ class PrometheusTest {
     String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/silent";
     var silent = new Prometheus.Endpoint(url, "", "", "", Duration.ofMillis(50));
     var failure =
-        assertThrows(RemoteException.class, () -> new Prometheus(http).highest(silent, "up"));
+        assertThrows(RemoteException.class, () -> new Prometheus(http).highest(silent, "up", 0));
     assertEquals("No response within 50 ms", failure.getMessage());
   }
 }

@@ -2,6 +2,7 @@ package dev.muster.config.change;
 
 import dev.muster.config.history.Releases.Action;
 import dev.muster.config.item.Publication;
+import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.outbox.EventType;
 import dev.muster.outbox.ItemNames;
@@ -55,9 +56,12 @@ public final class ConfigEvents {
   /** Returns the event for a rollout that is halted with this plan, because of one of its items. */
   public static Notification halted(String namespace, String item, RolloutPlan plan) {
     // Except in a retest's account, a client's error message may follow, and may quote a secret.
-    boolean isAccount = plan.reason().matches("(\\d+ canary instance|The metric of ).*");
+    boolean isAccount = plan.reason().matches("(an unnamed application|\\S+( \\(.*?\\))?): .*");
     String reason =
-        Outbox.truncate(isAccount ? plan.reason() : plan.reason().split("(?<=\\.) ", 2)[0]);
+        Outbox.truncate(
+            isAccount
+                ? Retest.withoutQuote(plan.reason())
+                : plan.reason().split("(?<=\\.) ", 2)[0]);
     int percent = plan.audience().percent();
     return new Notification(
         EventType.ROLLOUT_HALTED,

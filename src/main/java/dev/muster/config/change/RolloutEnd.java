@@ -97,7 +97,7 @@ public final class RolloutEnd {
   static ChangeRecord describe(State state, ChangeRollout rollout, End end, String cause) {
     Rollout first = rollout.first();
     boolean isPromoted = end == End.PROMOTED || end == End.UNTRIED;
-    String account = first.roster().account();
+    String account = (cause + " " + first.roster().account()).strip();
     String reason =
         isPromoted && !first.isHalted() && !account.isEmpty() ? account : rollout.plan().reason();
     var canary =

@@ -16,6 +16,7 @@ import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutChecks;
+import dev.muster.config.rollout.RolloutNotes;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
@@ -200,7 +201,7 @@ public class RolloutWriter {
 
   private PlannedWrite planManualPromotion(
       State state, ChangeRollout rollout, String item, Publication publication, boolean wasTried) {
-    PlannedWrite write = planPromotion(state, rollout, item, publication, wasTried);
+    PlannedWrite write = planPromotion(state, rollout, item, publication, wasTried, "");
     // The approved steps of such a rollout are over, and only an operator can end it.
     if (!wasTried && rollout.plan().isPausedForLackOfClients()) {
       return write.withReviewStatus(
@@ -235,9 +236,11 @@ public class RolloutWriter {
   /**
    * Promotes a rollout automatically, provided that it is unchanged and the {@code fence} on the
    * leader's term holds. The changes are added to that transaction.
+   *
+   * @param basis says what the promotion rests on
    */
   public CompletableFuture<WriteResult> promote(
-      ChangeRollout rollout, boolean wasTried, Guard fence, List<Change> changes) {
+      ChangeRollout rollout, boolean wasTried, String basis, Guard fence, List<Change> changes) {
     String namespace = rollout.namespace();
     String item = rollout.first().item();
     return ConfigWrites.runAsync(
@@ -247,7 +250,7 @@ public class RolloutWriter {
             ParseExecutor.run(
                 rollout.items().size() > 1 || planner.isSlowToPublish(state, namespace, item),
                 () ->
-                    planPromotion(state, rollout, item, Publication.ANONYMOUS, wasTried)
+                    planPromotion(state, rollout, item, Publication.ANONYMOUS, wasTried, basis)
                         .with(List.of(fence, rollout.unchanged()), changes)
                         .withReviewStatus(
                             ChangeRule.reviewStatus(state, namespace, rollout.plan()))));
@@ -255,7 +258,12 @@ public class RolloutWriter {
 
   /** Plans a promotion whose result is the release of one of the items. */
   private PlannedWrite planPromotion(
-      State state, ChangeRollout rollout, String item, Publication publication, boolean wasTried) {
+      State state,
+      ChangeRollout rollout,
+      String item,
+      Publication publication,
+      boolean wasTried,
+      String basis) {
     List<ItemChange> changes =
         rollout.items().stream()
             .map(each -> new ItemChange(each.item(), ItemEdits.promote(each)).replacingRollout())
@@ -271,8 +279,10 @@ public class RolloutWriter {
         .plan(state, changeSet)
         .toWrite()
         .with(List.of(), notePromotion(state, rollout))
+        .with(List.of(), RolloutNotes.ofBaselines(state, rollout))
         .with(
-            List.of(), RolloutEnd.record(state, rollout, wasTried ? End.PROMOTED : End.UNTRIED, ""))
+            List.of(),
+            RolloutEnd.record(state, rollout, wasTried ? End.PROMOTED : End.UNTRIED, basis))
         .withResult(done -> PlannedWrite.released(done, history));
   }
 

@@ -12,6 +12,7 @@ import dev.muster.config.change.Rollback;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.Bake;
+import dev.muster.config.rollout.Retest;
 import dev.muster.config.secret.Secrets;
 import dev.muster.outbox.Outbox;
 import dev.muster.store.core.Change;
@@ -66,8 +67,8 @@ public final class AutomaticRollback {
   /**
    * Completes with whether the outcome is stored and reported. Fails if the store is unavailable.
    */
-  CompletableFuture<Boolean> run(Guard fence, Trial trial, Bake bake, Decision.Halt halt) {
-    String reason = Outbox.truncate(halt.reason());
+  CompletableFuture<Boolean> run(Guard fence, Trial trial, Bake bake, String proof) {
+    String reason = Outbox.truncate(Retest.withoutQuote(proof));
     List<Change> audit = AuditOutbox.recordSuccess(auditEvent(trial, reason));
     return ConfigWrites.runOnWorker(
             new GuardedStore(store, fence, bake.unchanged()),
@@ -75,7 +76,7 @@ public final class AutomaticRollback {
             state ->
                 plan(state, trial, reason)
                     .with(List.of(), audit)
-                    .with(List.of(), bake.end(state, Bake.Outcome.ROLLED_BACK, reason))
+                    .with(List.of(), bake.end(state, Bake.Outcome.ROLLED_BACK, proof))
                     .withEvent(RolloutEvents.rolledBack(trial, reason)))
         .handle((result, failure) -> problem(result, failure))
         .thenCompose(

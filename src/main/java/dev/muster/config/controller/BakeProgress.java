@@ -2,12 +2,12 @@ package dev.muster.config.controller;
 
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.application.process.RegisteredInstance;
-import dev.muster.config.controller.Findings.CohortFindings;
-import dev.muster.config.controller.Findings.Observed;
-import dev.muster.config.controller.Findings.Standing;
+import dev.muster.config.controller.Member.Condition;
+import dev.muster.config.controller.Member.Use;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.rollout.Bake;
+import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.rollout.RolloutNotes;
@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
@@ -39,6 +40,9 @@ import java.util.function.Supplier;
  * their trials conclude. Only one round at a time uses it.
  */
 final class BakeProgress {
+  /** The name of the baseline that marks a cohort as having run before the change. */
+  private static final String RAN_BEFORE = "processes";
+
   private final ReplicatedStore store;
   private final Guard fence;
   private final AutomaticRollback rollback;
@@ -51,7 +55,7 @@ final class BakeProgress {
   private volatile long scannedRevision;
 
   /** One of a change's releases, and its bake time as it was found. */
-  private record Watched(Release release, Bake found, TrialWatch watch) {}
+  private record Watched(Release release, Bake found, TrialWatch watch, Set<Cohort> ranBefore) {}
 
   BakeProgress(
       ReplicatedStore store,
@@ -68,7 +72,7 @@ final class BakeProgress {
 
   /** Returns whether a round would have nothing to do, and then counts the state as scanned. */
   boolean skipsRound(State state) {
-    boolean isIdle = bakes.isEmpty() && withNews(state).isEmpty();
+    boolean isIdle = bakes.isEmpty() && !Bake.lacksMark(state) && withNews(state).isEmpty();
     if (isIdle) {
       scannedRevision = state.revision();
     }
@@ -95,17 +99,36 @@ final class BakeProgress {
         Release latest = Releases.latest(state, namespace, item);
         if (latest != null && latest.revision() > scannedRevision && seen.add(latest.revision())) {
           Optional.ofNullable(Bake.find(state, namespace, latest))
-              .ifPresent(bake -> bakes.add(new Watched(latest, bake, newWatch.get())));
+              .ifPresent(
+                  bake -> bakes.add(new Watched(latest, bake, newWatch.get(), new TreeSet<>())));
         }
       }
     }
     scannedRevision = state.revision();
+    markRecorded(state, writes);
     for (Watched each : bakes) {
       Scheduler.runLoggingFailure(
           () ->
               writes.add(
                   advance(state, each, elapsedMillis)
                       .thenApply(hasEnded -> hasEnded && bakes.remove(each))));
+    }
+  }
+
+  /** Moves the mark past the bake times that have got their records. */
+  private void markRecorded(State state, List<CompletableFuture<?>> writes) {
+    long untilRevision = state.revision();
+    boolean hasNews = Bake.lacksMark(state);
+    for (Watched each : bakes) {
+      if (!each.found.hasRecord(state)) {
+        untilRevision = Math.min(untilRevision, each.found.revision() - 1);
+      } else {
+        hasNews |= Bake.isBeyondMark(state, each.found.revision());
+      }
+    }
+    if (hasNews) {
+      writes.add(
+          store.submit(new Command.Transact(List.of(fence), List.of(Bake.mark(untilRevision)))));
     }
   }
 
@@ -122,24 +145,30 @@ final class BakeProgress {
     Trial trial = Trial.of(bake, releases);
     if (bake.outcome() == Bake.Outcome.UNVERIFIED) {
       // The bake time ended before any leader saw it. Without a record, that would be forgotten.
-      return endWithoutEvidence(state, trial, bake, bake.outcome(), bake.verdict());
+      return endWithoutEvidence(state, trial, bake, bake.outcome(), bake.verdict())
+          .thenApply(done -> false);
     }
     ClusterClock clock = store.clock();
     long ageMillis = clock.ageMillis(bake.publishedMillis());
     Evidence evidence = new EvidenceReader(state, trial, registry, clock::ageMillis).read();
+    addEarlierCohorts(watched.ranBefore, bake, evidence);
+    var policy =
+        new BakePolicy(
+            trial,
+            ageMillis - trial.durationMillis(),
+            watched.ranBefore,
+            firstItems(state, bake, releases));
     Findings findings =
         watched.watch.observe(
-            state,
-            trial,
-            evidence,
-            client -> false,
-            Math.min(elapsedMillis, ageMillis),
-            clock.millis());
-    Decision.Halt halt = Decision.halt(trial, evidence, findings);
-    if (halt != null) {
-      return rollback.run(fence, trial, bake, halt);
+            state, trial, policy, evidence, client -> false, Math.min(elapsedMillis, ageMillis));
+    String proof = policy.proof(evidence, findings);
+    if (proof != null) {
+      return rollback.run(fence, trial, bake, proof);
     }
-    Roster roster = CanarySelection.next(trial, findings, 0, clock.millis());
+    Roster roster =
+        CanarySelection.next(trial, findings, 0, clock.millis())
+            .withBaseline(watched.ranBefore, RAN_BEFORE)
+            .storableIn(state);
     boolean isWithdrawn = roster.has(Phase.WITHDRAWN);
     String obstacle = isWithdrawn ? Withdrawals.obstacle(state, bake.namespace(), releases) : null;
     if (obstacle != null) {
@@ -153,16 +182,9 @@ final class BakeProgress {
             .thenApply(done -> false);
       }
     }
-    long overMillis = ageMillis - bake.plan().checks().bakeMillis();
-    boolean isOpen =
-        isWithdrawn
-            || roster.has(Phase.REPEATED)
-            || findings.cohorts().stream()
-                .anyMatch(
-                    each ->
-                        each.isInDoubt() || each.hasExits() || awaitsMetric(trial, findings, each));
-    if (overMillis >= (isOpen ? Bake.OVERTIME_MILLIS : 0)) {
-      return finish(state, trial, bake, findings, roster);
+    BakePolicy.End end = policy.end(findings, roster);
+    if (end != null) {
+      return finish(state, trial, bake, end);
     }
     // The end of a later rollout of an item also deletes its withdrawal.
     boolean isStored =
@@ -174,41 +196,39 @@ final class BakeProgress {
         .thenApply(done -> false);
   }
 
-  /** Returns whether the metric check applies and has no result yet, as under a new leader. */
-  private static boolean awaitsMetric(Trial trial, Findings findings, CohortFindings cohort) {
-    return trial.plan().checks().metric() != null
-        && !findings.metrics().containsKey(cohort.cohort())
-        && cohort.count(each -> each.runsChange() && !each.member().hasNewerChange()) > 0;
+  /** Adds the cohorts of which a process was up before the change, even if it has ended since. */
+  private static void addEarlierCohorts(Set<Cohort> cohorts, Bake bake, Evidence evidence) {
+    bake.roster().baselines().keySet().stream()
+        .filter(key -> key.name().equals(RAN_BEFORE))
+        .forEach(key -> cohorts.add(key.cohort()));
+    evidence.members().stream()
+        .filter(each -> each.traits().ranBefore() && !each.traits().isReader())
+        .filter(each -> each.condition() == Condition.HEALTHY || each.use() != Use.NONE)
+        .forEach(each -> cohorts.add(each.cohort()));
   }
 
+  private static Set<String> firstItems(State state, Bake bake, Map<String, Release> releases) {
+    Set<String> items = new HashSet<>();
+    releases.forEach(
+        (item, release) -> {
+          Release previous = Releases.find(state, bake.namespace(), item, release.number() - 1);
+          if (previous == null || previous.isDeletion()) {
+            items.add(item);
+          }
+        });
+    return items;
+  }
+
+  /** An unresolved retest has already been reported. */
   private CompletableFuture<Boolean> finish(
-      State state, Trial trial, Bake bake, Findings findings, Roster roster) {
-    String account = roster.account();
-    if (roster.retests().values().stream().anyMatch(each -> each.phase() != Phase.CLEARED)) {
-      List<Change> end = bake.end(state, Bake.Outcome.FAILED, account);
-      return roster.has(Phase.UNRESOLVED)
-          ? submit(state, bake, end)
-          : rollback.report(fence, trial, bake, account, end);
+      State state, Trial trial, Bake bake, BakePolicy.End end) {
+    List<Change> changes = bake.end(state, end.outcome(), end.reason());
+    if (end.isComplete() || bake.roster().has(Phase.UNRESOLVED)) {
+      return submit(state, bake, changes);
     }
-    for (CohortFindings cohort : findings.cohorts()) {
-      MetricWatch.Sample metric = findings.metrics().get(cohort.cohort());
-      boolean isUnwell = cohort.has(Standing.UNWELL) && cohort.count(Observed::isWell) == 0;
-      if (isUnwell
-          || awaitsMetric(trial, findings, cohort)
-          || (metric != null && !metric.passes())) {
-        String why =
-            metric == null
-                ? "No process of " + cohort.cohort().describe() + " has stayed well."
-                : metric.describeProblem(cohort.cohort());
-        boolean isAccepted =
-            bake.plan().checks().publishesUntried()
-                && findings.metrics().values().stream()
-                    .allMatch(each -> each.passes() || each.result() == MetricWatch.Result.NO_DATA);
-        Bake.Outcome outcome = isAccepted ? Bake.Outcome.PASSED : Bake.Outcome.UNVERIFIED;
-        return endWithoutEvidence(state, trial, bake, outcome, (why + " " + account).strip());
-      }
-    }
-    return submit(state, bake, bake.end(state, Bake.Outcome.PASSED, account));
+    return end.outcome() == Bake.Outcome.FAILED
+        ? rollback.report(fence, trial, bake, end.reason(), changes)
+        : endWithoutEvidence(state, trial, bake, end.outcome(), end.reason());
   }
 
   private CompletableFuture<Boolean> endWithoutEvidence(

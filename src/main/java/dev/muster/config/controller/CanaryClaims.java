@@ -1,7 +1,6 @@
 package dev.muster.config.controller;
 
 import dev.muster.config.controller.Decision.Pace;
-import dev.muster.config.controller.Findings.CohortFindings;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Roster;
 import java.util.Collection;

@@ -100,8 +100,8 @@ public record CanaryProgress(
           }
           for (Member member : own) {
             items.addAll(member.items());
-            if (member.result() != null) {
-              clients.put(member.client(), member.result());
+            if (member.exposure().result() != null) {
+              clients.put(member.client(), member.exposure().result());
             }
           }
           applications.add(
@@ -140,8 +140,7 @@ public record CanaryProgress(
   public static List<CanaryFailure> failures(State state, ChangeRollout rollout) {
     return Evidence.rejections(state, rollout.namespace(), Trial.of(state, rollout).revisions())
         .stream()
-        .map(
-            each -> new CanaryFailure(each.client(), each.items().iterator().next(), each.detail()))
+        .map(each -> new CanaryFailure(each.client(), each.item(), each.detail()))
         .toList();
   }
 

@@ -1,9 +1,6 @@
 package dev.muster.config.controller;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.controller.Findings.CohortFindings;
-import dev.muster.config.controller.Findings.Observed;
-import dev.muster.config.controller.Findings.Standing;
 import dev.muster.config.controller.Member.Use;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Cohort;
@@ -42,7 +39,7 @@ final class CanarySelection {
         Comparator.comparing(Observed::isUnreachable)
             .thenComparing(each -> !each.isWell())
             .thenComparing(each -> !isRetested(each.member()))
-            .thenComparing(each -> each.member().awaitsRestart())
+            .thenComparing(each -> each.member().exposure().awaitsRestart())
             .thenComparing(each -> !each.isNew())
             .thenComparingInt(each -> Audience.bucket(each.member().client(), seed))
             .thenComparing(each -> each.member().client());
@@ -64,7 +61,7 @@ final class CanarySelection {
         !trial.isBake()
             && plan.hasSteps()
             && plan.audience().percent() > 0
-            && (plan.isCounted() || isStuck || !before.equals(Roster.EMPTY));
+            && (plan.isCounted() || isStuck || !before.equals(before.onlyBaselines()));
     for (CohortFindings cohort : findings.cohorts()) {
       Retest retest = findings.retests().get(cohort.cohort());
       if (retest != null && retest.phase() == Phase.WITHDRAWN) {
@@ -72,22 +69,25 @@ final class CanarySelection {
           selection.withdrawFromOne(cohort, retest);
         }
       } else if (selects) {
-        boolean repeatsStart =
-            retest != null
-                && retest.awaitsResult()
-                && retest.cause() == Cause.NOT_STARTED
-                && !cohort.background().hasStartedWith();
-        selection.select(cohort, repeatsStart);
+        selection.select(cohort, retest != null && repeatsStart(retest, cohort));
       }
     }
-    return new Roster(selection.canaries, selection.seats, findings.retests());
+    return new Roster(
+        selection.canaries, selection.seats, findings.retests(), findings.baselines());
+  }
+
+  /** Returns whether a retest can go on only with a process that starts with the change. */
+  static boolean repeatsStart(Retest retest, CohortFindings cohort) {
+    return retest.awaitsResult()
+        && retest.cause() == Cause.NOT_STARTED
+        && !cohort.turnover().hasStartedWith();
   }
 
   /**
    * Selects the process that gets the previous content: a failed one, or else the next to start.
    */
   private void withdrawFromOne(CohortFindings cohort, Retest retest) {
-    boolean isCurable = retest.cause() == Cause.UNHEALTHY || retest.cause() == Cause.METRIC;
+    boolean isCurable = !retest.cause().endsProcess();
     Optional<String> running =
         cohort.processes().stream()
             .filter(each -> !each.member().isLeaseExpired())
@@ -116,7 +116,7 @@ final class CanarySelection {
           || process.member().use() == Use.REJECTED) {
         keepIfListed(
             process); // Its configuration should not change again, but it needs a successor.
-      } else if (process.member().isEligible() || process.member().isCanary()) {
+      } else if (process.member().traits().isEligible() || process.member().isCanary()) {
         pool.add(process);
       }
     }
@@ -161,9 +161,9 @@ final class CanarySelection {
             && (cohort.count(Observed::isWell) == 0 || cohort.count(each -> !each.isNew()) == 0);
     // If it is no cure, the next starts are left to a change that may be one.
     boolean givesWay =
-        cohort.background().hasFailedToStart()
+        cohort.turnover().hasFailedToStart()
             && cohort.idleMillis() < ProcessWatch.START_MILLIS_MAX
-            && cohort.background().unrelated().contains(Cause.NOT_STARTED);
+            && cohort.turnover().unrelated().contains(Cause.NOT_STARTED);
     if ((cohort.needsStart() || isUntaken)
         && !givesWay
         && freeSeats > 0

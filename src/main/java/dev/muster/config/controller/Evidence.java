@@ -19,17 +19,17 @@ import java.util.TreeSet;
  */
 record Evidence(
     List<Member> members,
-    List<Failure> rejections,
+    List<Rejection> rejections,
     SortedMap<String, SortedSet<String>> applications) {
 
   /** Returns all failures that clients have reported on some revisions. */
-  static List<Failure> rejections(
+  static List<Rejection> rejections(
       State state, String namespace, SortedMap<String, Long> revisions) {
-    List<Failure> failures = new ArrayList<>();
+    List<Rejection> failures = new ArrayList<>();
     revisions.forEach(
         (item, revision) ->
             Deliveries.failures(state, namespace, item, revision)
-                .forEach(each -> failures.add(Failure.rejection(each, item))));
+                .forEach(each -> failures.add(Rejection.of(each, item))));
     return failures;
   }
 

@@ -52,7 +52,7 @@ final class EvidenceReader {
   private final LongUnaryOperator ageMillis;
   private final TrialReaders readers;
   private final TrialDeliveries deliveries;
-  private final List<Failure> rejections;
+  private final List<Rejection> rejections;
   private final OtherChanges others;
 
   /** The clients that read the change, but have no say in it. */
@@ -102,15 +102,16 @@ final class EvidenceReader {
         Objects.requireNonNullElseGet(
             process.application(),
             () -> application(process.client(), deliveries.items(process.client())));
-    return !trial.isBake()
-        && processes.ofApplication(application).stream()
-            .noneMatch(each -> each.identity().isRegistrar());
+    return processes.ofApplication(application).stream()
+        .noneMatch(each -> each.identity().isRegistrar());
   }
 
   /** Returns whether a rejection needs no retest, because the process was well until the change. */
-  private boolean isConclusive(Failure rejection, @Nullable Member member) {
+  private boolean isConclusive(Rejection rejection, @Nullable Member member) {
     if (member == null) {
       return !trial.isBake() && !unjudged.contains(rejection.client());
+    } else if (trial.isBake() && member.traits().isReader()) {
+      return false;
     } else if (!trial.plan().hasSteps()) {
       return true; // An operator runs this rollout by hand, and no step could repeat a start.
     }
@@ -121,7 +122,7 @@ final class EvidenceReader {
             && records.stream().anyMatch(others::rejectsEarlier);
     boolean wasRunning =
         !records.isEmpty()
-            && member.startMillis() == null
+            && member.exposure().startMillis() == null
             && member.condition() != Condition.ALREADY_CRITICAL;
     return !wasRejecting
         && !rejection.detail().startsWith(FAILED_START)
@@ -156,7 +157,7 @@ final class EvidenceReader {
     } else if (use == Use.APPLIED && deliveries.isOverridden(client)) {
       use = Use.OVERRIDDEN;
     }
-    // The roster has the last word on a client that it has dropped, unless that cannot return.
+    // A dropped client stops being a canary, unless it reads configuration only at startup.
     boolean mayBeTargeted =
         !roster.has(Phase.WITHDRAWN)
             && (!trial.plan().isCounted() || !trial.plan().audience().addresses().isEmpty());
@@ -190,18 +191,34 @@ final class EvidenceReader {
         client,
         cohort,
         items,
-        isCanary,
-        trial.plan().audience().admits(identity.labels()),
-        readsOnce,
-        deliveries.awaitsRestart(client),
-        (retest == null || !retest.awaitsResult()) && others.hasNewer(process),
-        startMillis,
-        result,
-        use,
-        processes.isAmbiguous(process) ? Condition.AMBIGUOUS : condition,
-        process.isEnded(),
-        identity.address(),
-        instances);
+        new Member.Traits(
+            trial.plan().audience().admits(identity.labels()),
+            readsOnce,
+            identity.isReader() && instances.isEmpty(),
+            process.createdRevision() < trial.revision(),
+            identity.address()),
+        new Member.Exposure(
+            isCanary,
+            triedMillis(client),
+            startMillis,
+            result,
+            use,
+            deliveries.awaitsRestart(client),
+            (retest == null || !retest.awaitsResult()) && others.hasNewer(process)),
+        vitals(
+            processes.isAmbiguous(process) ? Condition.AMBIGUOUS : condition,
+            process.isEnded(),
+            instances));
+  }
+
+  private Member.Vitals vitals(
+      Condition condition, boolean isEnded, List<RegisteredInstance> instances) {
+    long criticalMillis = 0;
+    for (RegisteredInstance instance : instances) {
+      Long since = instance.criticalSinceMillis();
+      criticalMillis = Math.max(criticalMillis, since == null ? 0 : ageMillis.applyAsLong(since));
+    }
+    return new Member.Vitals(condition, criticalMillis, isEnded, instances);
   }
 
   private boolean holdsChange(ClientProcess process) {
@@ -225,7 +242,7 @@ final class EvidenceReader {
       for (DeliveryRecord report : Deliveries.failures(state, namespace, layer, revision)) {
         if (report.client().equals(process.client())
             && ageMillis.applyAsLong(report.millis()) <= triedMillis) {
-          rejections.add(Failure.rejection(report, items.first()));
+          rejections.add(Rejection.of(report, items.first()));
           return Use.REJECTED;
         }
       }
@@ -274,22 +291,15 @@ final class EvidenceReader {
       String client, Cohort cohort, SortedSet<String> items, @Nullable Long startMillis) {
     Result result = deliveries.result(client, items);
     List<RegisteredInstance> instances = processes.instancesOf(client, cohort.application());
+    boolean isCanary = trial.isBake() ? startMillis == null : result != null || startMillis != null;
+    Use use = use(result, startMillis != null || deliveries.hasReported(client));
     return new Member(
         client,
         cohort,
         items,
-        trial.isBake() ? startMillis == null : result != null || startMillis != null,
-        false,
-        false,
-        false,
-        false,
-        startMillis,
-        result,
-        use(result, startMillis != null || deliveries.hasReported(client)),
-        condition(client, cohort, instances),
-        false,
-        "",
-        instances);
+        new Member.Traits(false, false, false, false, ""),
+        new Member.Exposure(isCanary, triedMillis(client), startMillis, result, use, false, false),
+        vitals(condition(client, cohort, instances), false, instances));
   }
 
   /**
@@ -323,26 +333,28 @@ final class EvidenceReader {
             trial.plan().audience().includesAddress(instance.address())
                 && !roster.has(Phase.WITHDRAWN);
         if ((isUnknown || isTargeted) && joined.add(instance)) {
-          members.add(
-              new Member(
-                  instance.id(),
-                  Cohort.unidentified(application),
-                  readers.itemsOf(application),
-                  isTargeted,
-                  isUnknown,
-                  true,
-                  false,
-                  false,
-                  null,
-                  null,
-                  isTargeted ? Use.UNCONFIRMED : Use.NONE,
-                  condition(instance.id(), Cohort.unidentified(application), List.of(instance)),
-                  false,
-                  instance.address(),
-                  List.of(instance)));
+          members.add(unidentified(application, instance, isTargeted, isUnknown));
         }
       }
     }
+  }
+
+  private Member unidentified(
+      String application, RegisteredInstance instance, boolean isTargeted, boolean isEligible) {
+    Cohort cohort = Cohort.unidentified(application);
+    Use use = isTargeted ? Use.UNCONFIRMED : Use.NONE;
+    return new Member(
+        instance.id(),
+        cohort,
+        readers.itemsOf(application),
+        new Member.Traits(
+            isEligible,
+            true,
+            false,
+            instance.createdRevision() < trial.revision(),
+            instance.address()),
+        new Member.Exposure(isTargeted, triedMillis(instance.id()), null, null, use, false, false),
+        vitals(condition(instance.id(), cohort, List.of(instance)), false, List.of(instance)));
   }
 
   /** Finds the application of a client that names none and has no instance. */

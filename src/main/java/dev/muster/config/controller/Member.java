@@ -12,30 +12,54 @@ import org.jspecify.annotations.Nullable;
  *
  * @param client its name or, for an instance without a known client, the instance's id
  * @param items the changed items that it reads
- * @param isCanary whether it is served the change, or runs it
- * @param isEligible whether the plan's selector lets a step select it
- * @param readsOnce whether it loads its configuration only when it starts
- * @param awaitsRestart whether it has put off the latest revision that it received
- * @param hasNewerChange whether it got a later change before it turned critical, if it has
- * @param startMillis when it started with the change, or null if it ran before it got it
- * @param result the worst that is recorded for its items, or null
  */
 record Member(
     String client,
     Cohort cohort,
     SortedSet<String> items,
-    boolean isCanary,
-    boolean isEligible,
-    boolean readsOnce,
-    boolean awaitsRestart,
-    boolean hasNewerChange,
-    @Nullable Long startMillis,
-    @Nullable Result result,
-    Use use,
-    Condition condition,
-    boolean isEnded,
-    String address,
-    List<RegisteredInstance> instances) {
+    Traits traits,
+    Exposure exposure,
+    Vitals vitals) {
+  /**
+   * What kind of process it is.
+   *
+   * @param isEligible whether the plan's selector lets a step select it
+   * @param readsOnce whether it loads its configuration only when it starts
+   * @param isReader whether it lacks the right to register, as on a developer's laptop
+   * @param ranBefore whether its record is older than the change
+   */
+  record Traits(
+      boolean isEligible, boolean readsOnce, boolean isReader, boolean ranBefore, String address) {}
+
+  /**
+   * How the change has reached it.
+   *
+   * @param isCanary whether it is served the change, or runs it
+   * @param millis the time since it was selected, or else since the trial began
+   * @param startMillis when it started with the change, or null if it ran before it got it
+   * @param result the worst that is recorded for its items, or null
+   * @param awaitsRestart whether it has put off the latest revision that it received
+   * @param hasNewerChange whether it got a later change before it turned critical, if it has
+   */
+  record Exposure(
+      boolean isCanary,
+      long millis,
+      @Nullable Long startMillis,
+      @Nullable Result result,
+      Use use,
+      boolean awaitsRestart,
+      boolean hasNewerChange) {}
+
+  /**
+   * How it is doing.
+   *
+   * @param criticalMillis how long it has been critical, or 0
+   */
+  record Vitals(
+      Condition condition,
+      long criticalMillis,
+      boolean isEnded,
+      List<RegisteredInstance> instances) {}
 
   /** What it has made of the change. */
   enum Use {
@@ -72,21 +96,51 @@ record Member(
     CRITICAL
   }
 
+  boolean isCanary() {
+    return exposure.isCanary;
+  }
+
+  Use use() {
+    return exposure.use;
+  }
+
+  boolean readsOnce() {
+    return traits.readsOnce;
+  }
+
+  Condition condition() {
+    return vitals.condition;
+  }
+
+  boolean isEnded() {
+    return vitals.isEnded;
+  }
+
+  List<RegisteredInstance> instances() {
+    return vitals.instances;
+  }
+
   boolean isRegistered() {
-    return condition != Condition.UNREGISTERED && condition != Condition.UNREPORTED;
+    return condition() != Condition.UNREGISTERED && condition() != Condition.UNREPORTED;
   }
 
   boolean isCritical() {
-    return condition == Condition.ALREADY_CRITICAL || condition.compareTo(Condition.SETTLING) >= 0;
+    return condition() == Condition.ALREADY_CRITICAL
+        || condition().compareTo(Condition.SETTLING) >= 0;
+  }
+
+  /** Returns whether it was critical before the change reached it, and still is. */
+  boolean hasOlderFailure() {
+    return vitals.criticalMillis > exposure.millis;
   }
 
   /** Returns whether an instance has stopped sending heartbeats without deregistering. */
   boolean isLeaseExpired() {
-    return instances.stream().anyMatch(each -> each.isLeaseExpired() && !each.isDrained());
+    return instances().stream().anyMatch(each -> each.isLeaseExpired() && !each.isDrained());
   }
 
   /** Returns the name by which operators know it. */
   String name() {
-    return instances.size() == 1 ? instances.get(0).id() : client;
+    return instances().size() == 1 ? instances().get(0).id() : client;
   }
 }

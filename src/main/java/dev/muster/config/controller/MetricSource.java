@@ -1,5 +1,6 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.rollout.MetricCheck;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 
@@ -8,7 +9,8 @@ import java.util.concurrent.CompletableFuture;
 public interface MetricSource {
   /**
    * Returns the highest value of a query's result, which is empty if it has no number. Does not
-   * block. A failure's message may be shown to users.
+   * block. Fails if the result may be partial, unless it exceeds the limit anyway. A failure's
+   * message may be shown to users.
    */
-  CompletableFuture<OptionalDouble> query(String namespace, String url, String query);
+  CompletableFuture<OptionalDouble> query(String namespace, MetricCheck check, String query);
 }

@@ -1,31 +1,27 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.controller.Findings.Background;
-import dev.muster.config.controller.Findings.CohortFindings;
-import dev.muster.config.controller.Findings.Observed;
-import dev.muster.config.controller.Findings.Standing;
 import dev.muster.config.controller.Member.Condition;
 import dev.muster.config.controller.Member.Use;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
-import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.rollout.RolloutPlan;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the processes of one cohort from round to round, for what no single state shows: how long
- * each has been well, and how it has started and ended. {@link Verdict} draws the conclusions.
+ * each has been well, and how it has started and ended. The signals build on that.
  */
 final class ProcessWatch {
   /** How long a selected process may take to fetch and confirm the change. */
@@ -46,10 +42,8 @@ final class ProcessWatch {
   private final Cohort cohort;
   private final Map<String, Life> lives = new HashMap<>();
 
-  /** The failed starts and the ends of processes with the change, until another has done better. */
-  private final List<Failure> losses = new ArrayList<>();
-
-  private final Set<Cause> unrelated = EnumSet.noneOf(Cause.class);
+  private final Turnover turnover;
+  private final ToLongFunction<Member> runs;
   private Set<String> items = Set.of();
   private List<Member> busy = List.of();
   private boolean wasQueued;
@@ -58,21 +52,13 @@ final class ProcessWatch {
   private boolean registers;
   private boolean needsStart;
   private boolean isExcused;
-  private boolean hasStartedWith;
-  private boolean hasStartedWithout;
-  private boolean hasFailedToStart;
-  private int wellBefore;
-  private int departures;
-  private int shortLives;
+
   private long phaseMillis;
   private long idleMillis;
   private long emptyMillis;
 
   /** How long no process has been up, even with the change of another rollout. */
   private long downMillis;
-
-  /** The time since a process without the change has failed to start. */
-  private long unrelatedStartMillis;
 
   /** Whether a process of the cohort is expected again although none runs, as in a restart. */
   private boolean returns;
@@ -97,16 +83,17 @@ final class ProcessWatch {
     long wellMillis;
     long onsetMillis;
     long stepMillis;
+    long run;
 
-    Life(Member first, boolean isNew) {
+    Life(Member first, boolean isNew, boolean isRestart) {
       this.last = first;
       this.isNew = isNew;
-      this.startedWithChange = first.isCanary() && first.startMillis() != null;
-      this.isUp = first.startMillis() == null && (!isNew || first.isCanary());
+      this.startedWithChange = first.isCanary() && (isRestart || first.exposure().startMillis() != null);
+      this.isUp = !startedWithChange && first.exposure().startMillis() == null && (!isNew || first.isCanary());
     }
 
-    Failure failure(Cause cause) {
-      return Failure.of(cause, last, onsetMillis);
+    Observed as(Standing current) {
+      return new Observed(last, current, wellMillis, onsetMillis, isNew, isUnreachable);
     }
   }
 
@@ -115,8 +102,16 @@ final class ProcessWatch {
    *
    * @param registers whether its processes are known to register
    * @param isExcused whether it has appeared after the step's time was over
+   * @param runs returns a number that grows when a process restarts under its name; 0 if unknown
    */
-  ProcessWatch(Cohort cohort, boolean registers, boolean isExcused) {
+  ProcessWatch(
+      Trial trial,
+      Cohort cohort,
+      boolean registers,
+      boolean isExcused,
+      ToLongFunction<Member> runs) {
+    this.turnover = new Turnover(trial.isBake());
+    this.runs = runs;
     this.cohort = cohort;
     this.registers = registers;
     this.isExcused = isExcused;
@@ -150,18 +145,11 @@ final class ProcessWatch {
   /** Each phase of a retest is judged by what happens within it. */
   private void startPhase(Retest next) {
     retest = next;
-    losses.clear();
     phaseMillis = 0;
-    departures = 0;
-    shortLives = 0;
+    turnover.startPhase(next);
     lives.values().forEach(life -> life.isStartCounted |= life.startedWithChange);
     if (next.awaitsResult()) {
       resetTime();
-      lives.values().forEach(life -> life.wellMillis = 0);
-    }
-    if (next.phase() == Phase.WITHDRAWN) {
-      hasStartedWith = false;
-      hasStartedWithout = false;
     }
   }
 
@@ -184,10 +172,7 @@ final class ProcessWatch {
       startPhase(current);
     }
     phaseMillis += elapsedMillis;
-    unrelatedStartMillis += elapsedMillis;
-    if (unrelatedStartMillis > START_MILLIS_MAX) {
-      unrelated.remove(Cause.NOT_STARTED);
-    }
+    turnover.startRound(elapsedMillis);
     // A client that reads once is seen to end when its instance goes.
     registers |=
         members.stream()
@@ -205,7 +190,7 @@ final class ProcessWatch {
         returns = true;
         continue;
       }
-      Life life = life(member, isFirst || wereBusy.contains(member.client()));
+      Life life = life(member, isFirst || wereBusy.contains(member.client()), trial);
       if (life.isGone) {
         continue;
       }
@@ -213,7 +198,7 @@ final class ProcessWatch {
         ended.add(life);
         continue;
       }
-      advance(life, member, trial.plan(), elapsedMillis);
+      advance(life, member, trial, elapsedMillis);
       if (life.isUp || member.isRegistered() || life.standing == Standing.STARTING) {
         running.add(life);
       }
@@ -223,11 +208,25 @@ final class ProcessWatch {
         .map(lives::remove)
         .filter(life -> !life.isGone && life.isUp && life.last.isRegistered())
         .forEach(ended::add);
-    ended.forEach(life -> end(life, trial));
-    if (!trial.isBake() && ended.stream().anyMatch(life -> !life.hadChange)) {
-      losses.removeIf(loss -> loss.cause() == Cause.EXITED); // A deployment ends others too.
-    }
+    // The end of a process without the change explains the exits of canaries, so it comes last.
+    ended.sort(Comparator.comparing(life -> !life.hadChange));
+    ended.forEach(life -> end(life, trial, isTakenOver(life, running)));
     return summarize(trial.plan(), running, elapsedMillis, isDue);
+  }
+
+  /**
+   * Returns whether another process has got its instance, which it therefore never deregistered.
+   */
+  private static boolean isTakenOver(Life life, List<Life> running) {
+    return life.last.instances().stream()
+        .anyMatch(
+            own ->
+                running.stream()
+                    .flatMap(other -> other.last.instances().stream())
+                    .anyMatch(
+                        each ->
+                            each.id().equals(own.id())
+                                && each.createdRevision() == own.createdRevision()));
   }
 
   /** The step's duration says how long a start may take. A plan that names the service is exact. */
@@ -239,16 +238,29 @@ final class ProcessWatch {
   }
 
   /** Returns a member's life, which is a new one if it has started again under the same name. */
-  private Life life(Member member, boolean isFirst) {
+  private Life life(Member member, boolean isFirst, Trial trial) {
     Life known = lives.get(member.client());
-    if (known != null && !hasRestarted(known, member)) {
+    long run = runs.applyAsLong(member);
+    boolean isNewRun =
+        known != null
+            && known.isUp
+            && known.last.isRegistered() == member.isRegistered()
+            && known.run != 0
+            && run > known.run;
+    if (known != null && !isNewRun && !hasRestarted(known, member)) {
+      known.run = run;
       if (known.isGone && member.isEnded()) {
         known.last = member;
       }
       return known;
     }
-    Life life = new Life(member, !isFirst);
-    Long start = member.startMillis();
+    // Other restarts may be mere refreshes of the configuration, or are what the rollout asked for.
+    if (known != null && !known.isGone && (isNewRun || known.last.isLeaseExpired())) {
+      end(known, trial, member.isRegistered());
+    }
+    Life life = new Life(member, !isFirst, known != null);
+    life.run = run;
+    Long start = member.exposure().startMillis();
     life.isGone = member.isEnded() && (start == null || member.use().isInUse());
     life.isStartCounted =
         isFirst && retest != null && start != null && start < retest.sinceMillis();
@@ -259,47 +271,36 @@ final class ProcessWatch {
   private static boolean hasRestarted(Life known, Member member) {
     Member last = known.last;
     boolean tookSeat =
-        member.startMillis() != null && !member.startMillis().equals(last.startMillis());
+        member.exposure().startMillis() != null
+            && !member.exposure().startMillis().equals(last.exposure().startMillis());
     boolean hasReadAgain = member.readsOnce() && last.use().isInUse() && member.use() == Use.NONE;
     boolean isBack =
         known.isGone && (last.isEnded() || (last.isRegistered() && member.isRegistered()));
     return tookSeat || (!member.isEnded() && (hasReadAgain || isBack));
   }
 
-  private void end(Life life, Trial trial) {
+  private void end(Life life, Trial trial, boolean leftInstance) {
     Member last = life.last;
     life.isGone = true;
     returns = needsStart || last.isRegistered() || !life.hadChange;
     if (!life.hadChange) {
-      departures++;
-      // It has come and gone like a job, or is in a crash loop that needs no change.
-      boolean endsAlike =
-          life.isNew
-              && retest != null
-              && life.ageMillis >= retest.onsetMillis() / 2
-              && life.ageMillis <= retest.onsetMillis() + Verdict.RECOVERY_MILLIS;
-      shortLives += endsAlike ? 1 : 0;
-      // A deployment ends each process once, which must not clear a suspected change.
-      boolean mayBeDeployment = retest != null && retest.awaitsResult() && departures <= wellBefore;
-      boolean isJob =
-          life.isNew
-              && !registers
-              && !mayBeDeployment
-              && lives.values().stream().allMatch(each -> each.isNew || each.isGone);
-      if (isJob || shortLives > Math.max(1, wellBefore)) {
-        unrelated.add(Cause.EXITED);
-      }
-    } else if (last.isCanary() && !last.hasNewerChange() && life.standing != Standing.UNWELL) {
+      turnover.departed(
+          life.isNew,
+          life.ageMillis,
+          !registers && lives.values().stream().allMatch(each -> each.isNew || each.isGone));
+    } else if (last.isCanary()
+        && !last.exposure().hasNewerChange()
+        && life.standing != Standing.UNWELL) {
       if (life.standing == Standing.FAILED
-          || (life.standing == Standing.SETTLING && last.isLeaseExpired())) {
-        losses.add(life.failure(Cause.DIED));
+          || (life.standing != Standing.LEAVING && (leftInstance || last.isLeaseExpired()))) {
+        turnover.lost(Cause.DIED, life.as(Standing.LOST));
       } else if (life.isNew || !trial.isBake()) { // A deployment ends all older processes.
-        losses.add(life.failure(Cause.EXITED));
+        turnover.lost(Cause.EXITED, life.as(Standing.LOST));
       }
     }
   }
 
-  private void advance(Life life, Member member, RolloutPlan plan, long elapsedMillis) {
+  private void advance(Life life, Member member, Trial trial, long elapsedMillis) {
     Standing before = life.standing;
     boolean wasSeen = life.last != member;
     boolean wasRegistered = wasSeen && life.last.isRegistered();
@@ -317,27 +318,24 @@ final class ProcessWatch {
     if (seemsUp && !mayStillFail) {
       life.isUp = true;
       life.waitedMillis = 0;
-      unrelated.remove(Cause.NOT_STARTED);
-      hasStartedWithout |= !life.startedWithChange || !member.isCanary();
-      if (life.startedWithChange && member.isCanary() && (life.isNew || !life.isStartCounted)) {
-        hasStartedWith = true;
-        hasFailedToStart = false;
-        losses.removeIf(loss -> loss.cause() == Cause.NOT_STARTED);
+      boolean withChange = life.startedWithChange && member.isCanary();
+      if (!withChange || life.isNew || !life.isStartCounted) {
+        turnover.started(withChange);
       }
     }
     life.standing =
         life.isUp
             ? standing(life, elapsedMillis)
-            : starting(life, plan, seemsUp ? 0 : elapsedMillis);
-    boolean staysWell = isSameContent && before == life.standing && observed(life).isWell();
+            : starting(life, trial.plan(), seemsUp ? 0 : elapsedMillis);
+    boolean staysWell = isSameContent && before == life.standing && life.as(life.standing).isWell();
     life.wellMillis = staysWell ? life.wellMillis + elapsedMillis : 0;
     life.ageMillis += life.isUp && wasSeen ? elapsedMillis : 0;
     if (staysWell) {
       // A new process may have been on its way out since before it was selected.
+      long usedMillis = life.isNew ? life.ageMillis : member.exposure().millis();
+      // No trial promises to find a failure that takes longer than its plan.
       life.onsetMillis =
-          Math.min(
-              life.isNew ? life.ageMillis : life.wellMillis,
-              Math.max(hasPassed ? 0 : plan.stepMillis(), 2 * START_MILLIS_MIN));
+          Math.min(usedMillis, Math.max(trial.durationMillis(), 2 * START_MILLIS_MIN));
     }
   }
 
@@ -369,12 +367,10 @@ final class ProcessWatch {
     if (hasFailed && !life.isStartCounted) {
       life.isStartCounted = true;
       if (!life.startedWithChange) {
-        unrelated.add(Cause.NOT_STARTED);
-        unrelatedStartMillis = 0;
+        turnover.failedToStartWithoutChange();
         returns = true;
-      } else if (!member.hasNewerChange()) {
-        losses.add(life.failure(Cause.NOT_STARTED));
-        hasFailedToStart = true;
+      } else if (!member.exposure().hasNewerChange()) {
+        turnover.lost(Cause.NOT_STARTED, life.as(Standing.LOST));
       }
     }
     return life.isStartCounted ? Standing.UNWELL : Standing.STARTING;
@@ -383,7 +379,8 @@ final class ProcessWatch {
   private static Standing standing(Life life, long elapsedMillis) {
     Member member = life.last;
     Condition condition = member.condition();
-    boolean mayFail = member.isCanary() && member.use() != Use.NONE && !member.hasNewerChange();
+    boolean mayFail =
+        member.isCanary() && member.use() != Use.NONE && !member.exposure().hasNewerChange();
     if (condition == Condition.DRAINED) {
       return Standing.LEAVING;
     } else if (mayFail && condition.compareTo(Condition.SETTLING) >= 0) {
@@ -404,87 +401,56 @@ final class ProcessWatch {
     return life.waitedMillis < CONFIRM_MILLIS ? Standing.AWAITED : Standing.SILENT;
   }
 
-  private static Observed observed(Life life) {
-    return new Observed(
-        life.last,
-        life.standing,
-        life.wellMillis,
-        life.onsetMillis,
-        life.isNew,
-        life.isUnreachable);
-  }
-
   private @Nullable CohortFindings summarize(
       RolloutPlan plan, List<Life> running, long elapsedMillis, boolean isDue) {
-    List<Failure> failures = new ArrayList<>();
+
     boolean isSettling = running.stream().anyMatch(life -> life.standing == Standing.SETTLING);
     long healthyMillis = hasPassed ? plan.stepMillis() : 0;
     idleMillis = wasQueued ? 0 : idleMillis + elapsedMillis;
     for (Life life : running) {
       needsStart |= life.standing == Standing.NEEDS_RESTART || life.last.readsOnce();
       idleMillis = life.last.isCanary() && life.standing.isActive() ? 0 : idleMillis;
-      if (life.standing == Standing.FAILED) {
-        failures.add(life.failure(life.last.isLeaseExpired() ? Cause.DIED : Cause.UNHEALTHY));
-      } else if (life.standing == Standing.TRYING) {
+      if (life.standing == Standing.TRYING) {
         life.stepMillis += isSettling ? 0 : elapsedMillis;
         healthyMillis = Math.max(healthyMillis, life.stepMillis);
-        losses.removeIf(
-            loss ->
-                loss.cause() != Cause.NOT_STARTED
-                    && life.wellMillis >= loss.onsetMillis() + Verdict.RECOVERY_MILLIS);
       }
     }
-    losses.removeIf(
-        loss ->
-            unrelated.contains(loss.cause())
-                || (loss.cause() == Cause.EXITED && idleMillis >= START_MILLIS_MAX));
-    failures.addAll(losses);
-    List<Observed> processes = running.stream().map(ProcessWatch::observed).toList();
-    int well = (int) processes.stream().filter(Observed::isWell).count();
-    boolean isRetesting = retest != null && retest.awaitsResult();
-    if (failures.isEmpty() && !isRetesting && well == running.size() && well > 0) {
-      // The lowest number leaves out the extra processes of a deployment.
-      wellBefore = wellBefore == 0 ? well : Math.min(well, wellBefore);
-    }
+    List<Observed> processes = running.stream().map(life -> life.as(life.standing)).toList();
     boolean isBusyUp =
         busy.stream()
             .anyMatch(
                 each -> registers ? each.isRegistered() : each.condition() != Condition.UNREPORTED);
-    hasStartedWithout |= isBusyUp && downMillis > 0;
-    downMillis = well > 0 || isBusyUp ? 0 : downMillis + elapsedMillis;
+    if (isBusyUp && downMillis > 0) {
+      turnover.started(false);
+    }
+    Turnover.Summary summary = turnover.finishRound(processes, idleMillis);
+    downMillis =
+        processes.stream().anyMatch(Observed::isWell) || isBusyUp ? 0 : downMillis + elapsedMillis;
     boolean triesToStart =
         lives.values().stream().anyMatch(life -> !life.isUp && !life.last.isEnded());
     emptyMillis =
         running.isEmpty() && busy.isEmpty() && !triesToStart ? emptyMillis + elapsedMillis : 0;
     if (running.isEmpty()
-        && failures.isEmpty()
-        && !isRetesting
+        && summary.losses().isEmpty()
+        && (retest == null || !retest.awaitsResult())
         && (!returns || emptyMillis >= startMillisMax(plan))) {
       isExcused |= isDue;
       return null;
     }
-    var background =
-        new Background(
-            phaseMillis,
-            wellBefore == 0 ? well + failures.size() : wellBefore,
-            departures + busy.size(),
-            hasStartedWith,
-            hasStartedWithout,
-            hasFailedToStart,
-            Set.copyOf(unrelated));
+
     var findings =
         new CohortFindings(
             cohort,
             items,
             processes,
             downMillis < START_MILLIS_MIN ? busy : List.of(),
-            failures,
-            background,
+            summary,
+            phaseMillis,
             healthyMillis,
             idleMillis,
             needsStart,
             isExcused
-                || (unrelated.contains(Cause.EXITED)
+                || (summary.unrelated().contains(Cause.EXITED)
                     && (!registers || plan.checks().publishesUntried())));
     wasQueued = findings.isQueued();
     return findings;

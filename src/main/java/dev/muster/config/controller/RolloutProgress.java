@@ -3,13 +3,11 @@ package dev.muster.config.controller;
 import dev.muster.audit.AuditEntry;
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.WriteResult.Rejected;
-import dev.muster.config.application.process.ProcessLimits;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.change.RolloutEnd;
 import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.controller.Decision.Pace;
-import dev.muster.config.controller.Findings.CohortFindings;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.DeliveryQuota;
 import dev.muster.config.review.ChangeRule;
@@ -20,6 +18,7 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.rollout.Roster;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
+import dev.muster.config.traffic.RequestHistory;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
@@ -40,7 +39,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,12 +56,14 @@ public final class RolloutProgress implements LeaderTask {
   private final RolloutUpdates updates;
   private final RegisteredInstance.Decoder registry;
   private final ClusterClock clock;
-  private final MetricSource metrics;
+  private final Signals signals;
   private final Executor worker;
   private final AutomaticRollback rollback;
   private Term term;
 
-  /** Creates a task that works on the calling thread, and has no source of metrics. */
+  /**
+   * Creates a task that works on the calling thread, and has neither metrics nor request counts.
+   */
   public RolloutProgress(
       ReplicatedStore store,
       RegisteredInstance.Decoder registry,
@@ -74,7 +74,8 @@ public final class RolloutProgress implements LeaderTask {
         registry,
         clock,
         auditLog,
-        (namespace, url, query) -> CompletableFuture.completedFuture(OptionalDouble.empty()),
+        (namespace, check, query) -> CompletableFuture.completedFuture(OptionalDouble.empty()),
+        RequestHistory.NONE,
         new AutomaticRollback(store, new Secrets(MasterKeys.NONE)),
         Runnable::run);
   }
@@ -90,6 +91,7 @@ public final class RolloutProgress implements LeaderTask {
       ClusterClock clock,
       Consumer<AuditEntry> auditLog,
       MetricSource metrics,
+      RequestHistory requests,
       AutomaticRollback rollback,
       Executor worker) {
     this.rollback = rollback;
@@ -97,7 +99,7 @@ public final class RolloutProgress implements LeaderTask {
     this.updates = new RolloutUpdates(store, registry, auditLog);
     this.registry = registry;
     this.clock = clock;
-    this.metrics = metrics;
+    this.signals = new Signals(metrics, requests, clock);
     this.worker = worker;
     this.term = new Term(new LeaderTerm(0));
   }
@@ -128,7 +130,7 @@ public final class RolloutProgress implements LeaderTask {
     private final BakeProgress bakes;
     private final Rounds rounds = new Rounds(store, worker);
     private Map<Path, Watch> watches = Map.of();
-    private final Map<List<Object>, Long> registeredMillis = new HashMap<>();
+    private final TermMemory memory = new TermMemory(clock);
     private long scannedRevision = -1;
 
     Term(LeaderTerm leaderTerm) {
@@ -137,7 +139,7 @@ public final class RolloutProgress implements LeaderTask {
     }
 
     private TrialWatch newWatch() {
-      return new TrialWatch(metrics, registeredMillis);
+      return new TrialWatch(signals, memory);
     }
 
     void tick(long termMillis) {
@@ -156,9 +158,7 @@ public final class RolloutProgress implements LeaderTask {
     }
 
     private CompletableFuture<?> round(State state, long elapsedMillis) {
-      registeredMillis
-          .values()
-          .removeIf(seen -> clock.ageMillis(seen) > ProcessLimits.UNOBSERVED_MILLIS);
+      memory.expire();
       Map<Path, Watch> next = new HashMap<>();
       List<CompletableFuture<?>> writes = new ArrayList<>();
       Map<String, CanaryClaims> claims = new HashMap<>();
@@ -245,21 +245,16 @@ public final class RolloutProgress implements LeaderTask {
       }
       Evidence evidence = new EvidenceReader(state, trial, registry, clock::ageMillis).read();
       Set<String> applications = evidence.applications().keySet();
+      var policy = new CanaryPolicy(trial);
       Findings findings =
           canaries.observe(
-              state,
-              trial,
-              evidence,
-              claims.busyFor(rollout, pace, spare),
-              elapsedMillis,
-              clock.millis());
+              state, trial, policy, evidence, claims.busyFor(rollout, pace, spare), elapsedMillis);
       String obstacle =
           plan.promotesNext() && claims.isReserved(applications)
               ? Overtaking.EARLIER_STEP
               : obstacle(state, rollout);
       Decision decision =
-          Decision.of(
-              trial,
+          policy.decide(
               evidence,
               findings,
               obstacle,
@@ -273,7 +268,8 @@ public final class RolloutProgress implements LeaderTask {
         return updates.step(fence, state, rollout, step.percent());
       } else if (decision instanceof Decision.Wait wait) {
         Roster roster =
-            CanarySelection.next(trial, findings, rollout.first().seed(), clock.millis());
+            CanarySelection.next(trial, findings, rollout.first().seed(), clock.millis())
+                .storableIn(state);
         queuedRevision = pace == Pace.QUEUED ? queuedRevision : state.revision();
         pace = wait.pace();
 
@@ -287,17 +283,10 @@ public final class RolloutProgress implements LeaderTask {
             fence, state, rollout, roster, wait.reason(), !announced.contains(wait.reason()));
       }
       claims.reserve(applications); // Their other changes have not been tried on top of this one.
-      Set<Cohort> passed =
-          findings.cohorts().stream()
-              .filter(
-                  cohort ->
-                      Decision.hasPassed(plan, findings, cohort)
-                          || (cohort.isQueued() && cohort.healthyMillis() >= plan.stepMillis()))
-              .map(CohortFindings::cohort)
-              .collect(Collectors.toSet());
+      Set<Cohort> passed = findings.passed();
       Set<String> untried = evidence.untried(passed);
       return updates.promote(
-          fence, state, rollout, !passed.isEmpty() && untried.isEmpty(), untried);
+          fence, state, rollout, !passed.isEmpty() && untried.isEmpty(), untried, findings.basis());
     }
 
     /**

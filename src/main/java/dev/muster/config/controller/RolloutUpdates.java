@@ -76,7 +76,7 @@ public final class RolloutUpdates {
             isSlow, () -> new EvidenceReader(state, trial, registry, state::ageMillis).read())
         .thenCompose(
             evidence -> {
-              Decision.Halt halt = Decision.halt(trial, evidence);
+              Decision.Halt halt = Reports.halt(trial, evidence);
               return halt == null
                   ? CompletableFuture.completedFuture(null)
                   : halt(List.of(), state, rollout, halt);
@@ -141,9 +141,15 @@ public final class RolloutUpdates {
    * Promotes the rollout, or pauses it with the reason if the promotion is rejected.
    *
    * @param untried the applications that it passes over
+   * @param basis says what the promotion rests on
    */
   CompletableFuture<?> promote(
-      Guard fence, State state, ChangeRollout rollout, boolean wasTried, Set<String> untried) {
+      Guard fence,
+      State state,
+      ChangeRollout rollout,
+      boolean wasTried,
+      Set<String> untried,
+      String basis) {
     Map<String, String> facts = wasTried ? Map.of() : Map.of("tried", "false");
     List<Change> changes =
         new ArrayList<>(AuditOutbox.recordSuccess(auditEvent(rollout, "promote", facts)));
@@ -155,7 +161,7 @@ public final class RolloutUpdates {
       changes.add(0, new Change.Require(ChangeRecord.noneAdded(state, rollout.namespace())));
     }
     return rollouts
-        .promote(rollout, wasTried, fence, changes)
+        .promote(rollout, wasTried, basis, fence, changes)
         .thenCompose(
             result ->
                 result instanceof Rejected rejected && rejected.code() != ErrorCode.CONTENTION

@@ -1,6 +1,7 @@
 package dev.muster.config.controller;
 
 import dev.muster.config.application.ApplicationIndex;
+import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
@@ -8,8 +9,10 @@ import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Cohort;
+import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.rollout.Roster;
@@ -32,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param revisions the revision that delivers each item
  * @param sinceMillis when those revisions were written
  * @param additions the items that processes do not have until they get the change
+ * @param judgesRequests false if the plan or the author has declined that signal
  * @param rollout null if the change is published
  */
 record Trial(
@@ -42,6 +46,7 @@ record Trial(
     Set<String> additions,
     Set<String> deletions,
     Roster roster,
+    boolean judgesRequests,
     @Nullable ChangeRollout rollout) {
 
   static Trial of(State state, ChangeRollout rollout) {
@@ -65,7 +70,23 @@ record Trial(
         additions,
         deletions,
         rollout.first().roster(),
+        !declinesRequests(state, rollout),
         rollout);
+  }
+
+  /**
+   * An author who writes {@code bake=0s} says that the change must stay, as a kill switch must. The
+   * same option in a default says nothing about any one change.
+   */
+  private static boolean declinesRequests(State state, ChangeRollout rollout) {
+    RolloutChecks checks = rollout.plan().checks();
+    if (checks.ignoresRequests() || rollout.first().publication().skipsBake()) {
+      return true;
+    } else if (!checks.skipsBake() || new Overtaking(state, rollout).isFromSource()) {
+      return false;
+    }
+    RolloutPlan fallback = DefaultRollout.of(state, rollout.namespace());
+    return fallback == null || !fallback.checks().skipsBake();
   }
 
   /** Returns the trial of the releases that one revision has created, by item. */
@@ -94,6 +115,7 @@ record Trial(
         Set.of(),
         deletions,
         bake.roster(),
+        !own.checks().ignoresRequests(),
         null);
   }
 
@@ -107,6 +129,13 @@ record Trial(
 
   boolean isBake() {
     return rollout == null;
+  }
+
+  /** Returns the planned time of all steps, or the bake time. */
+  long durationMillis() {
+    return isBake()
+        ? plan.checks().bakeMillis()
+        : plan.steps().steps().stream().mapToLong(RolloutSteps.Step::waitMillis).sum();
   }
 
   @Nullable Retest retest(Cohort cohort) {

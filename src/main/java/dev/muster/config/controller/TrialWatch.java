@@ -1,14 +1,14 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.controller.Findings.CohortFindings;
 import dev.muster.config.rollout.Cohort;
-import dev.muster.config.rollout.MetricCheck;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.Roster;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,21 +24,16 @@ import java.util.stream.Collectors;
  */
 final class TrialWatch {
   private final SortedMap<Cohort, ProcessWatch> cohorts = new TreeMap<>();
-  private final Map<Cohort, MetricWatch> metrics = new HashMap<>();
-  private final MetricSource source;
-  private final Map<List<Object>, Long> registeredMillis;
+  private final Map<Cohort, SignalWatch> signalWatches = new HashMap<>();
+  private final Set<Cohort> passed = new HashSet<>();
+  private final Signals signals;
+  private final TermMemory memory;
   private boolean isFirst = true;
   private long stepMillis;
 
-  /**
-   * Starts to watch a trial.
-   *
-   * @param registeredMillis when any trial of this term last saw an instance, by namespace and
-   *     cohort
-   */
-  TrialWatch(MetricSource source, Map<List<Object>, Long> registeredMillis) {
-    this.registeredMillis = registeredMillis;
-    this.source = source;
+  TrialWatch(Signals signals, TermMemory memory) {
+    this.signals = signals;
+    this.memory = memory;
   }
 
   void startStep() {
@@ -51,7 +46,7 @@ final class TrialWatch {
     cohorts.forEach(
         (cohort, watch) -> {
           if (applications.test(cohort.application())) {
-            metrics.remove(cohort);
+            passed.remove(cohort);
             watch.startStep();
           }
         });
@@ -68,22 +63,75 @@ final class TrialWatch {
   Findings observe(
       State state,
       Trial trial,
+      Policy policy,
       Evidence evidence,
       Predicate<String> isBusy,
-      long elapsedMillis,
-      long nowMillis) {
+      long elapsedMillis) {
     RolloutPlan plan = trial.plan();
     Map<Cohort, List<Member>> members =
         evidence.members().stream().collect(Collectors.groupingBy(Member::cohort));
-    boolean wasDue = !isFirst && stepMillis >= plan.stepMillis();
+    addCohorts(state, trial, members);
+    stepMillis += elapsedMillis;
+    // Older members would serve the change to the clients that it is taken from.
+    boolean mayRetest = state.settings().has(Feature.RETESTS) && !plan.checks().skipsRetest();
+    List<Verdict> verdicts = new ArrayList<>();
     SortedMap<Cohort, Retest> retests = new TreeMap<>(trial.roster().retests());
+    SortedMap<Roster.BaselineKey, String> baselines = new TreeMap<>();
+    cohorts.forEach(
+        (cohort, watch) -> {
+          List<Member> own = members.getOrDefault(cohort, List.of());
+          CohortFindings found =
+              watch.observe(
+                  trial, own, isBusy, elapsedMillis, isFirst, stepMillis >= plan.stepMillis());
+          SignalWatch signalWatch =
+              signalWatches.computeIfAbsent(
+                  cohort, first -> new SignalWatch(signals.create(), memory, trial, cohort));
+          if (found != null) {
+            var round = new Signal.Round(trial, found, own, policy.isDue(found), elapsedMillis);
+            var verdict =
+                new Verdict(
+                    trial,
+                    policy,
+                    found,
+                    signalWatch.measure(round, cause -> cause.isSupported(state)),
+                    signals.clock().millis());
+            verdicts.add(verdict);
+            retests.compute(cohort, (key, before) -> verdict.next(mayRetest));
+            if (round.isDue()) {
+              markIfPassed(verdict, watch);
+            }
+          }
+          signalWatch
+              .baselines()
+              .forEach(
+                  (cause, text) ->
+                      baselines.put(new Roster.BaselineKey(cohort, cause.name()), text));
+        });
+    isFirst = false;
+    return new Findings(stepMillis, verdicts, Set.copyOf(passed), retests, baselines);
+  }
+
+  /** A cohort that is passed over as untried needs its canary no more than one that has passed. */
+  private void markIfPassed(Verdict verdict, ProcessWatch watch) {
+    Objection objection = verdict.objection();
+    if (objection == null && verdict.cohort().has(Standing.TRYING)) {
+      passed.add(verdict.cohort().cohort());
+      watch.markPassed();
+    } else if (objection != null
+        && objection.kind() == Objection.Kind.UNTRIED
+        && verdict.trial().plan().checks().publishesUntried()) {
+      watch.markPassed();
+    }
+  }
+
+  private void addCohorts(State state, Trial trial, Map<Cohort, List<Member>> members) {
+    String namespace = trial.namespace();
+    boolean wasDue = !isFirst && stepMillis >= trial.plan().stepMillis();
     Set<Cohort> known = new TreeSet<>(members.keySet());
-    known.addAll(retests.keySet());
+    known.addAll(trial.roster().retests().keySet());
     for (Cohort cohort : known) {
-      // If no process can start, only this memory shows that they would register.
-      List<Object> key = List.of(trial.namespace(), cohort);
       if (members.getOrDefault(cohort, List.of()).stream().anyMatch(Member::isRegistered)) {
-        registeredMillis.put(key, nowMillis);
+        memory.noteRegistration(namespace, cohort);
       }
       if (!cohorts.containsKey(cohort)) {
         // The first process to show itself stands for the application's unidentified instances.
@@ -92,51 +140,18 @@ final class TrialWatch {
             !members.containsKey(unidentified) && cohorts.remove(unidentified) != null;
         boolean registers =
             identifies
-                || registeredMillis.containsKey(key)
-                || cohort.application().equals(plan.service())
+                || memory.registers(namespace, cohort)
+                || cohort.application().equals(trial.plan().service())
                 || trial.hasLostAllInstances(state, cohort.application());
-        cohorts.put(cohort, new ProcessWatch(cohort, registers, wasDue && !identifies));
+        cohorts.put(
+            cohort,
+            new ProcessWatch(
+                trial,
+                cohort,
+                registers,
+                wasDue && !identifies,
+                member -> signals.run(namespace, member)));
       }
     }
-    stepMillis += elapsedMillis;
-    boolean isDue = stepMillis >= plan.stepMillis();
-    // Older members would serve the change to the clients that it is taken from.
-    boolean mayRetest = state.settings().has(Feature.RETESTS) && !plan.checks().skipsRetest();
-    MetricCheck check = plan.checks().metric();
-    List<CohortFindings> running = new ArrayList<>();
-    Map<Cohort, MetricWatch.Sample> samples = new TreeMap<>();
-    cohorts.forEach(
-        (cohort, watch) -> {
-          CohortFindings found =
-              watch.observe(
-                  trial,
-                  members.getOrDefault(cohort, List.of()),
-                  isBusy,
-                  elapsedMillis,
-                  isFirst,
-                  isDue);
-          if (found != null) {
-            running.add(found);
-            MetricWatch metric = metrics.computeIfAbsent(cohort, first -> new MetricWatch(source));
-            var sample =
-                samples.compute(
-                    cohort,
-                    (key, none) -> check == null ? null : metric.update(trial, check, found));
-            boolean isMetricClear =
-                check == null || (sample != null && sample.isFinal() && !sample.exceedsLimit());
-            if (!trial.isBake()
-                && isMetricClear
-                && found.healthyMillis() >= plan.stepMillis()
-                && found.failures().isEmpty()
-                && !found.isInDoubt()) {
-              watch.markPassed();
-            }
-            retests.compute(
-                cohort,
-                (key, before) -> new Verdict(trial, found, sample, nowMillis).next(mayRetest));
-          }
-        });
-    isFirst = false;
-    return new Findings(stepMillis, running, samples, retests);
   }
 }

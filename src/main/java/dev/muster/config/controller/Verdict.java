@@ -1,281 +1,311 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.controller.Findings.CohortFindings;
-import dev.muster.config.controller.Findings.Observed;
-import dev.muster.config.controller.Findings.Standing;
-import dev.muster.config.controller.Member.Use;
 import dev.muster.config.rollout.Retest;
-import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
-import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether one cohort's failures count against a change, in a canary or a bake time. It is a
- * pure function from what the leader has observed to the next state of the cohort's {@link Retest}.
+ * Judges a change by one cohort's signals, in a canary or a bake time. It is a pure function, and
+ * knows no kind of failure.
+ *
+ * <ol>
+ *   <li><b>Suspect.</b> Processes that start to fail lose the change, even if the others fail too.
+ *       Signals do not report failures that are older than the change.
+ *   <li><b>Blame.</b> The failure must end without the change, and come back with it. Only the
+ *       signal that raised the suspicion can clear it.
+ *   <li><b>Pass.</b> At the end, the cohort is no worse than before the change.
+ *   <li><b>Record.</b> Each outcome says what it rests on; for a pass, see {@link Findings#basis}.
+ * </ol>
  *
  * <pre>
  * fails with the change -> WITHDRAWN -> recovers -> REPEATED -> fails again: CONFIRMED
  *                              |                                stays well:  CLEARED
  *                     does not recover: UNRESOLVED
  * </pre>
- *
- * @param metric the latest sample of the current phase, if there is one
  */
 record Verdict(
-    Trial trial, CohortFindings cohort, MetricWatch.@Nullable Sample metric, long nowMillis) {
-  /** How long a process must be well to have recovered. */
+    Trial trial, Policy policy, CohortFindings cohort, List<Trend> trends, long nowMillis) {
+  /** How long a process must be well to have recovered, if other processes serve as a control. */
   static final long RECOVERY_MILLIS = 15_000;
+
+  /** The same without a control. Outages often come back, and mostly within this time. */
+  static final long CALM_MILLIS = 120_000;
+
+  /** How long processes must fail for the cohort to be worse. */
+  static final long WORSE_MILLIS = 30_000;
+
+  /** How long they must fail before nobody waits for a recovery any more. */
+  static final long LASTING_MILLIS = 150_000;
 
   /** How much longer than the first time a process must stay well to clear the change. */
   private static final long PROBATION_MILLIS = 60_000;
 
-  private static final long PATIENCE_MILLIS = 600_000;
-  private static final long BAKE_PATIENCE_MILLIS = 120_000;
   private static final int CLIENTS_MAX = 20;
 
   /**
    * Returns the cohort's retest after this round, or null if it has never failed.
    *
-   * @param retests false if the first failure counts
+   * @param mayRetest false if the first failure counts
    */
-  @Nullable Retest next(boolean retests) {
+  @Nullable Retest next(boolean mayRetest) {
     Retest retest = trial.retest(cohort.cohort());
-    if (retest != null
-        && retest.awaitsResult()
-        && cohort.background().unrelated().contains(retest.cause())) {
+    if (retest == null || !retest.awaitsResult()) {
+      return trends.stream()
+          // A first failure that counts is more than a suspicion, so it must set the canaries
+          // apart.
+          .filter(trend -> isSuspicious(trend) && (mayRetest || !cohort.hasOutage()))
+          .findFirst()
+          .map(trend -> mayRetest ? withdraw(trend) : accuse(trend))
+          .orElse(retest);
+    }
+    Trend raising =
+        trends.stream().filter(each -> each.cause() == retest.cause()).findFirst().orElse(null);
+    if (raising == null) {
+      return retest.then(Phase.CLEARED, nowMillis, "That check was then turned off.");
+    } else if (cohort.turnover().unrelated().contains(retest.cause())) {
       return retest.then(Phase.CLEARED, nowMillis, "Processes did the same without the change.");
-    } else if (retest != null && retest.phase() == Phase.WITHDRAWN) {
-      return awaitRecovery(retest);
-    } else if (cohort.hasOutage()) {
-      return retest;
-    }
-    Retest suspicion = suspicion();
-    boolean isRepeated = retest != null && retest.phase() == Phase.REPEATED;
-    if (retest != null && isRepeated && isReproduced(retest, suspicion)) {
-      return retest.then(Phase.CONFIRMED, nowMillis, "The failure came back.");
-    } else if (suspicion == null) {
-      return retest != null && isRepeated ? awaitProbation(retest) : retest;
-    }
-    String from = trial.isBake() ? "one process, or the next to start" : "the canaries";
-    return retests
-        ? suspicion.then(Phase.WITHDRAWN, nowMillis, "Muster took the change from " + from + ".")
-        : suspicion;
-  }
-
-  /** Returns the failure that speaks against the change, as if it were confirmed, or else null. */
-  private @Nullable Retest suspicion() {
-    String application = cohort.cohort().application();
-    List<Failure> failures = cohort.failures();
-    if (hasFailed()) {
-      Cause cause = Collections.min(failures.stream().map(Failure::cause).toList());
-      boolean isCritical =
-          cohort.count(each -> each.member().isCanary() && each.member().isCritical()) > 0;
-      String verb =
-          switch (cause) {
-            case DIED -> "died";
-            case NOT_STARTED -> isCritical ? "turned unhealthy at the start" : "could not start";
-            case EXITED -> "exited";
-            default -> "turned unhealthy";
-          };
-      List<String> names =
-          failures.stream()
-              .filter(each -> each.cause() == cause)
-              .map(Failure::name)
-              .distinct()
-              .toList();
-      String account =
-          "%d %sinstance(s) of '%s' %s: %s."
-              .formatted(
-                  names.size(), trial.isBake() ? "" : "canary ", application, verb, list(names));
-      return suspicion(cause, failures, account);
-    } else if (metric == null || !metric.exceedsLimit()) {
-      return null;
-    }
-    List<Failure> measured =
-        metric.measured().stream()
-            .map(
-                each ->
-                    Failure.of(
-                        Cause.METRIC,
-                        each.member(),
-                        Math.min(each.onsetMillis(), trial.plan().stepMillis())))
-            .toList();
-    List<String> names = measured.stream().map(Failure::name).toList();
-    return suspicion(
-        Cause.METRIC,
-        measured,
-        "The metric of '%s' %s, for %s.".formatted(application, metric.problem(), list(names)));
-  }
-
-  private Retest suspicion(Cause cause, List<Failure> failures, String account) {
-    // A published change is retested within the patience, however late its failure came.
-    long onsetMillis =
-        Math.min(
-            failures.stream().map(Failure::onsetMillis).reduce(0L, Math::max),
-            trial.isBake() ? PATIENCE_MILLIS / 2 : Long.MAX_VALUE);
-    return new Retest(
-        Phase.CONFIRMED,
-        cause,
-        nowMillis,
-        cohort.background().wellBefore(),
-        onsetMillis,
-        failures.stream().allMatch(Failure::wasInUse),
-        failures.stream().map(Failure::client).distinct().limit(CLIENTS_MAX).toList(),
-        account);
-  }
-
-  private boolean hasFailed() {
-    long exits = count(Cause.EXITED);
-    long starts = count(Cause.NOT_STARTED);
-    // One orderly exit is routine, unless it has left the application without a process.
-    boolean isDeserted =
-        !trial.isBake()
-            && cohort.processes().isEmpty()
-            && cohort.idleMillis() >= 2 * PROBATION_MILLIS;
-    int failed = cohort.failures().size() - (exits == 1 && !isDeserted ? 1 : 0);
-    long others = cohort.count(each -> each.isWell() || each.standing() == Standing.SETTLING);
-    if (failed == 0) {
-      return false;
-    } else if (trial.plan().failuresMax() > 0) {
-      return failed > trial.plan().failuresMax() || others == 0;
-    } else if (trial.isBake()) {
-      return failed > others || starts >= 2 || exits >= 2;
-    }
-    // Canaries that await a restart use only a part of the change, so they compare only with each
-    // other.
-    boolean isPartial =
-        cohort.count(
-                each ->
-                    each.standing() == Standing.FAILED && each.member().use() == Use.NEEDS_RESTART)
-            > 0;
-    return starts > 0
-        || failed
-            >= cohort.count(
-                each -> isPartial ? each.runsChange() : each.standing() == Standing.TRYING);
-  }
-
-  private long count(Cause cause) {
-    return cohort.failures().stream().filter(each -> each.cause() == cause).count();
-  }
-
-  private Retest awaitRecovery(Retest retest) {
-    // A process that exits late looks well until then, so its successor must outlive it.
-    // The end of one without an instance is noticed late.
-    long marginMillis =
-        cohort.count(each -> each.member().isRegistered()) > 0 ? RECOVERY_MILLIS : PROBATION_MILLIS;
-    long outliveMillis = Math.min(retest.onsetMillis(), PATIENCE_MILLIS / 2) + marginMillis;
-    long wellMillis = retest.cause() == Cause.EXITED ? outliveMillis : RECOVERY_MILLIS;
-    boolean isMetricWell = retest.cause() != Cause.METRIC || (metric != null && metric.passes());
-    Predicate<Observed> isTested = each -> !trial.isBake() || !each.member().isCanary();
-    List<String> recovered =
-        cohort.processes().stream()
-            .filter(isTested.and(each -> each.wellMillis() >= wellMillis))
-            .map(each -> each.member().client())
-            .toList();
-    var background = cohort.background();
-    if (!trial.isBake()) {
-      // Lost processes cannot return while starts fail without the change, which may be the cure.
-      boolean isComplete =
-          background.unrelated().contains(Cause.NOT_STARTED)
-              || (!(recovered.isEmpty() && cohort.busy().isEmpty())
-                  && recovered.size() + background.departures() >= retest.wellBefore());
-      boolean hasRecovered =
-          isMetricWell
-              && isComplete
-              && cohort.count(
-                      each ->
-                          retest.clients().contains(each.member().client())
-                              && each.member().isCritical()
-                              && !each.member().isLeaseExpired())
-                  == 0
-              && (retest.cause() != Cause.NOT_STARTED
-                  || background.hasStartedWithout()
-                  || background.hasStartedWith());
-      return hasRecovered
-          ? retest.then(
-              Phase.REPEATED, nowMillis, "The application recovered, so Muster gave it again.")
-          : giveUpAfter(PATIENCE_MILLIS, retest);
-    }
-    long keptAndWell =
-        cohort.count(
-            each ->
-                each.standing() == Standing.TRYING
-                    && each.wellMillis() >= (each.isNew() ? outliveMillis : wellMillis));
-    boolean hasPassedByItself =
-        switch (retest.cause()) {
-          case NOT_STARTED -> background.hasStartedWith();
-          case METRIC -> isMetricWell && cohort.count(isTested) == 0;
-          default -> keptAndWell > 0 && 2 * keptAndWell >= retest.wellBefore();
-        };
-    if (hasPassedByItself) {
+    } else if (policy.othersKeepChange() && othersHaveRecovered(retest, raising.latest())) {
       return retest.then(Phase.CLEARED, nowMillis, "The processes that kept it recovered.");
-    } else if (isMetricWell && !recovered.isEmpty()) {
-      return retest
-          .withClients(recovered)
-          .then(
-              Phase.REPEATED, nowMillis, list(recovered) + " recovered, so Muster gave it again.");
     }
-    boolean mayRecover =
-        (metric == null || metric.passes())
-            && cohort.count(
-                    each ->
-                        isTested.test(each)
-                            ? each.isWell() || each.standing() == Standing.STARTING
-                            : each.isNew() && each.isWell())
-                > 0;
-    // The next start of a crash loop can be minutes away.
-    return giveUpAfter(
-        mayRecover || retest.cause() == Cause.EXITED ? PATIENCE_MILLIS : BAKE_PATIENCE_MILLIS,
-        retest);
+    return retest.phase() == Phase.WITHDRAWN
+        ? awaitRecovery(retest, raising)
+        : awaitRelapse(retest, raising);
   }
 
-  private Retest giveUpAfter(long millis, Retest retest) {
-    String sentence =
-        retest.phase() == Phase.WITHDRAWN ? "No recovery followed" : "No process tried it again";
-    return cohort.background().phaseMillis() < millis
+  // Rule 1: suspect.
+
+  private boolean isSuspicious(Trend trend) {
+    Measurement measured = trend.latest();
+    List<Observed> suspects = measured.suspects();
+    return !isTolerated(trial, cohort, measured, suspects)
+        && policy.mayWithdraw(cohort, trend.cause())
+        && (trial.plan().failuresMax() > 0
+            || policy.isWidespread(trend, suspects.size() - measured.routineFailures()));
+  }
+
+  /**
+   * Returns whether the plan's {@code failures} covers some failing processes. It does so only
+   * while another process can show that the change works.
+   */
+  static boolean isTolerated(
+      Trial trial, CohortFindings cohort, Measurement measured, List<Observed> failing) {
+    int failures = failing.size() - measured.routineFailures();
+    if (failures <= 0 || failures > trial.plan().failuresMax()) {
+      return failures <= 0;
+    }
+    // A canary gets a substitute only if it is unhealthy or gone.
+    return failing.stream().anyMatch(Observed::isWell)
+        ? !measured.well(Observed::hasChange).isEmpty()
+        : cohort.count(each -> each.isWell() || each.standing() == Standing.SETTLING) > 0;
+  }
+
+  private Retest accuse(Trend trend) {
+    List<Observed> suspects = trend.latest().suspects();
+    // A suspicion that replaces an open one must not shorten its probation.
+Retest open = trial.retest(cohort.cohort());
+long onsetMillis = open != null && open.awaitsResult() ? open.onsetMillis() : 0;
+return new Retest(Phase.CONFIRMED,
+        trend.cause(),
+        nowMillis,
+        cohort.turnover().wellBefore(),
+        suspects.stream().mapToLong(Observed::onsetMillis).reduce(onsetMillis, Math::max),
+        suspects.stream().allMatch(each -> each.member().use().isInUse()),
+        suspects.stream().map(Observed::client).distinct().limit(CLIENTS_MAX).toList(),
+        about(trend.latest().wording().failure().apply(suspects)),
+        !othersFail(trend.latest()));
+  }
+
+  private Retest withdraw(Trend trend) {
+    String from = policy.othersKeepChange() ? "one process, or the next to start" : "the canaries";
+    return accuse(trend)
+        .then(Phase.WITHDRAWN, nowMillis, "Muster took the change from " + from + ".");
+  }
+
+  // Rule 2: blame.
+
+  private Retest awaitRecovery(Retest retest, Trend raising) {
+    Measurement measured = raising.latest();
+    boolean hasControl = hasControl(retest, measured);
+
+    // A canary that reads its configuration only at startup cannot give up the change.
+    Predicate<Observed> isWithout =
+        each -> each.isAlive() && !(each.hasChange() && policy.othersKeepChange());
+    Predicate<Observed> isSuspect = isWithout.and(retested(retest));
+    Predicate<Observed> isWitness =
+        cohort.count(isSuspect.and(each -> !each.hasChange() && each.isWell())) > 0
+            ? isSuspect
+            : isWithout;
+    List<Observed> recovered = measured.wellFor(RECOVERY_MILLIS, isWitness);
+    // If another rollout has borrowed all processes, this one learns no more by waiting.
+    boolean isBorrowed = cohort.processes().isEmpty();
+    boolean hasRecovered =
+        cohort.phaseMillis() >= RECOVERY_MILLIS
+            && (isBorrowed
+                || (!recovered.isEmpty()
+                    && (hasControl || raising.recovery().millis() >= CALM_MILLIS)))
+            && measured.objection() == null
+            && measured.failing(isSuspect).isEmpty()
+            && policy.hasCapacity(cohort, retest);
+    if (!hasRecovered) {
+      return giveUpIfOverdue(retest, raising, "No recovery followed");
+    }
+    List<String> clients =
+        policy.othersKeepChange()
+            ? recovered.stream().map(Observed::client).toList()
+            : retest.clients();
+    String subject = policy.othersKeepChange() ? Wording.names(recovered) : "The application";
+    return retest
+        .with(clients, hasControl)
+        .then(Phase.REPEATED, nowMillis, subject + " recovered, so Muster gave it again.");
+  }
+
+  /**
+   * Returns whether the other processes differ from the retested ones: they still fail with the
+   * change, or have been well without it since before the suspicion.
+   */
+  private boolean hasControl(Retest retest, Measurement measured) {
+    return policy.othersKeepChange()
+        ? retest.wellBefore() > 1 && !measured.failing(Observed::hasChange).isEmpty()
+        : retest.hadControl() && othersAreWell(retest, measured, cohort.phaseMillis() + 1);
+  }
+
+  private boolean othersAreWell(Retest retest, Measurement measured, long millis) {
+    Predicate<Observed> isOther = retested(retest).negate().and(each -> !each.hasChange());
+    int well = measured.wellFor(millis, isOther).size();
+    return well > 0 && 2 * well >= measured.well(isOther).size() + measured.failing(isOther).size();
+  }
+
+  /** A process that has started since the failure has recovered only once it has outlasted it. */
+  private boolean othersHaveRecovered(Retest retest, Measurement measured) {
+    Predicate<Observed> hasKept =
+        each ->
+            each.hasChange() && !(retest.phase() == Phase.REPEATED && retested(retest).test(each));
+    long outlastMillis = retest.onsetMillis() + RECOVERY_MILLIS;
+    int well =
+        measured
+            .well(
+                hasKept.and(
+                    each ->
+                        usesChange(retest, each)
+                            && (!each.isNew() || each.wellMillis() >= outlastMillis)))
+            .size();
+    int failing = measured.failing(hasKept).size();
+    int failuresMax = trial.plan().failuresMax();
+    // The retested process might still fail if it had kept the change, hence "fewer than".
+    return failing < (failuresMax > 0 ? Math.min(failuresMax, well) : well);
+  }
+
+  private Retest awaitRelapse(Retest retest, Trend raising) {
+    for (Trend trend : trends) {
+      if (hasComeBack(retest, raising, trend)) {
+        // The first failure was the canaries' alone, so one that hits everybody is another matter.
+        boolean isAnother = retest.hadControl() && !policy.othersKeepChange() && othersFail(trend.latest());
+        return isAnother ? withdraw(trend) : confirm(retest, trend);
+      }
+    }
+    for (Trend trend : trends) {
+      if (!policy.othersKeepChange() && isSuspicious(trend)) {
+        return withdraw(trend);
+      }
+    }
+    Measurement measured = raising.latest();
+    long millis = retest.onsetMillis() + PROBATION_MILLIS;
+    boolean staysWell =
+        cohort.phaseMillis() >= millis
+            && !cohort.isInDoubt()
+            && !raising.isFailing()
+            && !measured.wellFor(millis, each -> usesChange(retest, each)).isEmpty();
+    return staysWell
+        ? retest.then(Phase.CLEARED, nowMillis, "The failure did not come back.")
+        : giveUpIfOverdue(retest, raising, "The retest had no result");
+  }
+
+  /**
+   * A retested process or a successor must fail again; for a halt, any canary will do. Another signal may notice it first, as when an orchestrator ends an unhealthy process.
+   */
+  private boolean hasComeBack(Retest retest, Trend raising, Trend trend) {
+    boolean isSame = trend.cause() == retest.cause();
+    Predicate<Observed> isRelapse =
+        each ->
+            retested(retest).test(each)
+                ? isSame || (!each.isAlive() && trend.latest().routineFailures() == 0)
+                : isSame && each.isNew() && !each.isAlive();
+    return trend.latest().suspects().stream().anyMatch(isRelapse)
+        || (!policy.othersKeepChange() && isSuspicious(trend) && (raising.isFailing() || (retest.cause().endsProcess() && trend.cause().endsProcess())));
+  }
+
+  private boolean othersFail(Measurement measured) {
+    return cohort.hasOutage()
+        || measured.failing(each -> !each.hasChange()).size()
+            > measured.well(each -> !each.hasChange()).size();
+  }
+
+  private Retest confirm(Retest retest, Trend trend) {
+    Wording wording = trend.latest().wording();
+    List<Observed> suspects = trend.latest().suspects();
+    List<Observed> again =
+        suspects.stream().filter(retested(retest).or(each -> !each.isAlive())).toList();
+    String account =
+        trend.cause() == retest.cause() && !again.isEmpty()
+            ? wording.proof().apply(again)
+            : wording.failure().apply(suspects)
+                + " That is the second failure with this change, after a recovery without it.";
+    return accuse(trend).withAccount(about(account));
+  }
+
+  private Retest giveUpIfOverdue(Retest retest, Trend raising, String missing) {
+    long millis = policy.patienceMillis(cohort, retest, raising);
+    return cohort.phaseMillis() < millis
         ? retest
         : retest.then(
             Phase.UNRESOLVED,
             nowMillis,
-            "%s within %d minutes.".formatted(sentence, millis / 60_000));
+            "%s within %d minutes.".formatted(missing, millis / 60_000));
   }
 
-  /** In a bake time, only the process that has recovered or a new one can repeat the failure. */
-  private boolean isReproduced(Retest retest, @Nullable Retest suspicion) {
-    if (retest.cause() == Cause.METRIC) {
-      return metric != null && metric.exceedsLimit();
+  private static Predicate<Observed> retested(Retest retest) {
+    return each -> retest.clients().contains(each.client());
+  }
+
+  /**
+   * A process that awaits a restart cannot clear the failure of one that used all of the change.
+   */
+  private static boolean usesChange(Retest retest, Observed process) {
+    return retest.wasInUse() ? process.standing() == Standing.TRYING : process.runsChange();
+  }
+
+  // Rule 3: pass.
+
+  /** Returns the gravest reason why the cohort cannot pass now, or null if it is no worse. */
+  @Nullable Objection objection() {
+    return trends.stream()
+        .flatMap(trend -> Stream.of(trouble(trend), trend.latest().objection()))
+        .filter(Objects::nonNull)
+        .max(Objection.BY_WEIGHT)
+        .orElse(null);
+  }
+
+  private @Nullable Objection trouble(Trend trend) {
+    if (trend.trouble().millis() < WORSE_MILLIS) {
+      return trend.isFailing()
+          ? Objection.Kind.PENDING.because(about(trend.trouble().sentence()))
+          : null;
+    } else if (trend.trouble().millis() < LASTING_MILLIS || !trend.isFailing()) {
+      return Objection.Kind.UNSTABLE.because(about(trend.trouble().sentence()));
     }
-    Predicate<Failure> isAlike =
-        each -> each.cause() != Cause.EXITED || retest.cause() == Cause.EXITED;
-    Predicate<Failure> isRetested =
-        each ->
-            retest.clients().contains(each.client())
-                || (each.cause() == retest.cause() && each.cause() != Cause.UNHEALTHY);
-    return cohort.failures().stream().anyMatch(isAlike.and(isRetested))
-        || (!trial.isBake() && suspicion != null && suspicion.cause() != Cause.METRIC);
+    List<Observed> failing = trend.latest().failing(Observed::hasChange);
+    long well = cohort.count(Observed::isWell) - failing.stream().filter(Observed::isWell).count();
+    return new Objection(
+        failing.size() > well ? Objection.Kind.BROKEN : Objection.Kind.WORSE,
+        about(trend.trouble().sentence()));
   }
 
-  private Retest awaitProbation(Retest retest) {
-    boolean staysWell =
-        !cohort.isInDoubt()
-            && cohort.count(
-                    each ->
-                        (retest.wasInUse() ? each.standing() == Standing.TRYING : each.runsChange())
-                            && each.wellMillis() >= retest.onsetMillis() + PROBATION_MILLIS)
-                > 0
-            && (retest.cause() != Cause.METRIC || (metric != null && metric.passes()))
-            && (retest.cause() != Cause.NOT_STARTED || cohort.background().hasStartedWith());
-    if (staysWell) {
-      return retest.then(Phase.CLEARED, nowMillis, "The failure did not come back.");
-    }
-    return trial.isBake() ? giveUpAfter(PATIENCE_MILLIS, retest) : retest;
-  }
-
-  private static String list(List<String> names) {
-    return String.join(", ", names.stream().limit(Decision.LISTED_MAX).toList())
-        + (names.size() > Decision.LISTED_MAX ? " and others" : "");
+  /** A reason is hidden from other teams only if it names its application. */
+  private String about(String sentence) {
+    return cohort.cohort().describe() + ": " + sentence;
   }
 }

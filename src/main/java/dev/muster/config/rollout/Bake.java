@@ -5,6 +5,7 @@ import dev.muster.config.DisplayText;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.rollout.Retest.Phase;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
@@ -41,6 +42,13 @@ public record Bake(
   public static final long OVERTIME_MILLIS = TimeUnit.MINUTES.toMillis(15);
 
   private static final Path ALL = Path.of("/muster/bakes");
+
+  /**
+   * Holds the revision up to which every bake time has got a record. It tells a record that has
+   * expired from one that no leader ever wrote.
+   */
+  private static final Path MARK = Path.of("/muster/bakes-recorded");
+
   private static final String OUTCOME = "outcome";
   private static final String VERDICT = "verdict";
 
@@ -48,7 +56,7 @@ public record Bake(
   public enum Outcome {
     BAKING,
     PASSED,
-    /** The time is over, but evidence is missing. */
+    /** The time is over, but evidence is missing or some processes are worse than before. */
     UNVERIFIED,
     /** Processes have failed, and the change was neither cleared nor rolled back. */
     FAILED,
@@ -95,11 +103,18 @@ public record Bake(
     long ageMillis = state.ageMillis(release.millis());
     if (ageMillis < plan.checks().bakeMillis()) {
       return new Bake(
-          namespace, revision, release.millis(), plan, Outcome.BAKING, "", Roster.EMPTY, null);
+          namespace,
+          revision,
+          release.millis(),
+          plan,
+          Outcome.BAKING,
+          "",
+          RolloutNotes.baselines(state, namespace, revision),
+          null);
     }
     // A record this young would still exist if a leader had watched the change.
-    return ageMillis < plan.checks().bakeMillis() + OVERTIME_MILLIS
-            && state.settings().has(Feature.RETESTS)
+    boolean isYoung = ageMillis < plan.checks().bakeMillis() + OVERTIME_MILLIS;
+    return (isYoung || isBeyondMark(state, revision)) && state.settings().has(Feature.RETESTS)
         ? new Bake(
             namespace,
             revision,
@@ -110,6 +125,25 @@ public record Bake(
             Roster.EMPTY,
             null)
         : null;
+  }
+
+  public boolean hasRecord(State state) {
+    return state.tree().find(path()) != null;
+  }
+
+  public static boolean isBeyondMark(State state, long revision) {
+    Node mark = state.tree().find(MARK);
+    return mark != null && revision > Long.parseLong(mark.data().utf8());
+  }
+
+  /** Returns whether the leader has yet to set the first mark. */
+  public static boolean lacksMark(State state) {
+    return state.settings().has(Feature.SIGNALS) && state.tree().find(MARK) == null;
+  }
+
+  /** Returns the change that says that all bake times up to a revision have got their records. */
+  public static Change mark(long revision) {
+    return new Change.Put(MARK, Bytes.utf8(Long.toString(revision)), TreePMap.empty());
   }
 
   /** Returns the bake times that have failed recently, or whose processes do not recover. */
@@ -173,7 +207,8 @@ public record Bake(
     }
     // Writes can be frequent, so a record with nothing to explain is kept only briefly.
     boolean isBrief = result != Outcome.BAKING && reason.isEmpty();
-    var lifetime = new NodeLifetime.Ttl(isBrief ? OVERTIME_MILLIS : TimeUnit.DAYS.toMillis(7));
+    int days = result == Outcome.PASSED && roster.retests().isEmpty() ? 1 : 7;
+    var lifetime = new NodeLifetime.Ttl(isBrief ? OVERTIME_MILLIS : TimeUnit.DAYS.toMillis(days));
     var attributes =
         plan.addTo(TreePMap.singleton(OUTCOME, result.name()))
             .plus(VERDICT, DisplayText.oneLine(reason, ConfigLimits.ROLLOUT_REASON_CHARS_MAX));

@@ -1,5 +1,8 @@
 package dev.muster.config.rollout;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.State;
 import java.util.List;
 
 /**
@@ -12,6 +15,7 @@ import java.util.List;
  * @param wasInUse whether they used all of the change, unlike a process that awaits a restart
  * @param clients the processes that the retest is about
  * @param account tells people what has failed, what Muster has tried, and what happened then
+ * @param hadControl whether the other processes differed from the retested ones until the recovery
  */
 public record Retest(
     Phase phase,
@@ -21,7 +25,9 @@ public record Retest(
     long onsetMillis,
     boolean wasInUse,
     List<String> clients,
-    String account) {
+    String account,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hadControl) {
+  private static final String QUOTE = " Its check said: ";
 
   /** The names are stored. */
   public enum Phase {
@@ -44,7 +50,33 @@ public record Retest(
     DIED,
     NOT_STARTED,
     EXITED,
-    METRIC
+    METRIC,
+    REQUESTS;
+
+    /** Returns whether only another start can cure the failure. */
+    public boolean endsProcess() {
+      return this == DIED || this == NOT_STARTED || this == EXITED;
+    }
+
+    /** Returns whether a change may cause the failure on purpose, as a kill switch does. */
+    public boolean mayBeIntended() {
+      return this == REQUESTS;
+    }
+
+    /** Returns whether all members of the cluster can read the name. */
+    public boolean isSupported(State state) {
+      return this != REQUESTS || state.settings().has(Feature.SIGNALS);
+    }
+  }
+
+  /** Returns the end of an account that quotes a health check. */
+  public static String quote(String output) {
+    return QUOTE + output;
+  }
+
+  /** Returns an account for events and the history, because a check's output may hold a secret. */
+  public static String withoutQuote(String account) {
+    return account.split(QUOTE, 2)[0];
   }
 
   public boolean awaitsResult() {
@@ -61,11 +93,17 @@ public record Retest(
         onsetMillis,
         wasInUse,
         clients,
-        (account + " " + sentence).strip());
+        (account + " " + sentence).strip(),
+        hadControl);
   }
 
-  public Retest withClients(List<String> others) {
+  public Retest with(List<String> others, boolean hasControl) {
     return new Retest(
-        phase, cause, sinceMillis, wellBefore, onsetMillis, wasInUse, others, account);
+        phase, cause, sinceMillis, wellBefore, onsetMillis, wasInUse, others, account, hasControl);
+  }
+
+  public Retest withAccount(String other) {
+    return new Retest(
+        phase, cause, sinceMillis, wellBefore, onsetMillis, wasInUse, clients, other, hadControl);
   }
 }

@@ -18,13 +18,15 @@ import org.pcollections.PSortedMap;
  *     namespace's
  * @param skipsBake whether there is no bake time, even if the namespace has one
  * @param skipsRetest whether the first failure counts, without a {@link Retest}
+ * @param ignoresRequests whether the requests that processes serve have no say
  */
 public record RolloutChecks(
     boolean publishesUntried,
     @Nullable MetricCheck metric,
     long bakeMillis,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean skipsBake,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean skipsRetest) {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean skipsRetest,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ignoresRequests) {
   public static final RolloutChecks NONE = new RolloutChecks(false, null, 0);
 
   private static final String UNTRIED = "untried";
@@ -33,6 +35,7 @@ public record RolloutChecks(
   private static final String METRIC_MAX = "metric-max";
   private static final String BAKE = "bake";
   private static final String RETEST = "retest";
+  private static final String REQUESTS = "requests";
 
   public RolloutChecks {
     Limits.requireBetween(
@@ -40,12 +43,16 @@ public record RolloutChecks(
   }
 
   public RolloutChecks(boolean publishesUntried, @Nullable MetricCheck metric, long bakeMillis) {
-    this(publishesUntried, metric, bakeMillis, false, false);
+    this(publishesUntried, metric, bakeMillis, false, false, false);
   }
 
   /** Throws if a member of the cluster would ignore the named option. */
   public static void requireRetests(State state, String option) {
-    if (!state.settings().has(Feature.RETESTS)) {
+    require(state, Feature.RETESTS, option);
+  }
+
+  static void require(State state, Feature feature, String option) {
+    if (!state.settings().has(feature)) {
       throw new Rejected(
               ErrorCode.INAPPLICABLE_CHANGE,
               option + " needs all members of the cluster to be upgraded.")
@@ -68,6 +75,27 @@ public record RolloutChecks(
       throw new IllegalArgumentException("Use 'wait' or 'publish'.");
     }
     return text.equals("publish");
+  }
+
+  /**
+   * Parses the setting {@code requests}, and returns whether it is {@code ignore}.
+   *
+   * @throws IllegalArgumentException if it is invalid
+   */
+  public static boolean parseRequests(String text) {
+    if (!text.equals("judge") && !text.equals("ignore")) {
+      throw new IllegalArgumentException("Use 'judge' or 'ignore'.");
+    }
+    return text.equals("ignore");
+  }
+
+  /** Returns the setting {@code requests}, or null for its default. */
+  public @Nullable String requests() {
+    return ignoresRequests ? "ignore" : null;
+  }
+
+  public RolloutChecks ignoringRequests() {
+    return new RolloutChecks(publishesUntried, metric, bakeMillis, skipsBake, skipsRetest, true);
   }
 
   /** Returns the setting {@code untried}, or null for its default. */
@@ -95,7 +123,8 @@ public record RolloutChecks(
                 Double.parseDouble(attributes.getOrDefault(METRIC_MAX, "0"))),
         Long.parseLong(attributes.getOrDefault(BAKE, "0")),
         "0".equals(attributes.get(BAKE)),
-        attributes.containsKey(RETEST));
+        attributes.containsKey(RETEST),
+        attributes.containsKey(REQUESTS));
   }
 
   PSortedMap<String, String> addTo(PSortedMap<String, String> attributes) {
@@ -108,6 +137,7 @@ public record RolloutChecks(
               .plus(METRIC_MAX, Double.toString(metric.max()));
     }
     all = skipsRetest ? all.plus(RETEST, "false") : all;
+    all = ignoresRequests ? all.plus(REQUESTS, "ignore") : all;
     return bake() == null ? all : all.plus(BAKE, Long.toString(bakeMillis));
   }
 }

@@ -17,39 +17,69 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * What outlasts a rollout: its plan, if that has a bake time, and the applications that did not try
- * it. The transaction that ends the rollout creates these notes, so they have the same revision as
- * its releases. They are at {@code /muster/rollout-notes/{namespace}}, and expire.
+ * What outlasts a rollout: its plan and its baselines, if it has a bake time, and the applications
+ * that did not try it. The transaction that ends the rollout creates these notes, so they have the
+ * same revision as its releases. They are at {@code /muster/rollout-notes/{namespace}}, and expire.
  */
 public final class RolloutNotes {
   private static final Path ALL = Path.of("/muster/rollout-notes");
   private static final long RETENTION_MILLIS = TimeUnit.DAYS.toMillis(7);
   private static final int APPLICATIONS_MAX = 100;
 
+  private static final String BASELINES = "baselines";
+
   private RolloutNotes() {}
 
   static List<Change> ofPlan(String namespace, RolloutPlan plan) {
-    return create(namespace, "", plan.addTo(TreePMap.empty()));
+    return create(namespace, Bytes.EMPTY, plan.addTo(TreePMap.empty()), RETENTION_MILLIS);
+  }
+
+  /** Returns the changes that hand the baselines from before a canary to its bake time. */
+  public static List<Change> ofBaselines(State state, ChangeRollout rollout) {
+    Roster roster = rollout.first().roster().onlyBaselines();
+    boolean mayBake =
+        rollout.plan().checks().bakeMillis() > 0 || mayBake(state, rollout.namespace());
+    return roster.baselines().isEmpty() || !mayBake
+        ? List.of()
+        : create(
+            rollout.namespace(),
+            roster.encode(),
+            TreePMap.singleton(BASELINES, ""),
+            Bake.OVERTIME_MILLIS);
+  }
+
+  /** Returns the roster with which the bake time of a revision starts. */
+  static Roster baselines(State state, String namespace, long revision) {
+    return notes(state, namespace, revision)
+        .filter(note -> note.attributes().containsKey(BASELINES))
+        .findFirst()
+        .map(Roster::decode)
+        .orElse(Roster.EMPTY);
   }
 
   /** Returns the changes that note the applications that a promotion has passed over. */
   public static List<Change> ofUntried(String namespace, Collection<String> applications) {
     String lines = applications.stream().limit(APPLICATIONS_MAX).collect(Collectors.joining("\n"));
-    return applications.isEmpty() ? List.of() : create(namespace, lines, TreePMap.empty());
+    return applications.isEmpty()
+        ? List.of()
+        : create(namespace, Bytes.utf8(lines), TreePMap.empty(), RETENTION_MILLIS);
   }
 
   private static List<Change> create(
-      String namespace, String data, PSortedMap<String, String> attributes) {
+      String namespace, Bytes data, PSortedMap<String, String> attributes, long ttlMillis) {
     Path folder = ALL.child(namespace);
-    var lifetime = new NodeLifetime.Ttl(RETENTION_MILLIS);
+    var lifetime = new NodeLifetime.Ttl(ttlMillis);
     return List.of(
         new Change.Ensure(folder, NodeLifetime.container()),
-        new Change.Create(folder.child("n"), Bytes.utf8(data), attributes, lifetime, true));
+        new Change.Create(folder.child("n"), data, attributes, lifetime, true));
   }
 
   /** Returns the applications that had not tried the rollout that a revision promoted. */
   public static List<String> untried(State state, String namespace, long revision) {
-    return notes(state, namespace, revision).flatMap(note -> note.data().utf8().lines()).toList();
+    return notes(state, namespace, revision)
+        .filter(note -> note.attributes().isEmpty())
+        .flatMap(note -> note.data().utf8().lines())
+        .toList();
   }
 
   /**

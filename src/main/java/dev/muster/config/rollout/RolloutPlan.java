@@ -156,6 +156,9 @@ public record RolloutPlan(
 
   /** Throws if a member of the cluster would ignore the plan's checks. */
   public void requireSupported(State state) {
+    if (checks.ignoresRequests()) {
+      RolloutChecks.require(state, Feature.SIGNALS, "'requests=ignore'");
+    }
     if (checks.skipsBake() || checks.skipsRetest()) {
       RolloutChecks.requireRetests(state, checks.skipsBake() ? "'bake=0s'" : "'retest=false'");
     }
@@ -230,12 +233,16 @@ public record RolloutPlan(
         || (status == RolloutStatus.PAUSED && audience.percent() >= 99);
   }
 
+  /**
+   * Whether approved content fails requests on purpose may show only in its canary, so declining
+   * that signal needs no new approval.
+   */
   private boolean hasSameSettings(RolloutPlan other) {
     return audience.equals(other.audience)
         && steps.equals(other.steps)
         && failuresMax == other.failuresMax
         && service.equals(other.service)
-        && checks.equals(other.checks);
+        && checks.ignoringRequests().equals(other.checks.ignoringRequests());
   }
 
   /** Reads a plan from attributes, or returns null if they have none. */

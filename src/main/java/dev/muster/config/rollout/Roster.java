@@ -6,9 +6,12 @@ import dev.muster.config.JsonRecords;
 import dev.muster.config.NodeCache;
 import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -23,14 +26,22 @@ import org.jspecify.annotations.Nullable;
  *     content
  * @param seats how many more processes of a cohort become canaries when they start
  * @param retests the latest one of each cohort that has had a failure
+ * @param baselines how each cohort was doing before the change, in each signal's own format
  */
 public record Roster(
     SortedMap<String, Entry> canaries,
     SortedMap<Cohort, Integer> seats,
-    SortedMap<Cohort, Retest> retests) {
+    SortedMap<Cohort, Retest> retests,
+    SortedMap<BaselineKey, String> baselines) {
   public static final Roster EMPTY =
       new Roster(
-          Collections.emptySortedMap(), Collections.emptySortedMap(), Collections.emptySortedMap());
+          Collections.emptySortedMap(),
+          Collections.emptySortedMap(),
+          Collections.emptySortedMap(),
+          Collections.emptySortedMap());
+
+  /** Further baselines stay in the leader's memory, so that a roster always fits in a node. */
+  private static final int BASELINES_MAX = 1_000;
 
   /** The name of the plan's child node. */
   static final String NODE = "canaries";
@@ -44,6 +55,17 @@ public record Roster(
    * @param startedIn null unless it took a seat, and so starts with the canary
    */
   public record Entry(long sinceMillis, @Nullable Cohort startedIn) {}
+
+  /** Names one of a cohort's baselines. */
+  public record BaselineKey(Cohort cohort, String name) implements Comparable<BaselineKey> {
+    private static final Comparator<BaselineKey> ORDER =
+        Comparator.comparing(BaselineKey::cohort).thenComparing(BaselineKey::name);
+
+    @Override
+    public int compareTo(BaselineKey other) {
+      return ORDER.compare(this, other);
+    }
+  }
 
   static Roster of(Node plan) {
     Node node = plan.child(NODE);
@@ -62,7 +84,32 @@ public record Roster(
     more.put(client, new Entry(nowMillis, cohort));
     SortedMap<Cohort, Integer> left = new TreeMap<>(seats);
     left.computeIfPresent(owner, (key, count) -> count > 1 ? count - 1 : null);
-    return new Roster(more, left, retests);
+    return new Roster(more, left, retests, baselines);
+  }
+
+  /** Returns the roster with an empty baseline for each cohort, whose name says all there is. */
+  public Roster withBaseline(Set<Cohort> cohorts, String name) {
+    SortedMap<BaselineKey, String> more = new TreeMap<>(baselines);
+    cohorts.forEach(cohort -> more.put(new BaselineKey(cohort, name), ""));
+    return new Roster(canaries, seats, retests, more);
+  }
+
+  public Roster onlyBaselines() {
+    return new Roster(EMPTY.canaries, EMPTY.seats, EMPTY.retests, baselines);
+  }
+
+  /** Returns the part of the roster that fits in a node, and that all members can read. */
+  public Roster storableIn(State state) {
+    if (state.settings().has(Feature.SIGNALS)) {
+      return baselines.keySet().stream()
+          .skip(BASELINES_MAX)
+          .findFirst()
+          .map(end -> new Roster(canaries, seats, retests, baselines.headMap(end)))
+          .orElse(this);
+    }
+    SortedMap<Cohort, Retest> plain = new TreeMap<>(retests);
+    plain.replaceAll((cohort, retest) -> retest.with(retest.clients(), false));
+    return new Roster(canaries, seats, plain, EMPTY.baselines);
   }
 
   public boolean has(Phase phase) {
@@ -83,7 +130,7 @@ public record Roster(
   Roster renewed(long nowMillis) {
     SortedMap<String, Entry> same = new TreeMap<>(canaries);
     same.replaceAll((client, entry) -> new Entry(nowMillis, null));
-    return new Roster(same, EMPTY.seats, EMPTY.retests);
+    return new Roster(same, EMPTY.seats, EMPTY.retests, EMPTY.baselines);
   }
 
   Bytes encode() {
@@ -98,6 +145,9 @@ public record Roster(
         (cohort, retest) ->
             lines.append(
                 "retest " + cohort.encode() + " " + JsonRecords.encode(retest).utf8() + "\n"));
+    baselines.forEach(
+        (key, text) ->
+            lines.append("baseline " + key.cohort.encode() + " " + key.name + " " + text + "\n"));
     return Bytes.utf8(lines.toString());
   }
 
@@ -105,10 +155,13 @@ public record Roster(
     SortedMap<Cohort, Retest> retests = new TreeMap<>();
     SortedMap<String, Entry> canaries = new TreeMap<>();
     SortedMap<Cohort, Integer> seats = new TreeMap<>();
+    SortedMap<BaselineKey, String> baselines = new TreeMap<>();
     for (String line : node.data().utf8().lines().toList()) {
       String[] fields = line.split(" ", -1);
       if (fields[0].equals("seats")) {
         seats.put(Cohort.decode(fields[1]), Integer.valueOf(fields[2]));
+      } else if (fields[0].equals("baseline")) {
+        baselines.put(new BaselineKey(Cohort.decode(fields[1]), fields[2]), fields[3]);
       } else if (fields[0].equals("retest")) {
         Bytes json = Bytes.utf8(line.split(" ", 3)[2]);
         retests.put(Cohort.decode(fields[1]), JsonRecords.decode(json, Retest.class));
@@ -117,6 +170,6 @@ public record Roster(
         canaries.put(fields[1], new Entry(Long.parseLong(fields[2]), startedIn));
       }
     }
-    return new Roster(canaries, seats, retests);
+    return new Roster(canaries, seats, retests, baselines);
   }
 }

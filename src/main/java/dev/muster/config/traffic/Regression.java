@@ -13,7 +13,9 @@ public record Regression(Kind kind, int bucket, RequestCounts before, RequestCou
   private static final int FAILURES_MIN = 5;
   private static final double CLEAR_LOG_RATIO = Math.log(1_000);
   private static final double POSSIBLE_LOG_RATIO = Math.log(20);
-  static final int FIRST_SLOW_BUCKET = RequestCounts.BOUNDS_MILLIS.indexOf(250);
+
+  /** The index of the lowest latency bound above which a request can count as slow. */
+  public static final int FIRST_SLOW_BUCKET = RequestCounts.BOUNDS_MILLIS.indexOf(250);
 
   /**
    * A past without server errors counts as at least this many requests. A process that was idle

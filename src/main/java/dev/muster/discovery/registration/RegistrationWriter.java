@@ -1,5 +1,6 @@
 package dev.muster.discovery.registration;
 
+import dev.muster.discovery.Registrant;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.GuardedWrites;
@@ -154,7 +155,12 @@ final class RegistrationWriter {
         session != null && registration.presence() instanceof Presence.Lease
             ? heartbeats.renew(session).thenApply(recorded -> store.local())
             : null;
-    if (node.data().equals(data) && (!registration.setsStatus() || sameAttributes)) {
+    Registrant registrant = registration.registrant();
+    if (node.data().equals(data)
+        && registrant != null
+        && registrant.isRestartOf(node, state, clockMillis.getAsLong())) {
+      attributes = Registrant.countRestart(node, node.attributes());
+    } else if (node.data().equals(data) && (!registration.setsStatus() || sameAttributes)) {
       return (renewal == null ? store.linearizable() : renewal)
           .thenApply(current -> ifUnchanged(key, node, session, current));
     }

@@ -196,9 +196,8 @@ class BakeTest {
       fleet.electLeader();
     }
     assertEquals(
-        "3 instance(s) of 'cart' turned unhealthy: pod-10.0.0.1, pod-10.0.0.2, pod-10.0.0.3."
-            + " Muster took the change from one process, or the next to start."
-            + " host-0-5f recovered, so Muster gave it again. The failure came back.",
+        "cart (prod): pod-10.0.0.1 was unhealthy both times that it had this change, and healthy without it."
+            + " Its check said: db is down",
         fleet.bake("cart.yml").verdict());
   }
 
@@ -252,7 +251,10 @@ class BakeTest {
     fleet.publish("cart.yml", Effect.GOOD);
     fleet.run(10_000);
     fleet.setUnready(fleet.pods.get(1), true);
-    assertStays();
+    fleet.run(13 * MINUTE);
+
+    assertEquals(Set.of(), fleet.exposed);
+    assertOnlyEvent("rollout.unverified");
   }
 
   @Test
@@ -311,7 +313,7 @@ class BakeTest {
     bakeDirectWrites(Style.OWN);
     fleet.publish("cart.yml", Effect.GOOD);
     fleet.run(10_000);
-    outage(fleet.pods, 11 * MINUTE);
+    outage(fleet.pods, 13 * MINUTE);
 
     assertOnlyEvent("rollout.rollback_failed");
     assertEquals(Bake.Outcome.FAILED, fleet.bake("cart.yml").outcome());
@@ -347,7 +349,7 @@ class BakeTest {
       fleet.run(5_000);
     }
     assertTrue(latest().isRollback());
-    assertTrue(latest().publication().message().contains("turned unhealthy"));
+    assertTrue(latest().publication().message().endsWith("and healthy without it."));
   }
 
   @Test

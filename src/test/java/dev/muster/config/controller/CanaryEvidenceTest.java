@@ -112,8 +112,8 @@ class CanaryEvidenceTest {
   @ParameterizedTest
   @CsvSource({
     "OWN, WRONG_TYPE, not a number",
-    "OWN, WRONG_PASSWORD, 1 canary instance(s) of 'cart' turned unhealthy",
-    "WATCHER, WRONG_PASSWORD, turned unhealthy",
+    "OWN, WRONG_PASSWORD, was unhealthy both times",
+    "WATCHER, WRONG_PASSWORD, was unhealthy both times",
     "OWN, KILLS, died",
     "WATCHER, KILLS, died"
   })
@@ -141,7 +141,7 @@ class CanaryEvidenceTest {
         RolloutPlan.NONE.withAudience(PLAN.audience().withPercent(100)),
         Effect.WRONG_PASSWORD,
         "cart.yml");
-    fleet.run(MINUTE);
+    fleet.run(3 * MINUTE); // No process is left as a control.
     assertHalted("unhealthy");
   }
 
@@ -249,8 +249,10 @@ class CanaryEvidenceTest {
     fleet.deploy("cart", Style.OWN, 3);
     fleet.commit(withMetric(), Effect.RESTART, "cart.yml");
     fleet.prometheus =
-        (namespace, url, query) -> CompletableFuture.completedFuture(OptionalDouble.of(1));
+        (namespace, url, query) ->
+            CompletableFuture.completedFuture(OptionalDouble.of(fleet.canaries().size()));
     fleet.run(11 * MINUTE);
+
     assertHalted("The metric");
   }
 
@@ -398,11 +400,12 @@ class CanaryEvidenceTest {
     fleet.deploy("cart", Style.OWN, 3);
     fleet.commit(withMetric(), Effect.ERRORS, "cart.yml");
     fleet.run(2 * MINUTE);
-    assertOutcome("halted: The metric of 'cart' is 1, above its limit of 0.01");
+    assertOutcome("halted: cart (prod): The metric is 1 for pod-");
     String address = fleet.exposed.iterator().next().address.replace(".", "\\\\.");
     assertEquals(
-        Collections.nCopies(3, "rate(errors{instance=~\"(?:" + address + ":80)\"}[30s])"),
-        fleet.queries);
+        3,
+        Collections.frequency(
+            fleet.queries, "rate(errors{instance=~\"(?:" + address + ":80)\"}[30s])"));
     fleet.abort();
     fleet.commit(withMetric(), Effect.GOOD, "cart.yml");
     fleet.run(5 * MINUTE);

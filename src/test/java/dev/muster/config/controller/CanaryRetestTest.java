@@ -100,7 +100,9 @@ class CanaryRetestTest {
   @Test
   void withoutARetestTheFirstFailureHalts() {
     fleet.deploy("cart", Style.OWN, 3);
-    commit(PLAN.withChecks(new RolloutChecks(true, null, 0, false, true)), Effect.WRONG_PASSWORD);
+    commit(
+        PLAN.withChecks(new RolloutChecks(true, null, 0, false, true, false)),
+        Effect.WRONG_PASSWORD);
     fleet.run(12 * SECOND);
     assertOutcome("halted");
   }
@@ -181,7 +183,7 @@ class CanaryRetestTest {
           .forEach(fleet::redeploy);
     }
     assertOutcome("halted");
-    assertTrue(fleet.events().get(0).endsWith("The failure came back."), fleet.events()::toString);
+    assertTrue(fleet.events().get(0).contains("exited both times"), fleet.events()::toString);
   }
 
   @Test
@@ -203,7 +205,7 @@ class CanaryRetestTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"GOOD, published", "WRONG_TYPE, running: 1 canary instance(s) of 'cart'"})
+  @CsvSource({"GOOD, published", "WRONG_TYPE, running: cart (prod): "})
   void theRestartOfOneOfManyCanariesCountsAlthoughItCannotReport(Effect effect, String outcome) {
     fleet.deploy("cart", Style.WATCHER, 40);
     commit(PLAN, effect);
@@ -220,7 +222,9 @@ class CanaryRetestTest {
   @ValueSource(ints = {1, 3})
   void aFailedStartIsRememberedAfterAnAbort(int instances) {
     Pod pod = fleet.deploy("cart", Style.OWN, instances).get(0);
-    commit(PLAN.withChecks(new RolloutChecks(true, null, 0, false, true)), Effect.CRASH_AT_START);
+    commit(
+        PLAN.withChecks(new RolloutChecks(true, null, 0, false, true, false)),
+        Effect.CRASH_AT_START);
     fleet.redeploy(pod);
     fleet.run(2 * MINUTE);
     assertOutcome("halted");

@@ -27,11 +27,13 @@ import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.MetricCheck;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
+import dev.muster.config.traffic.Traffic;
 import dev.muster.discovery.Registrant;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceStatus;
@@ -65,6 +67,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +115,11 @@ final class Fleet implements AutoCloseable {
                       ? 1
                       : 0));
 
+  /** The leader's request counts. A test can replace them, as a restart of all nodes does. */
+  Traffic traffic = new Traffic(() -> now);
+
+  boolean dropsCounts;
+
   private final ManualProcesses processes = new ManualProcesses(store);
   private final CanarySeats seats = new CanarySeats(store);
   private final DeliveryRecorder deliveries =
@@ -129,6 +137,7 @@ final class Fleet implements AutoCloseable {
           () -> now,
           event -> {},
           this::query,
+          (namespace, application, client) -> traffic.of(namespace, application, client),
           rollbacks,
           Runnable::run);
 
@@ -183,9 +192,10 @@ final class Fleet implements AutoCloseable {
     store.submitFromOtherNode(new Command.EnableFeature(feature));
   }
 
-  private CompletableFuture<OptionalDouble> query(String namespace, String url, String query) {
+  private CompletableFuture<OptionalDouble> query(
+      String namespace, MetricCheck check, String query) {
     queries.add(query);
-    return prometheus.query(namespace, url, query);
+    return prometheus.query(namespace, check, query);
   }
 
   void electLeader() {
@@ -332,6 +342,32 @@ final class Fleet implements AutoCloseable {
     expireLease(pod);
   }
 
+  /** Crashes a process, which is back under its name before its lease ends. */
+  void crashAndRestart(Pod pod) {
+    pods.remove(pod);
+    start(pod);
+    Node instance = store.local().tree().find(pod.instance().path());
+    if (instance != null) {
+      put(
+          pod.instance().path(),
+          instance.data(),
+          Registrant.countRestart(instance, instance.attributes()));
+    }
+  }
+
+  /** Starts a process that reports that its start has failed, as the Spring Boot starter does. */
+  void failToStart(Pod pod) {
+    pod.isBadBuild = true;
+    start(pod)
+        .revisions
+        .forEach(
+            (item, revision) ->
+                deliveries
+                    .recordReport(
+                        NS, item, pod.client(), revision, "The application failed to start")
+                    .join());
+  }
+
   /** Starts or ends a failure that no configuration causes or cures. */
   void setUnready(Pod pod, boolean isUnready) {
     pod.isUnready = isUnready;
@@ -357,7 +393,9 @@ final class Fleet implements AutoCloseable {
               .withComponentHealth(
                   component,
                   health,
-                  component.equals(InstanceStatus.LEASE) ? StatusWording.LEASE_EXPIRED : "",
+                  component.equals(InstanceStatus.LEASE)
+                      ? StatusWording.LEASE_EXPIRED
+                      : "db is down",
                   now);
       var registrant =
           new Registrant(
@@ -380,11 +418,25 @@ final class Fleet implements AutoCloseable {
     }
   }
 
+  /** Like {@link #run(long)}, and lets a test set the state of each process before each round. */
+  void run(long millis, Consumer<Pod> behavior) {
+    for (long left = millis; left > 0; left -= tickMillis) {
+      List.copyOf(pods).forEach(behavior);
+      tick(tickMillis);
+    }
+  }
+
   /** Lets time pass, and then runs one round of the leader. */
   void tick(long millis) {
     now += millis;
     termMillis += millis;
     for (Pod pod : List.copyOf(pods)) {
+      if (pod.isUp && pod.requestsPerSecond > 0) {
+        pod.meter.serve(millis);
+        if (!dropsCounts) {
+          pod.meter.reportIfDue(traffic, now);
+        }
+      }
       if (pod.startup != null && now >= pod.readyMillis) {
         pod.startup.run();
         pod.startup = null;
@@ -494,6 +546,11 @@ final class Fleet implements AutoCloseable {
             || (!reports && pod.effects.contains(Effect.WRONG_TYPE)))) {
       pods.remove(pod); // It leaves no report, like a Quarkus or Spring Cloud Config application.
       return;
+    }
+    if (pod.isUp) {
+      pod.meter.split(now);
+    } else {
+      pod.meter = new Meter(pod, now);
     }
     pod.isUp = true;
     // A client that cannot report counts as using what it has received.

@@ -94,6 +94,7 @@ final class Pod {
   double serverErrorShare;
   double clientErrorShare;
   long latencyMillis;
+  Meter meter;
 
   /** The share of server errors that is due to a change or an incident. */
   double extraErrorShare;

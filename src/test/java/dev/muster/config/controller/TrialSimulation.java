@@ -298,7 +298,10 @@ final class TrialSimulation implements AutoCloseable {
               .anyMatch(rollout.roster().canaries()::containsKey);
       keptMillis = isServed ? keptMillis : fleet.now();
       boolean isTotal = harm.effect != Effect.ERRORS || harm.errorShare == 1;
-      if (isTotal && Math.min(harm.downMillis(), fleet.now() - keptMillis) >= 90 * SECOND) {
+      // A single process that starts unhealthy cannot be told from one that starts slowly.
+      boolean isStarting = harm.victim.size == 1 && harm.victim.style == Style.READS_ONCE;
+      long allowedMillis = 90 * SECOND + (isStarting ? rollout.plan().stepMillis() : 0);
+      if (isTotal && Math.min(harm.downMillis(), fleet.now() - keptMillis) >= allowedMillis) {
         return Fate.BAD_KEPT_BY_CANARY;
       }
       return isOverdue ? Fate.BAD_WAITING : null;

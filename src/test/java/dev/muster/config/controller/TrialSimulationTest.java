@@ -86,7 +86,7 @@ class TrialSimulationTest {
     simulate(
         1,
         TrialSimulation.PLAN.withChecks(
-            new RolloutChecks(true, checks.metric(), checks.bakeMillis(), false, true)),
+            new RolloutChecks(true, checks.metric(), checks.bakeMillis(), false, true, false)),
         TrialSimulation::run);
     assertTrue(count(Fate.GOOD_STOPPED, Fate.GOOD_ROLLED_BACK) > 0, score::toString);
   }

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param ports the main port, and any other at which Prometheus may scrape it
  * @param registeredFrom the address that its registration came from, if known
  * @param client the name of the client that registered it, if known
+ * @param output what its failed check has said, if it is critical
+ * @param restarts how often a new process has taken it over without a deregistration
  * @param criticalSinceMillis null unless its health is critical
  * @param isDrained whether it was taken out of traffic on purpose, as before an orderly shutdown
  */
@@ -21,6 +23,8 @@ public record RegisteredInstance(
     @Nullable String registeredFrom,
     @Nullable String client,
     String health,
+    @Nullable String output,
+    int restarts,
     @Nullable Long criticalSinceMillis,
     boolean isLeaseExpired,
     boolean isDrained,

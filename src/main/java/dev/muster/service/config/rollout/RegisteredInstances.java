@@ -61,6 +61,8 @@ public final class RegisteredInstances implements RegisteredInstance.Decoder {
         registrant == null ? null : registrant.address(),
         declared == null && registrant != null ? registrant.client() : declared,
         health.text(),
+        since == null ? null : InstanceStatus.reason(node),
+        Registrant.restarts(node),
         since,
         since != null && InstanceStatus.of(node).isLeaseExpired(),
         InstanceStatus.isDrained(node),

@@ -46,14 +46,15 @@ public record RolloutSpec(
       boolean setsMetric,
       @Nullable MetricCheck metric,
       @Nullable Long bakeMillis,
-      @Nullable Boolean retest) {
+      @Nullable Boolean retest,
+      @Nullable Boolean ignoresRequests) {
     public boolean isEmpty() {
-      return equals(new ChecksUpdate(null, false, null, null, null));
+      return equals(new ChecksUpdate(null, false, null, null, null, null));
     }
 
     /** Returns whether it has only {@code bake=0s}, which needs no canary. */
     public boolean onlySkipsBake() {
-      return equals(new ChecksUpdate(null, false, null, 0L, null));
+      return equals(new ChecksUpdate(null, false, null, 0L, null, null));
     }
 
     public RolloutChecks applyTo(RolloutChecks before) {
@@ -62,7 +63,8 @@ public record RolloutSpec(
           setsMetric ? metric : before.metric(),
           requireNonNullElse(bakeMillis, before.bakeMillis()),
           bakeMillis == null ? before.skipsBake() : bakeMillis == 0,
-          retest == null ? before.skipsRetest() : !retest);
+          retest == null ? before.skipsRetest() : !retest,
+          requireNonNullElse(ignoresRequests, before.ignoresRequests()));
     }
   }
 

@@ -226,8 +226,7 @@ class ProcessesTest extends ProcessFixture {
     RolloutPlan plan = planAfter(60_000);
     assertTrue(plan.isWaiting());
     assertEquals(
-        "1 canary instance(s) of 'till' turned unhealthy: t1. Muster took the change from the canaries.",
-        plan.reason());
+        "till: t1 turned unhealthy. Muster took the change from the canaries.", plan.reason());
   }
 
   /** Neither the instance's id nor its address is in the extension's default client name. */

@@ -37,7 +37,13 @@ public record CheckParams(
             description =
                 "`false` halts or rolls back at the first failure, without reproducing it")
         @RestQuery
-        @Nullable Boolean retest) {
+        @Nullable Boolean retest,
+    @Parameter(
+            description =
+                "`ignore` accepts a change that fails requests on purpose; `judge` (default) halts it")
+        @RestQuery
+        @Schema(enumeration = {"judge", "ignore"})
+        @Nullable String requests) {
 
   public RolloutSpec.ChecksUpdate toUpdate() {
     boolean setsMetric = metricUrl != null || metricQuery != null || metricMax != null;
@@ -50,6 +56,7 @@ public record CheckParams(
             : RolloutParams.parse(
                 "metricQuery", "", unused -> MetricCheck.parse(metricUrl, metricQuery, max)),
         RolloutParams.parse("bake", bake, RolloutSteps::parseDuration),
-        retest);
+        retest,
+        RolloutParams.parse("requests", requests, RolloutChecks::parseRequests));
   }
 }

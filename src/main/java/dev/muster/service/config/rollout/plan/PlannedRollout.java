@@ -23,7 +23,8 @@ public record PlannedRollout(
     @Schema(enumeration = {"wait", "publish"}) @Nullable String untried,
     @Nullable PlannedMetric metric,
     @Nullable String bake,
-    @Nullable Boolean retest) {
+    @Nullable Boolean retest,
+    @Schema(enumeration = {"judge", "ignore"}) @Nullable String requests) {
   /** The value of {@code steps} that asks for no canary, whatever the namespace's default is. */
   public static final String NO_STEPS = "none";
 
@@ -40,7 +41,7 @@ public record PlannedRollout(
       @Nullable String where,
       @Nullable Integer failures,
       @Nullable String service) {
-    this(steps, where, failures, service, null, null, null, null);
+    this(steps, where, failures, service, null, null, null, null, null);
   }
 
   public static PlannedRollout of(RolloutPlan plan) {
@@ -53,7 +54,8 @@ public record PlannedRollout(
         plan.checks().untried(),
         PlannedMetric.of(plan.checks().metric()),
         plan.checks().bake(),
-        plan.checks().retest());
+        plan.checks().retest(),
+        plan.checks().requests());
   }
 
   /**
@@ -112,7 +114,9 @@ public record PlannedRollout(
                 field + ".metric", () -> MetricCheck.parse(metric.url, metric.query, metric.max)),
         bakeMillis,
         bake != null && bakeMillis == 0 && steps != null && !steps.equals(NO_STEPS),
-        Objects.equals(retest, false));
+        Objects.equals(retest, false),
+        requests != null
+            && parse(field + ".requests", () -> RolloutChecks.parseRequests(requests)));
   }
 
   /** Validates the name of a plan's service, which may be empty. */

@@ -1,0 +1,187 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.rollout.Bake;
+import dev.muster.config.rollout.Cohort;
+import dev.muster.config.rollout.Retest;
+import dev.muster.config.rollout.Retest.Cause;
+import dev.muster.config.rollout.Retest.Phase;
+import dev.muster.config.rollout.Roster;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Acts on the verdicts of a bake time: it retests the change on one process, rolls it back, or
+ * tells a person. It is pure.
+ *
+ * @param overMillis the time since the planned end; negative before it
+ * @param ranBefore the cohorts that had a process when the change was published
+ * @param firstItems the items that the change has created
+ */
+record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<String> firstItems)
+    implements Policy {
+  /** How long processes may fail, with no sign of a recovery, before a person is told. */
+  private static final long ALERT_MILLIS = 120_000;
+
+  /** How long the end waits for missing evidence or a recovery, at most. */
+  private static final long GRACE_MILLIS = 120_000;
+
+  /**
+   * The end of a bake time that leaves the change published.
+   *
+   * @param isComplete whether it has passed with all of its evidence
+   */
+  record End(Bake.Outcome outcome, String reason, boolean isComplete) {}
+
+  @Override
+  public boolean isDue(CohortFindings cohort) {
+    return overMillis >= 0;
+  }
+
+  /**
+   * A kill switch fails requests on purpose, and a mere reader may be anybody's laptop. An
+   * application that has never run without its files cannot show that deleting them is better.
+   */
+  @Override
+  public boolean mayWithdraw(CohortFindings cohort, Cause cause) {
+    boolean hasOnlyReaders =
+        Stream.concat(
+                cohort.processes().stream(),
+                cohort.turnover().losses().stream().map(Turnover.Loss::process))
+            .allMatch(each -> each.member().traits().isReader());
+    boolean isNewApplication =
+        !Collections.disjoint(cohort.items(), firstItems)
+            && ranBefore.stream()
+                .noneMatch(each -> each.application().equals(cohort.cohort().application()));
+    return !cause.mayBeIntended() && !hasOnlyReaders && !isNewApplication;
+  }
+
+  @Override
+  public boolean isWidespread(Trend trend, int failures) {
+    return failures > trend.latest().well(any -> true).size();
+  }
+
+  @Override
+  public boolean othersKeepChange() {
+    return true;
+  }
+
+  /** A new process proves that the previous value is better only by outlasting the failed ones. */
+  @Override
+  public boolean hasCapacity(CohortFindings cohort, Retest retest) {
+    long onsetMillis = Math.min(retest.onsetMillis(), PATIENCE_MILLIS / 2);
+    return cohort.count(
+            each ->
+                !each.hasChange()
+                    && each.wellMillis()
+                        >= Verdict.RECOVERY_MILLIS
+                            + (retest.cause().endsProcess() ? onsetMillis : 0))
+        > 0;
+  }
+
+  @Override
+  public long patienceMillis(CohortFindings cohort, Retest retest, Trend trend) {
+    Measurement measured = trend.latest();
+    if (retest.phase() == Phase.REPEATED) {
+      boolean isOnProbation = !trend.isFailing() && !measured.well(Observed::runsChange).isEmpty();
+      return isOnProbation ? Long.MAX_VALUE : PATIENCE_MILLIS;
+    }
+    Objection objection = measured.objection();
+    Predicate<Observed> isPromising =
+        each ->
+            each.hasChange()
+                ? each.isNew() && each.isWell()
+                : each.isWell() || each.standing() == Standing.STARTING;
+    boolean mayRecover =
+        trend.recovery().stalledMillis() < ALERT_MILLIS
+            || (objection != null && objection.kind() == Objection.Kind.PENDING)
+            || (measured.failing(each -> !each.hasChange()).isEmpty()
+                && cohort.count(isPromising) > 0);
+    return mayRecover ? PATIENCE_MILLIS : ALERT_MILLIS;
+  }
+
+  /** Returns the reason for a rollback, or null. */
+  @Nullable String proof(Evidence evidence, Findings findings) {
+    Decision.Halt rejected = Reports.halt(trial, evidence);
+    return findings.retests().values().stream()
+        .filter(each -> each.phase() == Phase.CONFIRMED)
+        .map(Retest::account)
+        .findFirst()
+        .orElse(rejected == null ? null : rejected.reason());
+  }
+
+  /** Returns how the bake time ends, or null if it goes on. */
+  @Nullable End end(Findings findings, Roster roster) {
+    if (overMillis < 0) {
+      return null;
+    }
+    List<Objection> objections = objections(findings);
+    boolean isRetesting = roster.has(Phase.WITHDRAWN) || roster.has(Phase.REPEATED);
+    if (overMillis < Bake.OVERTIME_MILLIS
+        && (isRetesting || objections.stream().anyMatch(this::mayGoAway))) {
+      return null;
+    }
+    Objection gravest = objections.stream().max(Objection.BY_WEIGHT).orElse(null);
+    String reason =
+        ((gravest == null ? findings.basis() : gravest.reason()) + " " + roster.account()).strip();
+    if (roster.has(Phase.UNRESOLVED) || roster.has(Phase.WITHDRAWN)) {
+      return new End(Bake.Outcome.FAILED, roster.account(), false);
+    } else if (gravest != null && gravest.kind() == Objection.Kind.BROKEN) {
+      return new End(Bake.Outcome.FAILED, reason, false);
+    } else if (isRetesting) {
+      return new End(
+          Bake.Outcome.UNVERIFIED,
+          roster.account() + " The time ran out before the result.",
+          false);
+    } else if (gravest == null) {
+      return new End(Bake.Outcome.PASSED, reason, true);
+    }
+    boolean isAccepted =
+        gravest.kind() == Objection.Kind.UNTRIED && trial.plan().checks().publishesUntried();
+    return isAccepted
+        ? new End(Bake.Outcome.PASSED, reason + " " + findings.basis(), false)
+        : new End(Bake.Outcome.UNVERIFIED, reason, false);
+  }
+
+  private boolean mayGoAway(Objection objection) {
+    return switch (objection.kind()) {
+      case UNTRIED -> false;
+      case PENDING, UNSTABLE -> true;
+      case MISSING, WORSE, BROKEN -> overMillis < Math.min(GRACE_MILLIS, trial.durationMillis());
+    };
+  }
+
+  private List<Objection> objections(Findings findings) {
+    List<Objection> objections = new ArrayList<>();
+    Set<String> deserted = new TreeSet<>(ranBefore.stream().map(Cohort::application).toList());
+    for (Verdict verdict : findings.verdicts()) {
+      CohortFindings cohort = verdict.cohort();
+      Optional.ofNullable(verdict.objection()).ifPresent(objections::add);
+      if (cohort.has(Standing.UNWELL) && cohort.count(Observed::isWell) == 0) {
+        objections.add(
+            Objection.Kind.UNTRIED.because(
+                "No process of " + cohort.cohort().describe() + " has stayed well."));
+      }
+      if (cohort.count(each -> each.isAlive() && each.standing() != Standing.LEAVING) > 0) {
+        deserted.remove(cohort.cohort().application());
+      }
+    }
+    deserted.forEach(
+        name ->
+            objections.add(
+                Objection.Kind.MISSING.because(
+                    "All processes of " + name + " have ended, and none has returned.")));
+    // A new leader has yet to see the leases expire that ran out before its term.
+    if (findings.stepMillis() < Math.min(2 * Verdict.WORSE_MILLIS, trial.durationMillis() / 2)) {
+      objections.add(
+          Objection.Kind.PENDING.because("No leader has watched the change for long enough."));
+    }
+    return objections;
+  }
+}

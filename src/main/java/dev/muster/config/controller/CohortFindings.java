@@ -1,0 +1,64 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.controller.Member.Condition;
+import dev.muster.config.rollout.Cohort;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * What the leader has observed of a cohort that runs, or is about to start again. Only the time
+ * during which it watched counts. Immutable.
+ *
+ * @param processes those that run
+ * @param busy the running processes that are left to another rollout
+ * @param phaseMillis how long the leader has watched the current phase of the retest
+ * @param healthyMillis the longest time that a running canary has been well in this step
+ * @param idleMillis how long no process has used the change
+ * @param needsStart whether only a process that starts can try the change
+ * @param isExcused whether it is a job, or was not running when the step's time was over
+ */
+record CohortFindings(
+    Cohort cohort,
+    Set<String> items,
+    List<Observed> processes,
+    List<Member> busy,
+    Turnover.Summary turnover,
+    long phaseMillis,
+    long healthyMillis,
+    long idleMillis,
+    boolean needsStart,
+    boolean isExcused) {
+  /** Returns whether a process with the change has a standing. */
+  boolean has(Standing standing) {
+    return count(each -> each.standing() == standing && each.hasChange()) > 0;
+  }
+
+  long count(Predicate<Observed> filter) {
+    return processes.stream().filter(filter).count();
+  }
+
+  /** Returns whether a canary is unwell, and may still recover or fail. */
+  boolean isInDoubt() {
+    return has(Standing.SETTLING) || has(Standing.STARTING);
+  }
+
+  /** Returns whether most of the processes without the change have turned unhealthy. */
+  boolean hasOutage() {
+    Predicate<Observed> isOther = each -> !each.hasChange() && each.isAlive();
+    return count(isOther.and(each -> each.member().condition().compareTo(Condition.SETTLING) >= 0))
+        > count(isOther.and(Observed::isWell));
+  }
+
+  /** Returns whether it can try the change only once another rollout gives up a process. */
+  boolean isQueued() {
+    return !busy.isEmpty()
+        && !hasCanary()
+        && count(Observed::isWell) == 0
+        && (!needsStart || turnover.hasFailedToStart() || busy.get(0).readsOnce());
+  }
+
+  boolean hasCanary() {
+    return processes.stream().anyMatch(Observed::hasChange);
+  }
+}

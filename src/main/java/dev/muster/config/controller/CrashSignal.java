@@ -1,0 +1,34 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.controller.Member.Use;
+import dev.muster.config.controller.Measurement.Sample;
+import dev.muster.config.rollout.Retest.Cause;
+import java.util.List;
+
+/** A process has failed if its lease expires, or if it ends unhealthy or without deregistering. */
+final class CrashSignal implements Signal {
+  @Override
+  public Cause cause() {
+    return Cause.DIED;
+  }
+
+  @Override
+  public Measurement measure(Round round) {
+    CohortFindings cohort = round.cohort();
+    List<Sample> samples = Sample.ofLosses(cohort, cause(), any -> true);
+    // A dead process stays registered for a while, and with some protocols indefinitely.
+    boolean isComplete = cohort.count(Observed::isWell) >= cohort.turnover().wellBefore() || cohort.count(each -> each.isNew() && each.isWell()) >= cohort.count(each -> !each.isAlive());
+    for (Observed process : cohort.processes()) {
+      if (process.isAlive() || process.member().hasOlderFailure()) {
+        continue;
+      }
+      boolean isMadeGood =
+          (isComplete || !round.trial().isBake())
+              && (process.member().use() == Use.NONE || Turnover.isOutlived(process, cohort.processes()));
+      if (!isMadeGood) {
+        samples.add(Sample.failing(process, process.standing() == Standing.FAILED));
+      }
+    }
+    return new Measurement(samples, 0, null, Wording.ofLoss("died"));
+  }
+}

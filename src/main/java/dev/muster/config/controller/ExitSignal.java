@@ -1,0 +1,71 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.controller.Measurement.Sample;
+import dev.muster.config.rollout.Retest;
+import dev.muster.config.rollout.Retest.Cause;
+import dev.muster.config.rollout.Retest.Phase;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Processes are failing if they keep ending in an orderly way, and none outlives them. */
+final class ExitSignal implements Signal {
+  /** How long a canary's exit may leave its application without a process. */
+  private static final long DESERTED_MILLIS = 120_000;
+
+  /** The end of a process without an instance is noticed late. */
+  private static final long UNREGISTERED_MARGIN_MILLIS = 60_000;
+
+  @Override
+  public Cause cause() {
+    return Cause.EXITED;
+  }
+
+  @Override
+  public Measurement measure(Round round) {
+    CohortFindings cohort = round.cohort();
+    boolean isBake = round.trial().isBake();
+    long exits =
+        cohort.turnover().losses().stream()
+            .filter(loss -> loss.cause() == cause() && loss.isSuspicious())
+            .count();
+    // In a bake time only new processes count as exits, and their successors look well at first.
+    List<Sample> samples =
+        Sample.ofLosses(cohort, cause(), each -> !isBake || exits == 0 || !each.hasChange());
+    boolean isDeserted =
+        !isBake && cohort.processes().isEmpty() && cohort.idleMillis() >= DESERTED_MILLIS;
+    int routineExits = exits == 1 && !isDeserted ? 1 : 0;
+    return new Measurement(
+        samples, routineExits, objection(round, exits), Wording.ofLoss("exited"));
+  }
+
+  private @Nullable Objection objection(Round round, long exits) {
+    CohortFindings cohort = round.cohort();
+    Retest retest = round.openRetest();
+    if (retest != null && round.retests(this, Phase.WITHDRAWN)) {
+      return haveOutlived(cohort, retest) ? null : pending(round);
+    } else if (exits > 0
+        && !round.trial().isBake()
+        && cohort.idleMillis() >= ProcessWatch.CONFIRM_MILLIS) {
+      return Objection.Kind.MISSING.because(
+          "Canaries of " + round.name() + " have exited, and no process has taken their place.");
+    }
+    return exits > 0 ? pending(round) : null;
+  }
+
+  private static Objection pending(Round round) {
+    return Objection.Kind.PENDING.because(
+        "A process of " + round.name() + " has exited, and none has outlived it yet.");
+  }
+
+  /** A process that exits late looks well until then, so its successors must run for longer. */
+  private static boolean haveOutlived(CohortFindings cohort, Retest retest) {
+    boolean registers = cohort.count(each -> each.member().isRegistered()) > 0;
+    long millis =
+        Math.min(retest.onsetMillis(), ProcessWatch.START_MILLIS_MAX)
+            + (registers ? Turnover.OUTLIVE_MILLIS : UNREGISTERED_MARGIN_MILLIS);
+    Predicate<Observed> isWithout = each -> !each.hasChange() && each.isWell();
+    return cohort.count(isWithout) + cohort.busy().size() > 0
+        && cohort.count(isWithout.and(each -> each.isNew() && each.wellMillis() < millis)) == 0;
+  }
+}

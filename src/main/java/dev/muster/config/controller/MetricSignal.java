@@ -1,0 +1,235 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.controller.Measurement.Sample;
+import dev.muster.config.controller.Member.Use;
+import dev.muster.config.controller.MetricQuery.Answer;
+import dev.muster.config.rollout.MetricCheck;
+import dev.muster.config.rollout.Retest;
+import dev.muster.config.rollout.Retest.Cause;
+import dev.muster.config.rollout.Retest.Phase;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The processes with the change are failing while the plan's query for them exceeds its limit.
+ * During a retest, a second query measures the other processes.
+ */
+final class MetricSignal implements Signal {
+  /** A rate needs several samples, and those of a few requests mean little. */
+  private static final long WINDOW_MILLIS_MIN = 30_000;
+
+  /** A longer window would dilute errors that have begun recently. */
+  private static final long WINDOW_MILLIS_MAX = 300_000;
+
+  /** How many processes a query for comparison selects. */
+  private static final int OTHERS_MAX = 20;
+
+  private final MetricQuery ofSubjects;
+  private final MetricQuery ofOthers;
+
+  /** The value from before the change, until the application is within the limit; or else NaN. */
+  private @Nullable CompletableFuture<Double> before;
+
+  private double olderValue = Double.NaN;
+  private @Nullable Retest retest;
+
+  /** Whether the limit has been exceeded ever since a retest gave up. */
+  private boolean isUnresolved;
+
+  private long exceededAgoMillis = WINDOW_MILLIS_MAX;
+
+  /** A lasting problem keeps its first wording, or each longer window would be a new reason. */
+  private Map.Entry<String, String> problem = Map.entry("", "");
+
+  MetricSignal(MetricSource source) {
+    this.ofSubjects = new MetricQuery(source);
+    this.ofOthers = new MetricQuery(source);
+  }
+
+  @Override
+  public Cause cause() {
+    return Cause.METRIC;
+  }
+
+  @Override
+  public @Nullable String baseline() {
+    return Double.isNaN(olderValue) ? null : Double.toString(olderValue);
+  }
+
+  @Override
+  public void restore(@Nullable String baseline) {
+    before =
+        CompletableFuture.completedFuture(
+            baseline == null ? Double.NaN : Double.parseDouble(baseline));
+  }
+
+  @Override
+  public @Nullable Measurement measure(Round round) {
+    MetricCheck check = round.trial().plan().checks().metric();
+    if (check == null) {
+      return null;
+    }
+    followRetest(round);
+    before = before == null ? valueBefore(round, check) : before;
+    exceededAgoMillis += round.elapsedMillis();
+    List<Observed> subjects = subjects(round);
+    Answer answer = query(ofSubjects, round, check, subjects);
+    double value = answer == null ? Double.NaN : answer.value();
+    if (value > check.max()) {
+      exceededAgoMillis = 0;
+    } else if (value <= check.max()) {
+      isUnresolved = false;
+    }
+    olderValue = before.getNow(Double.NaN);
+    // An incident that is older than the change speaks against it only if it gets much worse.
+    boolean isOlder = value <= olderValue + Math.abs(olderValue);
+    List<Sample> samples =
+        new ArrayList<>(isOlder ? List.of() : samples(ofSubjects, answer, check, subjects));
+    boolean needsOthers =
+        round.openRetest() != null || value > check.max() || !Double.isNaN(olderValue);
+    List<Observed> others = needsOthers ? others(round, subjects) : List.of();
+    samples.addAll(samples(ofOthers, query(ofOthers, round, check, others), check, others));
+    // A fix cures only its canaries, so the incident is over when the other processes are well.
+    boolean coversAll = samples.size() == round.cohort().processes().size();
+    if (ofOthers.passingMillis() > 0 || (others.isEmpty() && coversAll && value <= check.max())) {
+      before = CompletableFuture.completedFuture(Double.NaN);
+    }
+    Function<List<Observed>, String> excess =
+        failing ->
+            value > check.max()
+                ? "The metric is %s for %s, above its limit of %s"
+                    .formatted(number(value), Wording.names(failing), number(check.max()))
+                : "The metric is above its limit for " + Wording.names(failing);
+    return new Measurement(
+        samples,
+        0,
+        round.isDue() && !subjects.isEmpty() ? objection(round, answer, isOlder) : null,
+        new Wording(
+            excess.andThen(start -> start + "."),
+            excess.andThen(
+                start -> start + ", for the second time with this change, and was not without it."),
+            "the metric",
+            value <= check.max() ? 1 : 0));
+  }
+
+  private void followRetest(Round round) {
+    Retest current = round.trial().retest(round.cohort().cohort());
+    if (current != null && !current.equals(retest)) {
+      retest = current;
+      isUnresolved = current.phase() == Phase.UNRESOLVED;
+      exceededAgoMillis = 0; // The failure that is being retested may have raised the metric too.
+      ofSubjects.reset();
+    }
+  }
+
+  /** Asks for the value before any process can show the change, if it is not too late for that. */
+  private CompletableFuture<Double> valueBefore(Round round, MetricCheck check) {
+
+    List<Observed> group = round.cohort().processes().stream().limit(OTHERS_MAX).toList();
+    boolean isTooLate =
+        retest != null
+            || round.members().stream()
+                .anyMatch(
+                    each ->
+                        each.use() != Use.NONE
+                            && each.exposure().millis() > 2 * Rounds.INTERVAL_MILLIS);
+    if (isTooLate || group.isEmpty()) {
+      return CompletableFuture.completedFuture(Double.NaN);
+    }
+    return ofOthers
+        .send(round, check, group, WINDOW_MILLIS_MIN)
+        .thenApply(answer -> answer.value() > check.max() ? answer.value() : Double.NaN);
+  }
+
+  /** The window leaves out earlier errors, so that they stop neither their fix nor a recovery. */
+  private @Nullable Answer query(
+      MetricQuery query, Round round, MetricCheck check, List<Observed> group) {
+    long stepMillis = round.trial().plan().stepMillis();
+    long minMillis = stepMillis == 0 ? WINDOW_MILLIS_MIN : Math.min(stepMillis, WINDOW_MILLIS_MIN);
+    long maxMillis =
+        query == ofOthers
+            ? minMillis
+            : Math.min(WINDOW_MILLIS_MAX, Math.max(minMillis, exceededAgoMillis));
+    List<Observed> ready = group.stream().filter(each -> each.wellMillis() >= minMillis).toList();
+    return query.update(
+        round,
+        check,
+        ready,
+        ready.stream().mapToLong(Observed::wellMillis).reduce(maxMillis, Math::min));
+  }
+
+  private List<Sample> samples(
+      MetricQuery query, @Nullable Answer answer, MetricCheck check, List<Observed> group) {
+    if (answer == null || Double.isNaN(answer.value())) {
+      return List.of();
+    }
+    return group.stream()
+        .filter(each -> answer.clients().contains(each.client()))
+        .map(
+            each ->
+                answer.value() <= check.max()
+                    ? Sample.well(each, Math.min(each.wellMillis(), query.passingMillis()))
+                    : Sample.failing(each, query == ofSubjects && !isUnresolved))
+        .toList();
+  }
+
+  /** Returns the processes of an open retest if any still runs, or else all that can stand in. */
+  private static List<Observed> subjects(Round round) {
+    Retest retest = round.openRetest();
+    boolean isWithdrawn = retest != null && retest.phase() == Phase.WITHDRAWN;
+    List<Observed> all =
+        round.cohort().processes().stream()
+            .filter(
+                each ->
+                    isWithdrawn
+                        ? each.standing() == Standing.OTHER
+                        : each.runsChange() && !each.member().exposure().hasNewerChange())
+            .toList();
+    List<Observed> own = all.stream().filter(round::isRetested).toList();
+    return own.isEmpty() ? all : own;
+  }
+
+  /** Returns some processes on the published configuration, or any that could not give it up. */
+  private static List<Observed> others(Round round, List<Observed> subjects) {
+    Set<String> taken = subjects.stream().map(Observed::client).collect(Collectors.toSet());
+    boolean wantsChange = round.trial().isBake() || subjects.isEmpty();
+    return round.cohort().processes().stream()
+        .filter(each -> wantsChange ? each.runsChange() : each.standing() == Standing.OTHER)
+        .filter(each -> !taken.contains(each.client()))
+        .limit(OTHERS_MAX)
+        .toList();
+  }
+
+  private @Nullable Objection objection(Round round, @Nullable Answer answer, boolean isOlder) {
+    String subject = "The metric query for " + round.name();
+    if (answer == null || !answer.isFinal()) {
+      return Objection.Kind.PENDING.because(subject + " has no result yet.");
+    } else if (!isOlder && !Double.isNaN(answer.value())) {
+      return null;
+    }
+    boolean isEmpty = !isOlder && answer.error() == null;
+    String failure =
+        isOlder ? "is above its limit, as it was before the change" : "fails: " + answer.error();
+    String predicate = isEmpty ? "returns no data" : failure;
+    if (!predicate.equals(problem.getKey())) {
+      problem =
+          Map.entry(predicate, "%s %s. Query: %s".formatted(subject, predicate, answer.query()));
+    }
+    return new Objection(
+        isEmpty ? Objection.Kind.UNTRIED : Objection.Kind.MISSING, problem.getValue());
+  }
+
+  private static String number(double value) {
+    return Double.isFinite(value)
+        ? new BigDecimal(value, new MathContext(4)).stripTrailingZeros().toPlainString()
+        : "infinite";
+  }
+}

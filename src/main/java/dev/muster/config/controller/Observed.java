@@ -1,0 +1,45 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.controller.Member.Use;
+
+/**
+ * A process, with what the leader has seen of it over time.
+ *
+ * @param wellMillis how long it has been well since it got or lost the change
+ * @param onsetMillis how long a failure has taken to show, if there is one
+ * @param isNew whether it started during the trial
+ * @param isUnreachable whether it was selected once, and did not fetch the change
+ */
+record Observed(
+    Member member,
+    Standing standing,
+    long wellMillis,
+    long onsetMillis,
+    boolean isNew,
+    boolean isUnreachable) {
+  /** Returns whether it is well with the change, or with the part that needs no restart. */
+  boolean runsChange() {
+    return standing == Standing.TRYING
+        || (standing == Standing.NEEDS_RESTART && member.use() != Use.NONE);
+  }
+
+  String client() {
+    return member.client();
+  }
+
+  /** Returns whether it is served the change. */
+  boolean hasChange() {
+    return member.isCanary();
+  }
+
+  boolean isAlive() {
+    return standing != Standing.LOST && !member.isLeaseExpired();
+  }
+
+  boolean isWell() {
+    return standing == Standing.TRYING
+        || standing == Standing.NEEDS_RESTART
+        || standing == Standing.AWAITED
+        || standing == Standing.OTHER;
+  }
+}

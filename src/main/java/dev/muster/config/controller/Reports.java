@@ -1,0 +1,63 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.controller.Decision.Halt;
+import dev.muster.config.rollout.Cohort;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges the rejections that clients report. A rejection names its cause, so it needs neither a
+ * retest nor a leader's observations, and any node can act on it at once.
+ */
+final class Reports {
+  private Reports() {}
+
+  /**
+   * Returns the halt if more processes reject the change than the plan tolerates, or all of a
+   * cohort do.
+   */
+  static @Nullable Halt halt(Trial trial, Evidence evidence) {
+    List<Rejection> failures = evidence.rejections();
+    Set<String> clients = failures.stream().map(Rejection::client).collect(Collectors.toSet());
+    Map<Cohort, Boolean> allReject = new HashMap<>();
+    evidence.members().stream()
+        .filter(
+            each ->
+                each.traits().isEligible()
+                    && !each.isEnded()
+                    && !each.cohort().application().equals(Cohort.UNKNOWN_APPLICATION))
+        .forEach(
+            each ->
+                allReject.merge(
+                    each.cohort(), clients.contains(each.client()), Boolean::logicalAnd));
+    if (clients.size() <= trial.plan().failuresMax() && !allReject.containsValue(true)) {
+      return null;
+    }
+    Rejection first = failures.get(0);
+    SortedSet<String> suspects = new TreeSet<>();
+    failures.forEach(each -> suspects.add(each.item()));
+    String items = trial.revisions().size() == 1 ? "" : " (" + reportedItems(first, failures) + ")";
+    // A rollback's reason is stored in the history, and a client's message may quote a secret.
+    String detail = trial.isBake() ? " rejected it." : items + ": " + first.detail();
+    return new Halt(
+        "%d process(es) failed to apply the new content. %s%s"
+            .formatted(clients.size(), first.client(), detail),
+        suspects);
+  }
+
+  /** Lists the items that a client has rejected. It may not know which one is at fault. */
+  private static String reportedItems(Rejection failure, List<Rejection> all) {
+    List<String> items =
+        all.stream()
+            .filter(each -> each.client().equals(failure.client()))
+            .map(Rejection::item)
+            .toList();
+    return items.size() > Wording.LISTED_MAX ? items.size() + " items" : String.join(" or ", items);
+  }
+}

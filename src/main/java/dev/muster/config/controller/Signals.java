@@ -1,0 +1,33 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.application.process.RegisteredInstance;
+import dev.muster.config.traffic.Interval;
+import dev.muster.config.traffic.RequestHistory;
+import dev.muster.store.replicated.ClusterClock;
+import java.util.List;
+
+/** Creates the signals, from the sources that they need besides the replicated state. */
+record Signals(MetricSource metrics, RequestHistory requests, ClusterClock clock) {
+  /** Returns the signals for one cohort. If several raise a suspicion, the first one counts. */
+  List<Signal> create() {
+    return List.of(
+        new HealthSignal(),
+        new CrashSignal(),
+        new StartSignal(),
+        new ExitSignal(),
+        new RequestSignal(requests, clock),
+        new MetricSignal(metrics));
+  }
+
+  /** Returns a number that grows when a process restarts under its name, or 0 if unknown. */
+  long run(String namespace, Member member) {
+    if (member.isRegistered()) {
+      return 1 + member.instances().stream().mapToLong(RegisteredInstance::restarts).sum();
+    }
+    List<Interval> history =
+        member.isCanary()
+            ? requests.of(namespace, member.cohort().application(), member.client())
+            : List.of();
+    return history.isEmpty() ? 0 : history.get(history.size() - 1).startedMillis();
+  }
+}

@@ -1,0 +1,67 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.rollout.Retest.Cause;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A signal's latest measurement of a cohort, and what the earlier ones add to it. Immutable. */
+record Trend(Cause cause, Measurement latest, Trouble trouble, Recovery recovery) {
+  /**
+   * How the processes with the change have done.
+   *
+   * @param millis how long too many have failed. Failures that come and go add up, until the cohort
+   *     has been calm for two minutes
+   * @param calmMillis the time since too many last failed
+   * @param sentence describes the failure
+   */
+  record Trouble(long millis, long calmMillis, String sentence) {
+    private Trouble after(Measurement latest, Signal.Round round, long elapsedMillis) {
+      List<Observed> failing = latest.failing(Observed::hasChange);
+      if (Verdict.isTolerated(round.trial(), round.cohort(), latest, failing)) {
+        long calm = calmMillis + elapsedMillis;
+        return new Trouble(calm < Verdict.CALM_MILLIS ? millis : 0, calm, sentence);
+      }
+      // The sentence becomes a stored reason, so its numbers must not change in every round.
+      return new Trouble(
+          millis + elapsedMillis,
+          0,
+          millis < Verdict.WORSE_MILLIS ? latest.wording().failure().apply(failing) : sentence);
+    }
+  }
+
+  /**
+   * How the processes without the change have done in an open retest.
+   *
+   * @param millis how long some have been well since any last failed
+   * @param stalledMillis the time since that last grew
+   */
+  record Recovery(long millis, long stalledMillis) {
+    private static final Recovery NONE = new Recovery(0, 0);
+
+    private Recovery after(Measurement latest, long elapsedMillis) {
+      if (!latest.failing(each -> !each.hasChange() && each.isAlive()).isEmpty()) {
+        return new Recovery(0, stalledMillis + elapsedMillis);
+      }
+      return latest.well(each -> !each.hasChange()).isEmpty()
+          ? new Recovery(millis, stalledMillis + elapsedMillis)
+          : new Recovery(millis + elapsedMillis, 0);
+    }
+  }
+
+  /** Returns the trend after one more measurement. The first one has no {@code before}. */
+  static Trend of(@Nullable Trend before, Cause cause, Measurement latest, Signal.Round round) {
+    long elapsedMillis = Math.max(1, round.elapsedMillis());
+    Trouble trouble = before == null ? new Trouble(0, 0, "") : before.trouble;
+    return new Trend(
+        cause,
+        latest,
+        trouble.after(latest, round, elapsedMillis),
+        before == null || round.openRetest() == null
+            ? Recovery.NONE
+            : before.recovery.after(latest, elapsedMillis));
+  }
+
+  boolean isFailing() {
+    return trouble.calmMillis == 0;
+  }
+}

@@ -1,0 +1,192 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.rollout.Retest;
+import dev.muster.config.rollout.Retest.Cause;
+import dev.muster.config.rollout.Retest.Phase;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the starts and the ends of a cohort's processes, which no later state shows. A loss
+ * speaks against the change until another process has done better with it. Not thread-safe.
+ */
+final class Turnover {
+  /** How much longer than a lost process another one must run to have done better. */
+  static final long OUTLIVE_MILLIS = 15_000;
+
+  /**
+   * How long the end of a process still keeps a bake time from passing. It reveals a crash loop in
+   * a few processes, which the others outlive at once.
+   */
+  private static final long AFTERMATH_MILLIS = 60_000;
+
+  /**
+   * A process that has failed to start or has ended, with the change.
+   *
+   * @param isSuspicious false if it is outlived, or belongs to an earlier phase of the retest
+   */
+  record Loss(Cause cause, Observed process, long atMillis, boolean isSuspicious) {
+    private Loss settled() {
+      return new Loss(cause, process, atMillis, false);
+    }
+  }
+
+  /**
+   * The state after a round.
+   *
+   * @param wellBefore how many processes were well before the failures
+   * @param departures how many have ended in this phase without ever having the change
+   * @param hasStartedWith whether one has come up with the change since it was taken away
+   * @param hasStartedWithout whether one has come up without it since then
+   * @param hasFailedToStart whether the latest start with the change has failed
+   * @param unrelated the ways in which processes without the change fail too
+   */
+  record Summary(
+      List<Loss> losses,
+      int wellBefore,
+      int departures,
+      boolean hasStartedWith,
+      boolean hasStartedWithout,
+      boolean hasFailedToStart,
+      Set<Cause> unrelated) {}
+
+  private final List<Loss> losses = new ArrayList<>();
+  private final Set<Cause> unrelated = EnumSet.noneOf(Cause.class);
+  private final boolean isBake;
+  private @Nullable Retest retest;
+  private boolean hasStartedWith;
+  private boolean hasStartedWithout;
+  private boolean hasFailedToStart;
+  private int wellBefore;
+  private int departures;
+  private int shortLives;
+
+  /** The time that the leader has watched, by which the events are dated. */
+  private long watchedMillis;
+
+  private long lastStartMillis = -1;
+  private long unrelatedStartMillis;
+
+  Turnover(boolean isBake) {
+    this.isBake = isBake;
+  }
+
+  /** In a bake time, the lost processes keep the change, so their losses outlast a phase. */
+  void startPhase(Retest next) {
+    retest = next;
+    losses.removeIf(loss -> !isBake || next.phase() == Phase.CLEARED);
+    losses.replaceAll(Loss::settled);
+    departures = 0;
+    shortLives = 0;
+    if (next.phase() == Phase.WITHDRAWN) {
+      hasStartedWith = false;
+      hasStartedWithout = false;
+    }
+  }
+
+  void startRound(long elapsedMillis) {
+    watchedMillis += elapsedMillis;
+    if (watchedMillis - unrelatedStartMillis > ProcessWatch.START_MILLIS_MAX) {
+      unrelated.remove(Cause.NOT_STARTED);
+    }
+  }
+
+  void started(boolean withChange) {
+    lastStartMillis = watchedMillis;
+    unrelated.remove(Cause.NOT_STARTED);
+    hasStartedWithout |= !withChange;
+    if (withChange) {
+      hasStartedWith = true;
+      hasFailedToStart = false;
+      losses.removeIf(loss -> loss.cause == Cause.NOT_STARTED);
+    }
+  }
+
+  void failedToStartWithoutChange() {
+    unrelated.add(Cause.NOT_STARTED);
+    unrelatedStartMillis = watchedMillis;
+  }
+
+  void lost(Cause cause, Observed process) {
+    losses.add(new Loss(cause, process, watchedMillis, true));
+    hasFailedToStart |= cause == Cause.NOT_STARTED;
+  }
+
+  /**
+   * Notes the end of a process that never had the change. It may have come and gone like a job, or
+   * be in a crash loop that needs no change.
+   *
+   * @param mayBeJob whether no process of the cohort registers, or is older than the trial
+   */
+  void departed(boolean isNew, long ageMillis, boolean mayBeJob) {
+    departures++;
+    boolean endsAlike =
+        isNew
+            && retest != null
+            && ageMillis >= retest.onsetMillis() / 2
+            && ageMillis <= retest.onsetMillis() + OUTLIVE_MILLIS;
+    shortLives += endsAlike ? 1 : 0;
+    // A deployment ends each process once, which must not clear a suspected change.
+    boolean mayBeDeployment = isRetesting() && departures <= wellBefore;
+    if ((isNew && mayBeJob && !mayBeDeployment) || shortLives > Math.max(1, wellBefore)) {
+      unrelated.add(Cause.EXITED);
+    }
+    if (!isBake) {
+      losses.removeIf(loss -> loss.cause == Cause.EXITED); // A deployment ends the canaries too.
+    }
+  }
+
+  private boolean isRetesting() {
+    return retest != null && retest.awaitsResult();
+  }
+
+  /** Returns whether a running process has used the change for longer than a lost one could. */
+  static boolean isOutlived(Observed lost, List<Observed> running) {
+    return running.stream()
+        .filter(each -> each.standing() == Standing.TRYING && each.wellMillis() >= OUTLIVE_MILLIS)
+.anyMatch(each -> Math.max(each.wellMillis(), each.isNew() ? 0 : each.onsetMillis()) >= lost.onsetMillis() + OUTLIVE_MILLIS);
+  }
+
+  /**
+   * Forgets the losses that have been made good, and returns what is left.
+   *
+   * @param idleMillis how long no process has used the change
+   */
+  Summary finishRound(List<Observed> running, long idleMillis) {
+    int well = (int) running.stream().filter(Observed::isWell).count();
+    Predicate<Loss> isOutlived =
+        loss -> loss.cause != Cause.NOT_STARTED && isOutlived(loss.process, running);
+    losses.replaceAll(loss -> isOutlived.test(loss) ? loss.settled() : loss);
+    losses.removeIf(
+        loss ->
+            unrelated.contains(loss.cause)
+                || (loss.cause == Cause.EXITED && idleMillis >= ProcessWatch.START_MILLIS_MAX)
+                || (isOutlived.test(loss) && !(isBake && lingers(loss, well))));
+    if (losses.isEmpty() && !isRetesting() && well == running.size() && well > 0) {
+      // The lowest number leaves out the extra processes of a deployment.
+      wellBefore = wellBefore == 0 ? well : Math.min(well, wellBefore);
+    }
+    int failed =
+        losses.size()
+            + (int) running.stream().filter(each -> each.standing() == Standing.FAILED).count();
+    return new Summary(
+        List.copyOf(losses),
+        wellBefore == 0 ? well + failed : wellBefore,
+        departures,
+        hasStartedWith,
+        hasStartedWithout,
+        hasFailedToStart,
+        Set.copyOf(unrelated));
+  }
+
+  /** A process that has died leaves the application worse until another one replaces it. */
+  private boolean lingers(Loss loss, int well) {
+    boolean isReplaced = well >= wellBefore || lastStartMillis >= loss.atMillis;
+    return watchedMillis - loss.atMillis < AFTERMATH_MILLIS
+        || (loss.process.member().isLeaseExpired() && !isReplaced);
+  }
+}

@@ -1,0 +1,77 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.traffic.Arrival;
+import dev.muster.config.traffic.RequestCounts;
+import dev.muster.config.traffic.RequestReport;
+import dev.muster.config.traffic.Traffic;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+
+/** Serves the random requests of one run of a {@link Pod}, and counts them as a client does. */
+final class Meter {
+  private static final long REPORT_MILLIS = 5_000;
+
+  private final Pod pod;
+  private final long startedMillis;
+  private final Random random;
+  private final List<RequestReport.Snapshot> changes = new ArrayList<>();
+  private RequestCounts counts = RequestCounts.NONE;
+  private long reportedMillis;
+
+  Meter(Pod pod, long nowMillis) {
+    this.pod = pod;
+    this.startedMillis = nowMillis;
+    this.random =
+        new Random(new SplittableRandom(nowMillis * 31 + pod.client().hashCode()).nextLong());
+  }
+
+  void serve(long millis) {
+    double mean = pod.requestsPerSecond * millis / 1_000;
+    long serverErrors = poisson(mean * pod.serverErrorShare);
+    long clientErrors = poisson(mean * pod.clientErrorShare);
+    long all =
+        serverErrors
+            + clientErrors
+            + poisson(mean * (1 - pod.serverErrorShare - pod.clientErrorShare));
+    List<Long> slower =
+        RequestCounts.BOUNDS_MILLIS.stream()
+            .map(bound -> pod.latencyMillis > bound ? all : 0)
+            .toList();
+    counts = counts.plus(new RequestCounts(all, serverErrors, clientErrors, slower));
+  }
+
+  private long poisson(double mean) {
+    if (mean > 50) {
+      return Math.round(random.nextGaussian(mean, Math.sqrt(mean)));
+    }
+    long events = 0;
+    for (double time = random.nextExponential(); time < mean; time += random.nextExponential()) {
+      events++;
+    }
+    return events;
+  }
+
+  /** Notes that the process applies a change. */
+  void split(long nowMillis) {
+    changes.add(new RequestReport.Snapshot(nowMillis - startedMillis, counts));
+    changes.subList(0, Math.max(0, changes.size() - 4)).clear();
+  }
+
+  void reportIfDue(Traffic traffic, long nowMillis) {
+    if (nowMillis - reportedMillis >= REPORT_MILLIS) {
+      reportedMillis = nowMillis;
+      List<RequestReport.Snapshot> snapshots = new ArrayList<>(changes);
+      snapshots.add(new RequestReport.Snapshot(nowMillis - startedMillis, counts));
+      traffic.record(
+          new Arrival(
+              pod.application,
+              pod.client(),
+              new Arrival.Sender("token", pod.identity.isRegistrar()),
+              Arrival.Role.NONE,
+              nowMillis,
+              new RequestReport(Fleet.NS, startedMillis, snapshots)));
+    }
+  }
+}

@@ -1,0 +1,290 @@
+package dev.muster.config.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.controller.Pod.Effect;
+import dev.muster.config.controller.Pod.Style;
+import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.Bake;
+import dev.muster.config.rollout.RolloutChecks;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
+import dev.muster.config.traffic.Regression;
+import dev.muster.config.traffic.Traffic;
+import dev.muster.format.selector.Selector;
+import dev.muster.store.core.Feature;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Changes are judged by the requests that their processes serve, while health stays green. */
+class RequestSignalTest {
+  private static final long SECOND = 1_000;
+  private static final long MINUTE = 60_000;
+  private static final RolloutPlan PLAN = Fleet.plan("10:2m,100");
+
+  private Fleet fleet = new Fleet(SECOND);
+  private double requestsPerSecond = 5;
+  private double usualErrorShare;
+  private Regression.Kind harm = Regression.Kind.SERVER_ERRORS;
+  private Predicate<Pod> isHarmed = pod -> pod.effects.contains(Effect.ERRORS);
+  private int exposedSeconds;
+
+  @AfterEach
+  void close() {
+    fleet.close();
+  }
+
+  private void run(long millis) {
+    fleet.run(
+        millis,
+        pod -> {
+          Regression.Kind own = isHarmed.test(pod) ? harm : null;
+          exposedSeconds += pod.hasCanary ? 1 : 0;
+          pod.requestsPerSecond = requestsPerSecond;
+          pod.serverErrorShare = own == Regression.Kind.SERVER_ERRORS ? 1 : usualErrorShare;
+          pod.clientErrorShare = own == Regression.Kind.CLIENT_ERRORS ? 1 : 0;
+          pod.latencyMillis = own == Regression.Kind.SLOW ? 3_000 : 5;
+        });
+  }
+
+  private void deploy(int processes) {
+    fleet.deploy("cart", Style.OWN, processes);
+    run(30 * SECOND);
+  }
+
+  private void commit(Effect effect) {
+    fleet.commit(PLAN, effect, "cart.yml");
+  }
+
+  private void assertOutcome(long afterMillis, String start) {
+    run(afterMillis);
+    assertTrue(fleet.outcome().startsWith(start), fleet.outcome());
+  }
+
+  private String basis() {
+    return ChangeRecord.read(
+            ChangeRecord.newestFirst(fleet.store.local(), Fleet.NS).findFirst().orElseThrow())
+        .canary()
+        .reason();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SERVER_ERRORS, 3, 40, failed",
+    "SERVER_ERRORS, 1, 150, failed",
+    "CLIENT_ERRORS, 3, 40, returned a 4xx status for",
+    "SLOW, 3, 40, took over 250 ms for"
+  })
+  void aBadValueHaltsWithItsNumbersAndItsOverride(
+      Regression.Kind kind, int processes, int seconds, String verb) {
+    harm = kind;
+    deploy(processes);
+    commit(Effect.ERRORS);
+    run(seconds * SECOND);
+    String sentence = " (\\d+) of \\1 requests with the change, and 0 of \\d+ without it.";
+    assertTrue(
+        fleet
+            .outcome()
+            .matches(
+                "halted: cart .prod.: pod-\\S+ "
+                    + verb
+                    + sentence
+                    + ".*resume cart.yml --requests ignore"),
+        fleet.outcome());
+    assertTrue(exposedSeconds <= 30, exposedSeconds + " s");
+
+    fleet.update(
+        plan ->
+            plan.withChecks(plan.checks().ignoringRequests())
+                .withStatus(RolloutStatus.RUNNING, ""));
+    assertOutcome(130 * SECOND, "published");
+    assertTrue(basis().endsWith("rests only on their health."), basis());
+  }
+
+  @Test
+  void theOverrideKeepsTheApprovals() {
+    RolloutPlan approved = PLAN.withApprovals(2);
+    assertEquals(
+        2,
+        approved
+            .withChecks(PLAN.checks().ignoringRequests())
+            .inheritApprovals(approved)
+            .approvals());
+  }
+
+  @Test
+  void aValueThatHarmsTheOtherProcessesTooHalts() {
+    isHarmed = any -> !fleet.canaries().isEmpty();
+    deploy(3);
+    commit(Effect.GOOD);
+    assertOutcome(150 * SECOND, "halted");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 6, 20, 28, 45})
+  void aCorrectionThatIsJustAsBadHaltsToo(int afterSeconds) {
+    deploy(1);
+    commit(Effect.ERRORS);
+    run(afterSeconds * SECOND);
+    fleet.abort();
+    commit(Effect.ERRORS);
+    assertOutcome(3 * MINUTE, "halted");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 10, 24})
+  void aLeaderWithoutAnyCountsStillHalts(int afterSeconds) {
+    deploy(3);
+    commit(Effect.ERRORS);
+    run(afterSeconds * SECOND);
+    fleet.traffic = new Traffic(fleet::now);
+    fleet.electLeader();
+    assertOutcome(3 * MINUTE, "halted");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void lostCountsAreNoEvidence(boolean losesHistory) {
+    deploy(3);
+    commit(Effect.GOOD);
+    run(MINUTE);
+    fleet.dropsCounts = true;
+    fleet.traffic = losesHistory ? new Traffic(fleet::now) : fleet.traffic;
+    fleet.electLeader();
+    assertOutcome(4 * MINUTE, "running: Processes of cart (prod) have stopped sending");
+    fleet.dropsCounts = false;
+    assertOutcome(10 * SECOND, "published");
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0, 0.2, 1})
+  void failuresThatAreOlderThanTheChangeDoNotDelayIt(double share) {
+    deploy(3);
+    usualErrorShare = share;
+    run(20 * SECOND);
+    commit(Effect.GOOD);
+    assertOutcome(130 * SECOND, "published");
+    assertTrue(
+        basis().matches("Muster watched 1 .* rests on their health and \\d+ requests."), basis());
+  }
+
+  @Test
+  void anOutageThatHasEndedDoesNotExcuseACanary() {
+    usualErrorShare = 1;
+    deploy(3);
+    commit(Effect.ERRORS);
+    run(20 * SECOND);
+    usualErrorShare = 0;
+    assertOutcome(3 * MINUTE, "halted");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"GOOD, 0.0001, published", "ERRORS, 5, halted"})
+  void anApplicationMayHaveBeenIdle(Effect effect, double laterRate, String outcome) {
+    requestsPerSecond = 0.0001;
+    deploy(1);
+    commit(effect);
+    run(10 * SECOND);
+    requestsPerSecond = laterRate;
+    assertOutcome(3 * MINUTE, outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"50, published", "999, running: cart (prod)"})
+  void aNewProcessMayBeSlowForAMinuteEvenIfTheStepIsShorter(int slowSeconds, String outcome) {
+    harm = Regression.Kind.SLOW;
+    deploy(3);
+    fleet.commit(Fleet.plan("10:10s,100"), Effect.RESTART, "cart.yml");
+    run(5 * SECOND);
+    Pod started = fleet.redeploy(fleet.pods.get(0));
+    isHarmed = pod -> pod == started && fleet.now() - pod.readyMillis < slowSeconds * SECOND;
+    assertOutcome(90 * SECOND, outcome);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aValueThatActsOnlyAtAStartHalts(int processes) {
+    Set<Pod> startedWithIt = new HashSet<>();
+    isHarmed = startedWithIt::contains;
+    deploy(processes);
+    commit(Effect.RESTART);
+    Pod pod = fleet.pods.get(0);
+    for (int i = 0; i < 3; i++) {
+      assertOutcome(150 * SECOND, "running");
+      pod = fleet.redeploy(pod);
+      if (pod.hasCanary) {
+        startedWithIt.add(pod);
+      }
+    }
+    assertOutcome(15 * SECOND, "halted");
+  }
+
+  @Test
+  void aToleranceDoesNotCoverTheOnlyCanary() {
+    deploy(3);
+    fleet.commit(RolloutPlan.of(PLAN.steps(), Selector.all(), 1), Effect.ERRORS, "cart.yml");
+    assertOutcome(MINUTE, "halted");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, published", "true, halted"})
+  void noBakeTimeDeclinesTheSignalOnlyForASingleChange(boolean isDefault, String outcome) {
+    RolloutPlan plan = PLAN.withChecks(new RolloutChecks(false, null, 0, true, false, false));
+    deploy(3);
+    fleet.configure(ChangeRule.Update.NONE, isDefault ? plan : null);
+    fleet.commit(plan, Effect.ERRORS, "cart.yml");
+    assertOutcome(130 * SECOND, outcome);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aKillSwitchStaysOnEveryProcessAndDoesNotPass(boolean isReader) {
+    deploy(0);
+    Stream.generate(() -> fleet.create("cart", Style.OWN))
+        .limit(2)
+        .forEach(pod -> fleet.start(isReader ? pod.asReader() : pod));
+    run(30 * SECOND);
+    fleet.configure(
+        ChangeRule.Update.NONE,
+        RolloutPlan.NONE.withChecks(new RolloutChecks(true, null, MINUTE, false, true, false)));
+    fleet.publish("cart.yml", Effect.ERRORS);
+    run(3 * MINUTE);
+    assertEquals(Bake.Outcome.FAILED, fleet.bake("cart.yml").outcome());
+    assertEquals(0, exposedSeconds);
+    assertTrue(fleet.pods.stream().allMatch(isHarmed));
+  }
+
+  @Test
+  void aBakeTimeUsesTheBaselineFromBeforeItsCanary() {
+    deploy(1);
+    fleet.commit(PLAN.withChecks(new RolloutChecks(false, null, MINUTE)), Effect.GOOD, "cart.yml");
+    run(MINUTE);
+    var before = fleet.rollout().first().roster().baselines();
+    assertOutcome(80 * SECOND, "published");
+    assertEquals(
+        before.get(before.firstKey()),
+        fleet.bake("cart.yml").roster().baselines().get(before.firstKey()));
+  }
+
+  @Test
+  void nothingNewIsStoredUntilAllMembersAreUpgraded() {
+    fleet.close();
+    fleet = new Fleet(SECOND, Feature.SIGNALS);
+    deploy(3);
+    commit(Effect.ERRORS);
+    assertOutcome(MINUTE, "running: 10%");
+    assertEquals(Map.of(), fleet.rollout().first().roster().baselines());
+    fleet.enable(Feature.SIGNALS);
+    assertOutcome(MINUTE, "halted");
+  }
+}
