@@ -1,7 +1,7 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.controller.Member.Use;
 import dev.muster.config.controller.Measurement.Sample;
+import dev.muster.config.controller.Member.Use;
 import dev.muster.config.rollout.Retest.Cause;
 import java.util.List;
 
@@ -17,14 +17,18 @@ final class CrashSignal implements Signal {
     CohortFindings cohort = round.cohort();
     List<Sample> samples = Sample.ofLosses(cohort, cause(), any -> true);
     // A dead process stays registered for a while, and with some protocols indefinitely.
-    boolean isComplete = cohort.count(Observed::isWell) >= cohort.turnover().wellBefore() || cohort.count(each -> each.isNew() && each.isWell()) >= cohort.count(each -> !each.isAlive());
+    boolean isComplete =
+        cohort.count(Observed::isWell) >= cohort.turnover().wellBefore()
+            || cohort.count(each -> each.isNew() && each.isWell())
+                >= cohort.count(each -> !each.isAlive());
     for (Observed process : cohort.processes()) {
       if (process.isAlive() || process.member().hasOlderFailure()) {
         continue;
       }
       boolean isMadeGood =
           (isComplete || !round.trial().isBake())
-              && (process.member().use() == Use.NONE || Turnover.isOutlived(process, cohort.processes()));
+              && (process.member().use() == Use.NONE
+                  || Turnover.isOutlived(process, cohort.processes()));
       if (!isMadeGood) {
         samples.add(Sample.failing(process, process.standing() == Standing.FAILED));
       }

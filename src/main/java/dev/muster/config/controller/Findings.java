@@ -44,7 +44,8 @@ record Findings(
     String signals =
         amounts.entrySet().stream()
             .map(each -> each.getKey().formatted(each.getValue()))
-            .collect(Collectors.joining(", ")).replaceFirst(", (?!.*,)", " and ");
+            .collect(Collectors.joining(", "))
+            .replaceFirst(", (?!.*,)", " and ");
     return "Muster watched %d process(es) with the change for %d s. The verdict rests %s %s."
         .formatted(
             processes,

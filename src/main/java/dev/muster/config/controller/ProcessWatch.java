@@ -88,8 +88,12 @@ final class ProcessWatch {
     Life(Member first, boolean isNew, boolean isRestart) {
       this.last = first;
       this.isNew = isNew;
-      this.startedWithChange = first.isCanary() && (isRestart || first.exposure().startMillis() != null);
-      this.isUp = !startedWithChange && first.exposure().startMillis() == null && (!isNew || first.isCanary());
+      this.startedWithChange =
+          first.isCanary() && (isRestart || first.exposure().startMillis() != null);
+      this.isUp =
+          !startedWithChange
+              && first.exposure().startMillis() == null
+              && (!isNew || first.isCanary());
     }
 
     Observed as(Standing current) {

@@ -148,7 +148,10 @@ final class Turnover {
   static boolean isOutlived(Observed lost, List<Observed> running) {
     return running.stream()
         .filter(each -> each.standing() == Standing.TRYING && each.wellMillis() >= OUTLIVE_MILLIS)
-.anyMatch(each -> Math.max(each.wellMillis(), each.isNew() ? 0 : each.onsetMillis()) >= lost.onsetMillis() + OUTLIVE_MILLIS);
+        .anyMatch(
+            each ->
+                Math.max(each.wellMillis(), each.isNew() ? 0 : each.onsetMillis())
+                    >= lost.onsetMillis() + OUTLIVE_MILLIS);
   }
 
   /**

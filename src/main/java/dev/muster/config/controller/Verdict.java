@@ -106,9 +106,10 @@ record Verdict(
   private Retest accuse(Trend trend) {
     List<Observed> suspects = trend.latest().suspects();
     // A suspicion that replaces an open one must not shorten its probation.
-Retest open = trial.retest(cohort.cohort());
-long onsetMillis = open != null && open.awaitsResult() ? open.onsetMillis() : 0;
-return new Retest(Phase.CONFIRMED,
+    Retest open = trial.retest(cohort.cohort());
+    long onsetMillis = open != null && open.awaitsResult() ? open.onsetMillis() : 0;
+    return new Retest(
+        Phase.CONFIRMED,
         trend.cause(),
         nowMillis,
         cohort.turnover().wellBefore(),
@@ -203,7 +204,8 @@ return new Retest(Phase.CONFIRMED,
     for (Trend trend : trends) {
       if (hasComeBack(retest, raising, trend)) {
         // The first failure was the canaries' alone, so one that hits everybody is another matter.
-        boolean isAnother = retest.hadControl() && !policy.othersKeepChange() && othersFail(trend.latest());
+        boolean isAnother =
+            retest.hadControl() && !policy.othersKeepChange() && othersFail(trend.latest());
         return isAnother ? withdraw(trend) : confirm(retest, trend);
       }
     }
@@ -225,7 +227,8 @@ return new Retest(Phase.CONFIRMED,
   }
 
   /**
-   * A retested process or a successor must fail again; for a halt, any canary will do. Another signal may notice it first, as when an orchestrator ends an unhealthy process.
+   * A retested process or a successor must fail again; for a halt, any canary will do. Another
+   * signal may notice it first, as when an orchestrator ends an unhealthy process.
    */
   private boolean hasComeBack(Retest retest, Trend raising, Trend trend) {
     boolean isSame = trend.cause() == retest.cause();
@@ -235,7 +238,10 @@ return new Retest(Phase.CONFIRMED,
                 ? isSame || (!each.isAlive() && trend.latest().routineFailures() == 0)
                 : isSame && each.isNew() && !each.isAlive();
     return trend.latest().suspects().stream().anyMatch(isRelapse)
-        || (!policy.othersKeepChange() && isSuspicious(trend) && (raising.isFailing() || (retest.cause().endsProcess() && trend.cause().endsProcess())));
+        || (!policy.othersKeepChange()
+            && isSuspicious(trend)
+            && (raising.isFailing()
+                || (retest.cause().endsProcess() && trend.cause().endsProcess())));
   }
 
   private boolean othersFail(Measurement measured) {

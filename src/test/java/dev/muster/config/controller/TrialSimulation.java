@@ -294,8 +294,7 @@ final class TrialSimulation implements AutoCloseable {
       }
       boolean isServed =
           harm.victim.pods.stream()
-              .map(Pod::client)
-              .anyMatch(rollout.roster().canaries()::containsKey);
+              .anyMatch(pod -> rollout.roster().canaries().containsKey(pod.client()));
       keptMillis = isServed ? keptMillis : fleet.now();
       boolean isTotal = harm.effect != Effect.ERRORS || harm.errorShare == 1;
       // A single process that starts unhealthy cannot be told from one that starts slowly.

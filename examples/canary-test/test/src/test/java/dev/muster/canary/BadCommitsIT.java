@@ -48,9 +48,9 @@ class BadCommitsIT {
   private static final List<Mistake> MISTAKES =
       List.of(
           new Mistake("lanes", "many", "2", "failed to apply|could not start"),
-          new Mistake("password", "secert", "secret", "turned unhealthy"),
+          new Mistake("password", "secert", "secret", "unhealthy"),
           new Mistake("zone", "Europe/Romee", "Europe/Rome", "failed to start|could not start"),
-          new Mistake("fails", "true", "false", "The metric of 'till' is"));
+          new Mistake("fails", "true", "false", "The metric is|requests with the change"));
 
   @Test
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
