@@ -28,6 +28,11 @@
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-devui-deployment-spi</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-arc-deployment</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Downloads the server for Dev Services. -->
     <dependency>
       <groupId>io.quarkus</groupId>

@@ -45,6 +45,11 @@
       <artifactId>spring-web</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>jakarta.servlet</groupId>
+      <artifactId>jakarta.servlet-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Actuator is optional. Its health API is in one artifact in Boot 3, and in another in Boot 4. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

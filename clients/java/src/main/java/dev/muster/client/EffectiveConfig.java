@@ -67,6 +67,14 @@ public record EffectiveConfig(
     this(layers, properties, isStale, List.of());
   }
 
+  /** Like {@link #equals}, but ignores {@link #isStale}. */
+  boolean hasValuesOf(@Nullable EffectiveConfig other) {
+    return other != null
+        && layers.equals(other.layers)
+        && properties.equals(other.properties)
+        && sources.equals(other.sources);
+  }
+
   /** Decodes a response body. Fails if it is malformed or the server withheld a secret layer. */
   static EffectiveConfig decode(byte[] json, boolean isStale) {
     JsonBody body = JsonBody.of(json);

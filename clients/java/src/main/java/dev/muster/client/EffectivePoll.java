@@ -29,10 +29,7 @@ final class EffectivePoll {
 
     /** Compares two versions, whether they come from a server or from the cache. */
     boolean hasValuesOf(@Nullable Version other) {
-      return other != null
-          && config.layers().equals(other.config.layers())
-          && config.properties().equals(other.config.properties())
-          && config.sources().equals(other.config.sources());
+      return other != null && config.hasValuesOf(other.config);
     }
   }
 

@@ -310,9 +310,9 @@ final class EffectiveWatcher implements EffectiveWatch {
     boolean isStart = !ready.isDone() && !started.isDone();
     try {
       Unused unused =
-          listener instanceof FrameworkApplier framework
-              ? framework.use(config)
-              : LayerVerdicts.unresolved(config, listener.apply(config));
+          config.hasValuesOf(accepted)
+              ? use(config)
+              : context.requests().splitAt(() -> use(config));
       verdicts.update(config, unused, isStart);
       accepted = config;
       acceptedCluster = version.raw().cluster();
@@ -328,6 +328,12 @@ final class EffectiveWatcher implements EffectiveWatch {
       // The message could disclose a secret to the readers of another layer's reports.
       return e.getClass().getName();
     }
+  }
+
+  private Unused use(EffectiveConfig config) {
+    return listener instanceof FrameworkApplier framework
+        ? framework.use(config)
+        : LayerVerdicts.unresolved(config, listener.apply(config));
   }
 
   private List<Layer> acceptedLayers() {

@@ -234,7 +234,7 @@ final class InstanceRegistration implements Registration {
     isRegistered = true;
     state = State.REGISTERED;
     renewedMillis = timer.nowMillis();
-    leaseMillis = leaseMillis(response);
+    leaseMillis = response.leaseMillis(leaseMillis);
     backoff = newBackoff();
     firstResult.complete(state);
     if (sentHealth != null) {
@@ -243,15 +243,6 @@ final class InstanceRegistration implements Registration {
     double jitterFactor = 1 - Limits.HEARTBEAT_JITTER * random.nextDouble();
     isRoutine = !healthState.isDue();
     schedule(isRoutine ? (long) (leaseMillis / 3.0 * jitterFactor) : 0);
-  }
-
-  private long leaseMillis(ApiResponse response) {
-    try {
-      String seconds = response.headers().firstValue("Muster-Lease-Seconds").orElse("");
-      return Math.max(1, (long) (Double.parseDouble(seconds) * 1_000));
-    } catch (NumberFormatException e) {
-      return leaseMillis;
-    }
   }
 
   private static String sessionIn(ApiResponse response) {

@@ -47,6 +47,7 @@ public final class Muster implements AutoCloseable {
       String namespace,
       CallExecutor calls,
       Polls polls,
+      RequestReports requests,
       @Nullable DiskCache cache,
       Timer timer,
       @Nullable SystemTimer ownTimer,
@@ -235,6 +236,19 @@ public final class Muster implements AutoCloseable {
   public EffectiveWatch applyEffective(EffectiveQuery query, ConfigApplier applier) {
     requireOpen();
     return watches.watchEffective(query, applier, reports);
+  }
+
+  /**
+   * Returns the counter of the requests that this process serves. Muster uses the counts to judge
+   * changes to the process's {@linkplain #watchEffective effective configuration}. The client sends
+   * them from the first call on, so call this when the configuration is loaded.
+   */
+  public RequestCounter requestCounter() {
+    requireOpen();
+    if (context.requests.start()) {
+      context.polls.reopen(); // A process that starts as a canary cannot wait for its next poll.
+    }
+    return context.requests.counter();
   }
 
   /** Writes an item as UTF-8 text. See {@link #put(String, byte[], String, Precondition)}. */

@@ -325,6 +325,8 @@ public final class MusterBuilder {
             usedTimer,
             random,
             requestTimeoutMillis);
+    RequestReports requests = new RequestReports(namespace, usedName, usedTimer);
+    http.setInterceptor(requests);
     Executor listeners =
         listenerExecutor == null
             ? Threads.pool("muster-client-listener", Limits.LISTENER_THREADS)
@@ -334,6 +336,7 @@ public final class MusterBuilder {
             namespace,
             calls,
             new Polls(calls, usedTimer),
+            requests,
             cache,
             usedTimer,
             ownTimer,

@@ -51,6 +51,11 @@ final class Polls {
     return part.response;
   }
 
+  /** Replaces the open long poll, if there is one. */
+  void reopen() {
+    longPoll.schedule();
+  }
+
   private void queue(Part part) {
     synchronized (this) {
       due.add(part);

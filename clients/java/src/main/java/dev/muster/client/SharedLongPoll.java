@@ -62,7 +62,8 @@ final class SharedLongPoll {
     schedule();
   }
 
-  private void schedule() {
+  /** Sends a new poll for the current watches, now or after gathering further changes. */
+  void schedule() {
     synchronized (this) {
       boolean gathers = open != null || expected > 0;
       long delayMillis = gathers ? GATHER_MILLIS : parts.size() / PARTS_PER_MILLISECOND;

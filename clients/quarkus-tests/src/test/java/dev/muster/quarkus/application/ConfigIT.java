@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.client.Await;
+import dev.muster.client.CountingContract;
 import dev.muster.client.Operator;
+import dev.muster.quarkus.Connection;
 import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.net.URI;
@@ -32,6 +35,11 @@ class ConfigIT {
   @Inject Shop shop;
   @Inject Warehouse warehouse;
   @Inject Warehouse.Archive archive;
+  @Inject Endpoints endpoints;
+
+  @TestHTTPResource("/ok")
+  URI ok;
+
   private Operator operator;
 
   @BeforeEach
@@ -49,6 +57,20 @@ class ConfigIT {
     String reason = operator.awaitHalt(item);
     assertTrue(reason.contains(expected), reason);
     assertFalse(reason.contains("banana"), reason);
+  }
+
+  @Test
+  void countsItsRequestsWithoutARegistration() throws Exception {
+    publish("shop.retries: 8"); // Earlier changes are over, during which nothing is counted.
+    var connection = Connection.from(ConfigProvider.getConfig()).orElseThrow();
+    var counts = new CountingContract(connection.client(), ok.toString());
+    counts.assertIgnored("ok", "kube-probe/1.33");
+    counts.assertIgnored("q/health/live", "curl");
+    counts.assertIgnored("ready", "curl");
+    counts.assertCounted("missing", 404);
+    counts.assertCounted("throw", 500);
+    counts.assertCounted("reroute", 500);
+    counts.assertOnlyTheWaitForAResponseIsSlow(() -> endpoints.released.complete("last"));
   }
 
   @Test

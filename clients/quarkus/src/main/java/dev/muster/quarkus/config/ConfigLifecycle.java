@@ -1,6 +1,8 @@
 package dev.muster.quarkus.config;
 
+import dev.muster.quarkus.Classpath;
 import dev.muster.quarkus.Connection;
+import dev.muster.quarkus.internal.CountingHandler;
 import dev.muster.quarkus.internal.DevServicesSettings;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -21,7 +23,10 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
-/** Fires change events while the application runs and closes the config source when it stops. */
+/**
+ * Fires change events and counts requests while the application runs, and closes the config source
+ * when it stops.
+ */
 @Singleton
 class ConfigLifecycle {
   private static final Logger LOG = System.getLogger(ConfigLifecycle.class.getName());
@@ -39,6 +44,9 @@ class ConfigLifecycle {
       if (source instanceof MusterConfigSource muster) {
         sources.add(muster);
         muster.attach(config, this::fire);
+        if (Classpath.HAS_HTTP && muster.settings().countsRequests()) {
+          CountingHandler.install(muster.settings().connection().client().requestCounter(), config);
+        }
       }
     }
     missingSettings(config).forEach(warning -> LOG.log(Level.WARNING, warning));

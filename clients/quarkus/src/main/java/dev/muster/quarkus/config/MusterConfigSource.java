@@ -62,6 +62,10 @@ final class MusterConfigSource extends ValuesConfigSource {
     this.bound = new BoundValues(trials.mappings(), points);
   }
 
+  Settings settings() {
+    return settings;
+  }
+
   /** Watches the configuration until this source is closed or garbage collected. */
   EffectiveWatch watch(List<String> profiles, CompletionStage<?> started) {
     EffectiveWatch watch =

@@ -25,12 +25,14 @@ record Settings(
     Optional<List<String>> extensions,
     int ordinal,
     boolean isOptional,
+    boolean countsRequests,
     Duration startTimeout) {
   static final String APP = "muster.app";
   static final String ITEMS = "muster.items";
   static final String EXTENSIONS = "muster.extensions";
   static final String ORDINAL = "muster.ordinal";
   static final String OPTIONAL = "muster.optional";
+  static final String COUNT_REQUESTS = "muster.count-requests";
   static final String START_TIMEOUT = "muster.start-timeout-millis";
 
   /** Above every application.properties and application.yaml, below .env and the environment. */
@@ -69,7 +71,8 @@ record Settings(
             items,
             setting.apply(EXTENSIONS).map(Settings::list),
             (int) number(setting, ORDINAL, ORDINAL_DEFAULT, Integer.MIN_VALUE, Integer.MAX_VALUE),
-            isTrue(setting.apply(OPTIONAL).orElse("false")),
+            flag(setting, OPTIONAL, false),
+            flag(setting, COUNT_REQUESTS, true),
             Duration.ofMillis(
                 number(
                     setting,
@@ -129,13 +132,14 @@ record Settings(
         key + " must be a number from " + min + " to " + max + ", not '" + text.orElse("") + "'");
   }
 
-  private static boolean isTrue(String text) {
+  private static boolean flag(
+      Function<String, Optional<String>> setting, String key, boolean defaultValue) {
+    String text = setting.apply(key).orElse(Boolean.toString(defaultValue));
     return switch (text.strip().toLowerCase(Locale.ROOT)) {
       case "true" -> true;
       case "false" -> false;
       default ->
-          throw new IllegalArgumentException(
-              OPTIONAL + " must be true or false, not '" + text + "'");
+          throw new IllegalArgumentException(key + " must be true or false, not '" + text + "'");
     };
   }
 }

@@ -86,6 +86,10 @@ public interface MusterRuntimeConfig {
   @WithDefault("10000")
   Optional<Long> startTimeoutMillis();
 
+  /** Count the HTTP requests that the application serves, by which Muster judges a change. */
+  @WithDefault("true")
+  Optional<Boolean> countRequests();
+
   /** HTTPS. */
   Tls tls();
 

@@ -5,6 +5,7 @@ import dev.muster.spring.discovery.ActuatorHealth;
 import dev.muster.spring.discovery.DiscoveryConfiguration;
 import dev.muster.spring.discovery.Readiness;
 import dev.muster.spring.discovery.SelfRegistration;
+import dev.muster.spring.requests.RequestsConfiguration;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -16,7 +17,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
-/** Adds registration, discovery and health to an application that is connected to Muster. */
+/** Adds registration, discovery, health and request counts to an application that uses Muster. */
 @AutoConfiguration(
     beforeName = {
       "org.springframework.cloud.client.CommonsClientAutoConfiguration",
@@ -24,7 +25,7 @@ import org.springframework.context.annotation.Import;
     })
 @ConditionalOnBean(name = MusterStartup.CLIENT_BEAN)
 @EnableConfigurationProperties(MusterProperties.class)
-@Import({DiscoveryConfiguration.class, HealthConfiguration.class})
+@Import({DiscoveryConfiguration.class, HealthConfiguration.class, RequestsConfiguration.class})
 public final class MusterAutoConfiguration {
   @Bean
   @ConditionalOnProperty(

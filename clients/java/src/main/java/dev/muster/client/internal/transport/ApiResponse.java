@@ -121,4 +121,14 @@ public record ApiResponse(
     }
     return Long.parseLong(digits);
   }
+
+  /** Returns the duration of the lease that the response grants, or the default if it has none. */
+  public long leaseMillis(long defaultMillis) {
+    try {
+      String seconds = headers.firstValue("Muster-Lease-Seconds").orElse("");
+      return Math.max(1, (long) (Double.parseDouble(seconds) * 1_000));
+    } catch (NumberFormatException e) {
+      return defaultMillis;
+    }
+  }
 }

@@ -36,6 +36,7 @@ public final class HttpTransport {
   private final String clientName;
   private final String labels;
   private final @Nullable Supplier<String> token;
+  private volatile Interceptor interceptor = Interceptor.NONE;
 
   /**
    * Creates the transport.
@@ -67,6 +68,10 @@ public final class HttpTransport {
     this.clients = new HttpClients(builder, tls, timer);
   }
 
+  public void setInterceptor(Interceptor interceptor) {
+    this.interceptor = interceptor;
+  }
+
   /**
    * Sends a request. Cancelling the future aborts it.
    *
@@ -75,7 +80,10 @@ public final class HttpTransport {
   public CompletableFuture<ApiResponse> send(
       URI server, Call call, long minRevision, long timeoutMillis) {
     try {
-      return exchange(server, call, minRevision, timeoutMillis);
+      CompletableFuture<ApiResponse> response =
+          exchange(server, interceptor.beforeSend(call), minRevision, timeoutMillis);
+      var unused = response.thenAccept(received -> interceptor.onResponse(call, received));
+      return response;
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
