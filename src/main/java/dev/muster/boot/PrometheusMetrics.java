@@ -1,6 +1,6 @@
 package dev.muster.boot;
 
-import dev.muster.config.controller.MetricSource;
+import dev.muster.config.controller.signal.MetricSource;
 import dev.muster.config.rollout.MetricCheck;
 import dev.muster.config.rollout.MetricServer;
 import dev.muster.config.secret.Credentials;

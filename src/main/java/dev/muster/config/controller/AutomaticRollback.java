@@ -9,6 +9,7 @@ import dev.muster.config.change.ConfigWrites;
 import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.change.Planner;
 import dev.muster.config.change.Rollback;
+import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.Bake;

@@ -1,5 +1,13 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Evidence;
+import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.Standing;
+import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.controller.evidence.Turnover;
+import dev.muster.config.controller.signal.Measurement;
+import dev.muster.config.controller.signal.Objection;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;

@@ -2,8 +2,11 @@ package dev.muster.config.controller;
 
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.application.process.RegisteredInstance;
-import dev.muster.config.controller.Member.Condition;
-import dev.muster.config.controller.Member.Use;
+import dev.muster.config.controller.evidence.Evidence;
+import dev.muster.config.controller.evidence.EvidenceReader;
+import dev.muster.config.controller.evidence.Member.Condition;
+import dev.muster.config.controller.evidence.Member.Use;
+import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.rollout.Bake;

@@ -1,6 +1,7 @@
 package dev.muster.config.controller;
 
 import dev.muster.config.controller.Decision.Pace;
+import dev.muster.config.controller.evidence.CohortFindings;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Roster;
 import java.util.Collection;

@@ -6,7 +6,16 @@ import dev.muster.config.controller.Decision.Pace;
 import dev.muster.config.controller.Decision.Publish;
 import dev.muster.config.controller.Decision.Step;
 import dev.muster.config.controller.Decision.Wait;
-import dev.muster.config.controller.Member.Use;
+import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Evidence;
+import dev.muster.config.controller.evidence.Member.Use;
+import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.ProcessWatch;
+import dev.muster.config.controller.evidence.Standing;
+import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.controller.signal.Measurement;
+import dev.muster.config.controller.signal.Objection;
+import dev.muster.config.controller.signal.Wording;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
@@ -188,7 +197,7 @@ record CanaryPolicy(Trial trial) implements Policy {
             .toList();
   }
 
-  /** Returns the sentence that asks for the restart without which a retest cannot go on, if any. */
+  /** Returns the sentence that asks for what a retest needs to go on, if anything. */
   private static String request(Retest retest, CohortFindings cohort) {
     String name = cohort.cohort().describe();
     if (retest.phase() == Phase.WITHDRAWN) {
@@ -206,8 +215,14 @@ record CanaryPolicy(Trial trial) implements Policy {
     boolean needsStart =
         CanarySelection.repeatsStart(retest, cohort)
             || (cohort.needsStart() && retest.wasInUse() && !cohort.has(Standing.TRYING));
-    return needsStart && !cohort.isQueued() && !cohort.isInDoubt()
-        ? "Restart one instance of %s to try the change again. ".formatted(name)
+    if (cohort.isQueued() || cohort.isInDoubt()) {
+      return "";
+    } else if (needsStart) {
+      return "Restart one instance of %s to try the change again. ".formatted(name);
+    }
+    return cohort.phaseMillis() > retest.onsetMillis() + PATIENCE_MILLIS
+        ? "The retest lacks evidence. Check that the canaries of %s run and get requests. "
+            .formatted(name)
         : "";
   }
 

@@ -2,8 +2,13 @@ package dev.muster.config.controller;
 
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
-import dev.muster.config.controller.Member.Condition;
-import dev.muster.config.controller.Member.Use;
+import dev.muster.config.controller.evidence.Evidence;
+import dev.muster.config.controller.evidence.EvidenceReader;
+import dev.muster.config.controller.evidence.Member;
+import dev.muster.config.controller.evidence.Member.Condition;
+import dev.muster.config.controller.evidence.Member.Use;
+import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.controller.evidence.TrialDeliveries;
 import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Cohort;

@@ -1,7 +1,13 @@
 package dev.muster.config.controller;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.controller.Member.Use;
+import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Member;
+import dev.muster.config.controller.evidence.Member.Use;
+import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.ProcessWatch;
+import dev.muster.config.controller.evidence.Standing;
+import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;

@@ -1,5 +1,7 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Trial;
 import java.util.SortedSet;
 import java.util.TreeSet;
 

@@ -1,5 +1,7 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Roster;

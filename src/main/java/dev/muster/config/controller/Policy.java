@@ -1,5 +1,6 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.controller.evidence.CohortFindings;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
 

@@ -1,6 +1,10 @@
 package dev.muster.config.controller;
 
 import dev.muster.config.controller.Decision.Halt;
+import dev.muster.config.controller.evidence.Evidence;
+import dev.muster.config.controller.evidence.Rejection;
+import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.controller.signal.Wording;
 import dev.muster.config.rollout.Cohort;
 import java.util.HashMap;
 import java.util.List;

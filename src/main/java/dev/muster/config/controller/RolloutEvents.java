@@ -1,5 +1,6 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.outbox.EventType;
@@ -34,7 +35,10 @@ final class RolloutEvents {
 
   static Notification unverified(Trial trial, String reason) {
     return ofBake(
-        EventType.ROLLOUT_UNVERIFIED, "The bake time of %s ended without evidence", trial, reason);
+        EventType.ROLLOUT_UNVERIFIED,
+        "The bake time of %s could not verify the change",
+        trial,
+        reason);
   }
 
   private static Notification ofBake(EventType type, String format, Trial trial, String reason) {

@@ -9,6 +9,8 @@ import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.change.ConfigEvents;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.RolloutWriter;
+import dev.muster.config.controller.evidence.EvidenceReader;
+import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.review.ChangeRule;

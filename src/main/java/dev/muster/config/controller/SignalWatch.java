@@ -1,5 +1,9 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.controller.signal.Measurement;
+import dev.muster.config.controller.signal.Signal;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;

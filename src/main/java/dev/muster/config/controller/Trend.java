@@ -1,5 +1,8 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.signal.Measurement;
+import dev.muster.config.controller.signal.Signal;
 import dev.muster.config.rollout.Retest.Cause;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,14 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Evidence;
+import dev.muster.config.controller.evidence.Member;
+import dev.muster.config.controller.evidence.ProcessWatch;
+import dev.muster.config.controller.evidence.Standing;
+import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.controller.signal.Objection;
+import dev.muster.config.controller.signal.Signal;
+import dev.muster.config.controller.signal.Signals;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.RolloutPlan;

@@ -1,5 +1,12 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.Standing;
+import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.controller.signal.Measurement;
+import dev.muster.config.controller.signal.Objection;
+import dev.muster.config.controller.signal.Wording;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Phase;
 import java.util.List;
@@ -104,6 +111,7 @@ record Verdict(
   }
 
   private Retest accuse(Trend trend) {
+
     List<Observed> suspects = trend.latest().suspects();
     // A suspicion that replaces an open one must not shorten its probation.
     Retest open = trial.retest(cohort.cohort());

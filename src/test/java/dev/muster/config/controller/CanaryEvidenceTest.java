@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.controller.Pod.Effect;
 import dev.muster.config.controller.Pod.Style;
+import dev.muster.config.controller.signal.MetricSource;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Audience;

@@ -14,6 +14,7 @@ import dev.muster.config.change.request.ChangeRequests.Actor;
 import dev.muster.config.change.request.Proposal;
 import dev.muster.config.controller.Pod.Effect;
 import dev.muster.config.controller.Pod.Style;
+import dev.muster.config.controller.signal.MetricSource;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.delivery.UnusedKeys;
 import dev.muster.config.history.Releases;

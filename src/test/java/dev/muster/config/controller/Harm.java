@@ -99,7 +99,7 @@ final class Harm {
   }
 
   /** Lets time pass, and finds the running processes that are harmed now. */
-  void advance(Set<Pod> running, long millis) {
+  void advance(Set<Pod> running, long millis, boolean hasMetrics) {
     List<Pod> up = victim.pods.stream().filter(pod -> pod.isUp && running.contains(pod)).toList();
     usedMillis.keySet().removeIf(pod -> !up.contains(pod) || !isHeldBy(pod));
     up.stream()
@@ -116,7 +116,8 @@ final class Harm {
         endsBySlot.merge(pod.slot, 1, Integer::sum);
       }
     }
-    boolean shows = shows();
+    // While Prometheus is down, only processes that count their requests can show errors.
+    boolean shows = shows() && (effect != Effect.ERRORS || hasMetrics || victim.style == Style.OWN);
     observableMillis += shows ? millis : 0;
     calmMillis = shows ? 0 : calmMillis + millis;
     downMillis =

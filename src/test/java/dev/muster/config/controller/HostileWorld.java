@@ -151,7 +151,7 @@ final class HostileWorld {
       deployment.isInTrouble =
           deployment.errorPeriods.values().stream().anyMatch(end -> end > fleet.now());
       if (deployment.harm != null) {
-        deployment.harm.advance(running, millis);
+        deployment.harm.advance(running, millis, fleet.now() >= prometheusDownUntilMillis);
       }
       deployment.pods.stream().filter(running::contains).forEach(pod -> update(deployment, pod));
     }

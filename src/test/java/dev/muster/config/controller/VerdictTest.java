@@ -181,6 +181,24 @@ class VerdictTest {
   }
 
   @Test
+  void aValueThatEndsEveryProcessLateIsNotTakenForADeployment() {
+    deploy(Style.OWN, 3);
+    fleet.configure(
+        ChangeRule.Update.NONE,
+        RolloutPlan.NONE.withChecks(new RolloutChecks(false, null, 5 * MINUTE)));
+    fleet.publish("cart.yml", Effect.EXITS);
+    fleet.run(
+        20 * MINUTE,
+        pod -> {
+          if (pod.effects.contains(Effect.EXITS)
+              && fleet.now() - pod.affectedMillis >= 3 * MINUTE) {
+            fleet.redeploy(pod);
+          }
+        });
+    assertBake(Bake.Outcome.ROLLED_BACK);
+  }
+
+  @Test
   void aDeploymentOfWorkersDoesNotClearAChangeThatEndsThem() {
     deploy(Style.JOB, 2);
     fleet.commit(

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.Registrant;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.health.check.CheckSettings;
@@ -23,6 +24,7 @@ import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
@@ -36,6 +38,8 @@ import dev.muster.store.session.Sessions;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class InstanceRegistryTest extends RegistryFixture {
   // Leased instances
@@ -63,6 +67,21 @@ class InstanceRegistryTest extends RegistryFixture {
     assertEquals(
         2, store.submitted().size(), "the second command does not wait for the first's reply");
     get(future);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"muster-java/0.5.0, 65, 1", "muster-java/0.5.0, 2, 0", "curl/8.5.0, 65, 0"})
+  void onlyALateRepetitionByMustersClientIsARestart(String library, int seconds, int restarts) {
+    get(store.submit(new Command.EnableFeature(Feature.SIGNALS)));
+    Registration registration =
+        REGISTRATION.by(new Registrant("rest", "10.0.0.1", library, "cart-1"));
+    Registered first = get(registry.register(KEY, registration));
+    long nowMillis = node().stat().modifiedMillis() + seconds * 1_000L;
+    var later =
+        new InstanceRegistry(store, sessions, heartbeats, AddressPolicy.NONE, () -> nowMillis);
+
+    assertEquals(first.session(), get(later.register(KEY, registration)).session());
+    assertEquals(restarts, Registrant.restarts(node()));
   }
 
   @Test

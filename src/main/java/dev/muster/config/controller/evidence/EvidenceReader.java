@@ -1,4 +1,4 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.evidence;
 
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.ProcessLimits;
@@ -6,8 +6,8 @@ import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
-import dev.muster.config.controller.Member.Condition;
-import dev.muster.config.controller.Member.Use;
+import dev.muster.config.controller.evidence.Member.Condition;
+import dev.muster.config.controller.evidence.Member.Use;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Result;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Joins the records of processes, deliveries and instances into the {@link Evidence} of one trial.
  * It visits all of the namespace's processes, so use it on a worker.
  */
-final class EvidenceReader {
+public final class EvidenceReader {
   /** How long an instance may be critical without counting as failed. */
   static final long SETTLE_MILLIS = 10_000;
 
@@ -58,7 +58,7 @@ final class EvidenceReader {
   /** The clients that read the change, but have no say in it. */
   private final Set<String> unjudged = new HashSet<>();
 
-  EvidenceReader(
+  public EvidenceReader(
       State state, Trial trial, RegisteredInstance.Decoder registry, LongUnaryOperator ageMillis) {
     this.state = state;
     this.namespace = trial.namespace();
@@ -72,7 +72,7 @@ final class EvidenceReader {
     this.rejections = Evidence.rejections(state, namespace, trial.revisions());
   }
 
-  Evidence read() {
+  public Evidence read() {
     List<Member> members = new ArrayList<>();
     for (ClientProcess process : processes.all()) {
       SortedSet<String> items = readers.changedItems(process, deliveries);

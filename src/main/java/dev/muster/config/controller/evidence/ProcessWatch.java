@@ -1,7 +1,7 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.evidence;
 
-import dev.muster.config.controller.Member.Condition;
-import dev.muster.config.controller.Member.Use;
+import dev.muster.config.controller.evidence.Member.Condition;
+import dev.muster.config.controller.evidence.Member.Use;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  * Follows the processes of one cohort from round to round, for what no single state shows: how long
  * each has been well, and how it has started and ended. The signals build on that.
  */
-final class ProcessWatch {
+public final class ProcessWatch {
   /** How long a selected process may take to fetch and confirm the change. */
-  static final long CONFIRM_MILLIS = 30_000;
+  public static final long CONFIRM_MILLIS = 30_000;
 
   private static final long START_MILLIS_MIN = 60_000;
-  static final long START_MILLIS_MAX = 300_000;
+  public static final long START_MILLIS_MAX = 300_000;
 
   /** A record can still say "ended" for a moment after a restart under the same name. */
   private static final long RECORD_DELAY_MILLIS = 10_000;
@@ -108,7 +108,7 @@ final class ProcessWatch {
    * @param isExcused whether it has appeared after the step's time was over
    * @param runs returns a number that grows when a process restarts under its name; 0 if unknown
    */
-  ProcessWatch(
+  public ProcessWatch(
       Trial trial,
       Cohort cohort,
       boolean registers,
@@ -121,7 +121,7 @@ final class ProcessWatch {
     this.isExcused = isExcused;
   }
 
-  void startStep() {
+  public void startStep() {
     hasPassed = false;
     resetTime();
   }
@@ -130,11 +130,11 @@ final class ProcessWatch {
    * Notes that a canary has lasted the step. While other applications catch up, a failure is still
    * retested, but does not cost the whole step again.
    */
-  void markPassed() {
+  public void markPassed() {
     hasPassed = true;
   }
 
-  Stream<String> passedClients() {
+  public Stream<String> passedClients() {
     return hasPassed && (retest == null || !retest.awaitsResult())
         ? lives.keySet().stream()
         : Stream.empty();
@@ -164,7 +164,7 @@ final class ProcessWatch {
    * @param isFirst whether this is the trial's first round, in which no process is new
    * @param isDue whether the step's time is over
    */
-  @Nullable CohortFindings observe(
+  public @Nullable CohortFindings observe(
       Trial trial,
       List<Member> members,
       Predicate<String> isBusy,
@@ -298,8 +298,10 @@ final class ProcessWatch {
       if (life.standing == Standing.FAILED
           || (life.standing != Standing.LEAVING && (leftInstance || last.isLeaseExpired()))) {
         turnover.lost(Cause.DIED, life.as(Standing.LOST));
-      } else if (life.isNew || !trial.isBake()) { // A deployment ends all older processes.
+      } else if (life.isNew || !trial.isBake()) {
         turnover.lost(Cause.EXITED, life.as(Standing.LOST));
+      } else {
+        turnover.retired(life.onsetMillis);
       }
     }
   }

@@ -1,5 +1,9 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.signal;
 
+import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Member;
+import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
@@ -11,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * kinds of failure: a new one needs a {@link Cause} and a place in {@link Signals#create}. An
  * instance serves one cohort in one trial, and is not thread-safe.
  */
-interface Signal {
+public interface Signal {
   Cause cause();
 
   /** Measures the cohort, once per round. Returns null if the trial does not use this signal. */
@@ -34,7 +38,7 @@ interface Signal {
   record Round(
       Trial trial, CohortFindings cohort, List<Member> members, boolean isDue, long elapsedMillis) {
     /** Returns the cohort's retest if that awaits its result, or else null. */
-    @Nullable Retest openRetest() {
+    public @Nullable Retest openRetest() {
       Retest retest = trial.retest(cohort.cohort());
       return retest != null && retest.awaitsResult() ? retest : null;
     }
@@ -45,7 +49,7 @@ interface Signal {
       return retest != null && retest.cause() == signal.cause() && retest.phase() == phase;
     }
 
-    boolean isRetested(Observed process) {
+    public boolean isRetested(Observed process) {
       Retest retest = openRetest();
       return retest != null && retest.clients().contains(process.client());
     }

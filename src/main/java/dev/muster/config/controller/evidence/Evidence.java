@@ -1,4 +1,4 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.evidence;
 
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.rollout.Cohort;
@@ -17,13 +17,13 @@ import java.util.TreeSet;
  * @param rejections the reported failures that count without a retest, by item and client
  * @param applications the changed items of each application that is known to read any
  */
-record Evidence(
+public record Evidence(
     List<Member> members,
     List<Rejection> rejections,
     SortedMap<String, SortedSet<String>> applications) {
 
   /** Returns all failures that clients have reported on some revisions. */
-  static List<Rejection> rejections(
+  public static List<Rejection> rejections(
       State state, String namespace, SortedMap<String, Long> revisions) {
     List<Rejection> failures = new ArrayList<>();
     revisions.forEach(
@@ -34,7 +34,7 @@ record Evidence(
   }
 
   /** Returns the applications none of whose processes, or not all of whose cohorts, are tried. */
-  SortedSet<String> untried(Set<Cohort> tried) {
+  public SortedSet<String> untried(Set<Cohort> tried) {
     SortedSet<String> names = new TreeSet<>(applications.keySet());
     tried.forEach(cohort -> names.remove(cohort.application()));
     members.stream()

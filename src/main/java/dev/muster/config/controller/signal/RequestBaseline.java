@@ -1,5 +1,6 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.signal;
 
+import dev.muster.config.controller.evidence.Member;
 import dev.muster.config.traffic.Interval;
 import dev.muster.config.traffic.RequestCounts;
 import dev.muster.config.traffic.Stretch;

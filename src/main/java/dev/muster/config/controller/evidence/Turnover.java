@@ -1,4 +1,4 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.evidence;
 
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
@@ -14,22 +14,22 @@ import org.jspecify.annotations.Nullable;
  * Remembers the starts and the ends of a cohort's processes, which no later state shows. A loss
  * speaks against the change until another process has done better with it. Not thread-safe.
  */
-final class Turnover {
+public final class Turnover {
   /** How much longer than a lost process another one must run to have done better. */
-  static final long OUTLIVE_MILLIS = 15_000;
+  public static final long OUTLIVE_MILLIS = 15_000;
 
   /**
    * How long the end of a process still keeps a bake time from passing. It reveals a crash loop in
    * a few processes, which the others outlive at once.
    */
-  private static final long AFTERMATH_MILLIS = 60_000;
+  public static final long AFTERMATH_MILLIS = 60_000;
 
   /**
    * A process that has failed to start or has ended, with the change.
    *
    * @param isSuspicious false if it is outlived, or belongs to an earlier phase of the retest
    */
-  record Loss(Cause cause, Observed process, long atMillis, boolean isSuspicious) {
+  public record Loss(Cause cause, Observed process, long atMillis, boolean isSuspicious) {
     private Loss settled() {
       return new Loss(cause, process, atMillis, false);
     }
@@ -40,15 +40,18 @@ final class Turnover {
    *
    * @param wellBefore how many processes were well before the failures
    * @param departures how many have ended in this phase without ever having the change
+   * @param retiredMillis the longest time that a process from before a bake time ran the change
+   *     until its orderly exit
    * @param hasStartedWith whether one has come up with the change since it was taken away
    * @param hasStartedWithout whether one has come up without it since then
    * @param hasFailedToStart whether the latest start with the change has failed
    * @param unrelated the ways in which processes without the change fail too
    */
-  record Summary(
+  public record Summary(
       List<Loss> losses,
       int wellBefore,
       int departures,
+      long retiredMillis,
       boolean hasStartedWith,
       boolean hasStartedWithout,
       boolean hasFailedToStart,
@@ -64,6 +67,7 @@ final class Turnover {
   private int wellBefore;
   private int departures;
   private int shortLives;
+  private long retiredMillis;
 
   /** The time that the leader has watched, by which the events are dated. */
   private long watchedMillis;
@@ -111,6 +115,11 @@ final class Turnover {
     unrelatedStartMillis = watchedMillis;
   }
 
+  /** A deployment ends all older processes, so the exit of one is no loss. */
+  void retired(long usedMillis) {
+    retiredMillis = Math.max(retiredMillis, usedMillis);
+  }
+
   void lost(Cause cause, Observed process) {
     losses.add(new Loss(cause, process, watchedMillis, true));
     hasFailedToStart |= cause == Cause.NOT_STARTED;
@@ -145,7 +154,7 @@ final class Turnover {
   }
 
   /** Returns whether a running process has used the change for longer than a lost one could. */
-  static boolean isOutlived(Observed lost, List<Observed> running) {
+  public static boolean isOutlived(Observed lost, List<Observed> running) {
     return running.stream()
         .filter(each -> each.standing() == Standing.TRYING && each.wellMillis() >= OUTLIVE_MILLIS)
         .anyMatch(
@@ -180,6 +189,7 @@ final class Turnover {
         List.copyOf(losses),
         wellBefore == 0 ? well + failed : wellBefore,
         departures,
+        retiredMillis,
         hasStartedWith,
         hasStartedWithout,
         hasFailedToStart,

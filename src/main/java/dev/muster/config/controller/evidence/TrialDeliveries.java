@@ -1,4 +1,4 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.evidence;
 
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
@@ -17,7 +17,7 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The delivery records of a trial's items, by client. */
-final class TrialDeliveries {
+public final class TrialDeliveries {
   /** A client that reports several items has the last of their results in this list. */
   private static final List<Result> BEST_FIRST =
       List.of(Result.APPLIED, Result.RECEIVED, Result.NEEDS_RESTART, Result.FAILED);
@@ -28,7 +28,7 @@ final class TrialDeliveries {
   private final Map<String, SortedMap<String, List<DeliveryRecord>>> deliveries =
       new LinkedHashMap<>();
 
-  TrialDeliveries(State state, Trial trial) {
+  public TrialDeliveries(State state, Trial trial) {
     this.trial = trial;
     for (String item : trial.items()) {
       for (Deliveries.Recipient each : Deliveries.recipients(state, trial.namespace(), item)) {
@@ -39,17 +39,17 @@ final class TrialDeliveries {
     }
   }
 
-  Set<String> clients() {
+  public Set<String> clients() {
     return deliveries.keySet();
   }
 
   /** Returns the items of which a client has received any revision. */
-  SortedSet<String> items(String client) {
+  public SortedSet<String> items(String client) {
     return new TreeSet<>(deliveriesTo(client).keySet());
   }
 
   /** Returns the age of a client's latest record. */
-  long ageMillis(String client, LongUnaryOperator ageOf) {
+  public long ageMillis(String client, LongUnaryOperator ageOf) {
     return deliveriesTo(client).values().stream()
         .mapToLong(records -> ageOf.applyAsLong(records.get(0).millis()))
         .reduce(Long.MAX_VALUE, Math::min);
@@ -60,7 +60,7 @@ final class TrialDeliveries {
   }
 
   /** Returns the worst result of a client for the change, or null if it has not received it. */
-  @Nullable Result result(String client, Set<String> items) {
+  public @Nullable Result result(String client, Set<String> items) {
     int worst = -1;
     for (var item : deliveriesTo(client).entrySet()) {
       Long revision = items.contains(item.getKey()) ? trial.revisions().get(item.getKey()) : null;
@@ -74,7 +74,7 @@ final class TrialDeliveries {
   }
 
   /** Returns whether a client uses the latest revision of an item only after a restart. */
-  boolean awaitsRestart(String client) {
+  public boolean awaitsRestart(String client) {
     return deliveriesTo(client).values().stream()
         .anyMatch(records -> records.get(0).result() == Result.NEEDS_RESTART);
   }

@@ -1,8 +1,10 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.signal;
 
-import dev.muster.config.controller.Measurement.Sample;
-import dev.muster.config.controller.Member.Use;
-import dev.muster.config.controller.MetricQuery.Answer;
+import dev.muster.config.controller.evidence.Member.Use;
+import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.Standing;
+import dev.muster.config.controller.signal.Measurement.Sample;
+import dev.muster.config.controller.signal.MetricQuery.Answer;
 import dev.muster.config.rollout.MetricCheck;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
@@ -28,6 +30,9 @@ final class MetricSignal implements Signal {
 
   /** A longer window would dilute errors that have begun recently. */
   private static final long WINDOW_MILLIS_MAX = 300_000;
+
+  /** For this long after a change, Prometheus has hardly scraped any of its effects. */
+  private static final long UNAFFECTED_MILLIS = 2_000;
 
   /** How many processes a query for comparison selects. */
   private static final int OTHERS_MAX = 20;
@@ -138,9 +143,7 @@ final class MetricSignal implements Signal {
         retest != null
             || round.members().stream()
                 .anyMatch(
-                    each ->
-                        each.use() != Use.NONE
-                            && each.exposure().millis() > 2 * Rounds.INTERVAL_MILLIS);
+                    each -> each.use() != Use.NONE && each.exposure().millis() > UNAFFECTED_MILLIS);
     if (isTooLate || group.isEmpty()) {
       return CompletableFuture.completedFuture(Double.NaN);
     }

@@ -1,7 +1,7 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.evidence;
 
 /** A process's part in the trial. */
-enum Standing {
+public enum Standing {
   FAILED,
   /** It has just turned critical. */
   SETTLING,
@@ -24,7 +24,7 @@ enum Standing {
   OTHER;
 
   /** Returns whether the process runs the change, or is about to. */
-  boolean isActive() {
+  public boolean isActive() {
     return this == SETTLING || this == STARTING || this == TRYING;
   }
 }

@@ -1,6 +1,11 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.signal;
 
-import dev.muster.config.controller.Measurement.Sample;
+import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.ProcessWatch;
+import dev.muster.config.controller.evidence.Standing;
+import dev.muster.config.controller.evidence.Turnover;
+import dev.muster.config.controller.signal.Measurement.Sample;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
@@ -50,7 +55,18 @@ final class ExitSignal implements Signal {
       return Objection.Kind.MISSING.because(
           "Canaries of " + round.name() + " have exited, and no process has taken their place.");
     }
-    return exits > 0 ? pending(round) : null;
+    return exits > 0 || mayExitAgain(cohort) ? pending(round) : null;
+  }
+
+  /** A value that ends every process late looks like a deployment, until the successors end too. */
+  private static boolean mayExitAgain(CohortFindings cohort) {
+    long millis = Math.min(cohort.turnover().retiredMillis(), ProcessWatch.START_MILLIS_MAX);
+    return millis > 0
+        && cohort.has(Standing.TRYING)
+        && !cohort.isExcused()
+        && cohort.count(
+                each -> !each.isNew() || each.wellMillis() >= millis + Turnover.OUTLIVE_MILLIS)
+            == 0;
   }
 
   private static Objection pending(Round round) {

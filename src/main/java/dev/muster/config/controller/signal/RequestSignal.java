@@ -1,7 +1,10 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.signal;
 
-import dev.muster.config.controller.Measurement.Sample;
-import dev.muster.config.controller.Member.Use;
+import dev.muster.config.controller.evidence.Member;
+import dev.muster.config.controller.evidence.Member.Use;
+import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.Standing;
+import dev.muster.config.controller.signal.Measurement.Sample;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.traffic.Interval;
@@ -176,9 +179,15 @@ final class RequestSignal implements Signal {
       if (retest != null && (round.isRetested(process) || process.hasChange())) {
         ageMillis = Math.min(ageMillis, clock.ageMillis(retest.sinceMillis()));
       }
-      next.put(
-          process.client(),
-          compare(process, all, ageMillis, past.of(process.client(), all, usual)));
+      RequestCounts before = past.of(process.client(), all, usual);
+      Comparison last = comparisons.get(process.client());
+      // Most rounds bring no new counts, and a bake time may cover thousands of processes.
+      boolean isCurrent =
+          last != null
+              && retest == null
+              && last.newest.equals(all.get(all.size() - 1))
+              && last.before.equals(before);
+      next.put(process.client(), isCurrent ? last : compare(process, all, ageMillis, before));
     }
     return next;
   }

@@ -1,4 +1,4 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.evidence;
 
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.delivery.Deliveries.Result;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param client its name or, for an instance without a known client, the instance's id
  * @param items the changed items that it reads
  */
-record Member(
+public record Member(
     String client,
     Cohort cohort,
     SortedSet<String> items,
@@ -28,7 +28,7 @@ record Member(
    * @param isReader whether it lacks the right to register, as on a developer's laptop
    * @param ranBefore whether its record is older than the change
    */
-  record Traits(
+  public record Traits(
       boolean isEligible, boolean readsOnce, boolean isReader, boolean ranBefore, String address) {}
 
   /**
@@ -41,7 +41,7 @@ record Member(
    * @param awaitsRestart whether it has put off the latest revision that it received
    * @param hasNewerChange whether it got a later change before it turned critical, if it has
    */
-  record Exposure(
+  public record Exposure(
       boolean isCanary,
       long millis,
       @Nullable Long startMillis,
@@ -55,14 +55,14 @@ record Member(
    *
    * @param criticalMillis how long it has been critical, or 0
    */
-  record Vitals(
+  public record Vitals(
       Condition condition,
       long criticalMillis,
       boolean isEnded,
       List<RegisteredInstance> instances) {}
 
   /** What it has made of the change. */
-  enum Use {
+  public enum Use {
     NONE,
     /** It has received the change, and its report is outstanding. */
     UNCONFIRMED,
@@ -74,13 +74,13 @@ record Member(
     OVERRIDDEN,
     REJECTED;
 
-    boolean isInUse() {
+    public boolean isInUse() {
       return this == RECEIVED || this == APPLIED || this == OVERRIDDEN;
     }
   }
 
   /** The state of its instances, from best to worst. */
-  enum Condition {
+  public enum Condition {
     UNREGISTERED,
     /** It has no instance, and has yet to send the report that follows its start. */
     UNREPORTED,
@@ -96,51 +96,51 @@ record Member(
     CRITICAL
   }
 
-  boolean isCanary() {
+  public boolean isCanary() {
     return exposure.isCanary;
   }
 
-  Use use() {
+  public Use use() {
     return exposure.use;
   }
 
-  boolean readsOnce() {
+  public boolean readsOnce() {
     return traits.readsOnce;
   }
 
-  Condition condition() {
+  public Condition condition() {
     return vitals.condition;
   }
 
-  boolean isEnded() {
+  public boolean isEnded() {
     return vitals.isEnded;
   }
 
-  List<RegisteredInstance> instances() {
+  public List<RegisteredInstance> instances() {
     return vitals.instances;
   }
 
-  boolean isRegistered() {
+  public boolean isRegistered() {
     return condition() != Condition.UNREGISTERED && condition() != Condition.UNREPORTED;
   }
 
-  boolean isCritical() {
+  public boolean isCritical() {
     return condition() == Condition.ALREADY_CRITICAL
         || condition().compareTo(Condition.SETTLING) >= 0;
   }
 
   /** Returns whether it was critical before the change reached it, and still is. */
-  boolean hasOlderFailure() {
+  public boolean hasOlderFailure() {
     return vitals.criticalMillis > exposure.millis;
   }
 
   /** Returns whether an instance has stopped sending heartbeats without deregistering. */
-  boolean isLeaseExpired() {
+  public boolean isLeaseExpired() {
     return instances().stream().anyMatch(each -> each.isLeaseExpired() && !each.isDrained());
   }
 
   /** Returns the name by which operators know it. */
-  String name() {
+  public String name() {
     return instances().size() == 1 ? instances().get(0).id() : client;
   }
 }

@@ -1,5 +1,6 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.signal;
 
+import dev.muster.config.controller.evidence.Observed;
 import java.util.List;
 import java.util.function.Function;
 
@@ -11,13 +12,13 @@ import java.util.function.Function;
  * @param basis what a pass rests on, such as {@code %d requests}
  * @param amount the number for the basis; 0 if the signal has contributed nothing
  */
-record Wording(
+public record Wording(
     Function<List<Observed>, String> failure,
     Function<List<Observed>, String> proof,
     String basis,
     long amount) {
   /** How many items, processes or reasons a message names. */
-  static final int LISTED_MAX = 3;
+  public static final int LISTED_MAX = 3;
 
   /** Returns the wording for a loss of processes, with a verb such as "died". */
   static Wording ofLoss(String verb) {
@@ -30,7 +31,7 @@ record Wording(
         0);
   }
 
-  static String names(List<Observed> processes) {
+  public static String names(List<Observed> processes) {
     List<String> names = processes.stream().map(each -> each.member().name()).distinct().toList();
     return String.join(", ", names.stream().limit(LISTED_MAX).toList())
         + (names.size() > LISTED_MAX ? " and %d more".formatted(names.size() - LISTED_MAX) : "");

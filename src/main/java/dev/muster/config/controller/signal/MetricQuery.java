@@ -1,5 +1,7 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.signal;
 
+import dev.muster.config.controller.evidence.Member;
+import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.rollout.MetricCheck;
 import java.util.List;
 import java.util.Objects;

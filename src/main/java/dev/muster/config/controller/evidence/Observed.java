@@ -1,6 +1,6 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.evidence;
 
-import dev.muster.config.controller.Member.Use;
+import dev.muster.config.controller.evidence.Member.Use;
 
 /**
  * A process, with what the leader has seen of it over time.
@@ -10,7 +10,7 @@ import dev.muster.config.controller.Member.Use;
  * @param isNew whether it started during the trial
  * @param isUnreachable whether it was selected once, and did not fetch the change
  */
-record Observed(
+public record Observed(
     Member member,
     Standing standing,
     long wellMillis,
@@ -18,25 +18,25 @@ record Observed(
     boolean isNew,
     boolean isUnreachable) {
   /** Returns whether it is well with the change, or with the part that needs no restart. */
-  boolean runsChange() {
+  public boolean runsChange() {
     return standing == Standing.TRYING
         || (standing == Standing.NEEDS_RESTART && member.use() != Use.NONE);
   }
 
-  String client() {
+  public String client() {
     return member.client();
   }
 
   /** Returns whether it is served the change. */
-  boolean hasChange() {
+  public boolean hasChange() {
     return member.isCanary();
   }
 
-  boolean isAlive() {
+  public boolean isAlive() {
     return standing != Standing.LOST && !member.isLeaseExpired();
   }
 
-  boolean isWell() {
+  public boolean isWell() {
     return standing == Standing.TRYING
         || standing == Standing.NEEDS_RESTART
         || standing == Standing.AWAITED

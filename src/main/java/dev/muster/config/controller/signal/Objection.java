@@ -1,13 +1,13 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.signal;
 
 import java.util.Comparator;
 
 /** A reason why a cohort cannot pass now. */
-record Objection(Kind kind, String reason) {
-  static final Comparator<Objection> BY_WEIGHT = Comparator.comparing(Objection::kind);
+public record Objection(Kind kind, String reason) {
+  public static final Comparator<Objection> BY_WEIGHT = Comparator.comparing(Objection::kind);
 
   /** From the lightest to the gravest. */
-  enum Kind {
+  public enum Kind {
     /** There is nothing to measure. {@code untried=publish} accepts that. */
     UNTRIED,
     /** The evidence is expected soon. */
@@ -21,7 +21,7 @@ record Objection(Kind kind, String reason) {
     /** Most processes keep failing. */
     BROKEN;
 
-    Objection because(String reason) {
+    public Objection because(String reason) {
       return new Objection(this, reason);
     }
   }

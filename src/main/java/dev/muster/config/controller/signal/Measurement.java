@@ -1,5 +1,7 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.signal;
 
+import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.rollout.Retest.Cause;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param routineFailures how many of the failures are everyday events, such as one orderly exit
  * @param objection what the signal lacks to let the cohort pass or its retest go on, or null
  */
-record Measurement(
+public record Measurement(
     List<Sample> samples, int routineFailures, @Nullable Objection objection, Wording wording) {
-  enum Level {
+  public enum Level {
     WELL,
     /** It has begun to fail since it got the change, and in the current phase of any retest. */
     FAILING,
@@ -24,7 +26,7 @@ record Measurement(
   }
 
   /** A process, and how long it has been well by this signal. */
-  record Sample(Observed process, Level level, long wellMillis) {
+  public record Sample(Observed process, Level level, long wellMillis) {
     static Sample well(Observed process, long millis) {
       return new Sample(process, Level.WELL, millis);
     }
@@ -52,19 +54,19 @@ record Measurement(
   }
 
   /** Returns the processes that speak against the change. */
-  List<Observed> suspects() {
+  public List<Observed> suspects() {
     return processes(each -> each.level == Level.FAILING && each.process.hasChange());
   }
 
-  List<Observed> failing(Predicate<Observed> filter) {
+  public List<Observed> failing(Predicate<Observed> filter) {
     return processes(each -> !each.isWell() && filter.test(each.process));
   }
 
-  List<Observed> well(Predicate<Observed> filter) {
+  public List<Observed> well(Predicate<Observed> filter) {
     return wellFor(0, filter);
   }
 
-  List<Observed> wellFor(long millis, Predicate<Observed> filter) {
+  public List<Observed> wellFor(long millis, Predicate<Observed> filter) {
     return processes(
         each -> each.isWell() && each.wellMillis >= millis && filter.test(each.process));
   }

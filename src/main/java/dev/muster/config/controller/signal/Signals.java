@@ -1,15 +1,16 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.signal;
 
 import dev.muster.config.application.process.RegisteredInstance;
+import dev.muster.config.controller.evidence.Member;
 import dev.muster.config.traffic.Interval;
 import dev.muster.config.traffic.RequestHistory;
 import dev.muster.store.replicated.ClusterClock;
 import java.util.List;
 
 /** Creates the signals, from the sources that they need besides the replicated state. */
-record Signals(MetricSource metrics, RequestHistory requests, ClusterClock clock) {
+public record Signals(MetricSource metrics, RequestHistory requests, ClusterClock clock) {
   /** Returns the signals for one cohort. If several raise a suspicion, the first one counts. */
-  List<Signal> create() {
+  public List<Signal> create() {
     return List.of(
         new HealthSignal(),
         new CrashSignal(),
@@ -20,7 +21,7 @@ record Signals(MetricSource metrics, RequestHistory requests, ClusterClock clock
   }
 
   /** Returns a number that grows when a process restarts under its name, or 0 if unknown. */
-  long run(String namespace, Member member) {
+  public long run(String namespace, Member member) {
     if (member.isRegistered()) {
       return 1 + member.instances().stream().mapToLong(RegisteredInstance::restarts).sum();
     }

@@ -1,4 +1,4 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.evidence;
 
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.RegisteredInstance;

@@ -1,4 +1,4 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.signal;
 
 import dev.muster.config.rollout.MetricCheck;
 import java.util.OptionalDouble;

@@ -1,6 +1,6 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.evidence;
 
-import dev.muster.config.controller.Member.Condition;
+import dev.muster.config.controller.evidence.Member.Condition;
 import dev.muster.config.rollout.Cohort;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * @param needsStart whether only a process that starts can try the change
  * @param isExcused whether it is a job, or was not running when the step's time was over
  */
-record CohortFindings(
+public record CohortFindings(
     Cohort cohort,
     Set<String> items,
     List<Observed> processes,
@@ -30,35 +30,35 @@ record CohortFindings(
     boolean needsStart,
     boolean isExcused) {
   /** Returns whether a process with the change has a standing. */
-  boolean has(Standing standing) {
+  public boolean has(Standing standing) {
     return count(each -> each.standing() == standing && each.hasChange()) > 0;
   }
 
-  long count(Predicate<Observed> filter) {
+  public long count(Predicate<Observed> filter) {
     return processes.stream().filter(filter).count();
   }
 
   /** Returns whether a canary is unwell, and may still recover or fail. */
-  boolean isInDoubt() {
+  public boolean isInDoubt() {
     return has(Standing.SETTLING) || has(Standing.STARTING);
   }
 
   /** Returns whether most of the processes without the change have turned unhealthy. */
-  boolean hasOutage() {
+  public boolean hasOutage() {
     Predicate<Observed> isOther = each -> !each.hasChange() && each.isAlive();
     return count(isOther.and(each -> each.member().condition().compareTo(Condition.SETTLING) >= 0))
         > count(isOther.and(Observed::isWell));
   }
 
   /** Returns whether it can try the change only once another rollout gives up a process. */
-  boolean isQueued() {
+  public boolean isQueued() {
     return !busy.isEmpty()
         && !hasCanary()
         && count(Observed::isWell) == 0
         && (!needsStart || turnover.hasFailedToStart() || busy.get(0).readsOnce());
   }
 
-  boolean hasCanary() {
+  public boolean hasCanary() {
     return processes.stream().anyMatch(Observed::hasChange);
   }
 }

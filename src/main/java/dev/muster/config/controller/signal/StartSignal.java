@@ -1,6 +1,10 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.signal;
 
-import dev.muster.config.controller.Measurement.Sample;
+import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.Standing;
+import dev.muster.config.controller.evidence.Turnover;
+import dev.muster.config.controller.signal.Measurement.Sample;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
 import java.util.List;

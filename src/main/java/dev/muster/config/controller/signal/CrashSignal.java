@@ -1,7 +1,11 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.signal;
 
-import dev.muster.config.controller.Measurement.Sample;
-import dev.muster.config.controller.Member.Use;
+import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Member.Use;
+import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.Standing;
+import dev.muster.config.controller.evidence.Turnover;
+import dev.muster.config.controller.signal.Measurement.Sample;
 import dev.muster.config.rollout.Retest.Cause;
 import java.util.List;
 
@@ -25,11 +29,11 @@ final class CrashSignal implements Signal {
       if (process.isAlive() || process.member().hasOlderFailure()) {
         continue;
       }
-      boolean isMadeGood =
-          (isComplete || !round.trial().isBake())
-              && (process.member().use() == Use.NONE
-                  || Turnover.isOutlived(process, cohort.processes()));
-      if (!isMadeGood) {
+      boolean isOutlived =
+          process.member().use() == Use.NONE || Turnover.isOutlived(process, cohort.processes());
+      boolean lingers =
+          !isComplete || process.member().vitals().criticalMillis() < Turnover.AFTERMATH_MILLIS;
+      if (!isOutlived || (lingers && round.trial().isBake())) {
         samples.add(Sample.failing(process, process.standing() == Standing.FAILED));
       }
     }

@@ -1,4 +1,4 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.evidence;
 
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.change.source.Overtaking;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param judgesRequests false if the plan or the author has declined that signal
  * @param rollout null if the change is published
  */
-record Trial(
+public record Trial(
     String namespace,
     RolloutPlan plan,
     SortedMap<String, Long> revisions,
@@ -49,7 +49,7 @@ record Trial(
     boolean judgesRequests,
     @Nullable ChangeRollout rollout) {
 
-  static Trial of(State state, ChangeRollout rollout) {
+  public static Trial of(State state, ChangeRollout rollout) {
     SortedMap<String, Long> revisions = new TreeMap<>();
     Set<String> additions = new HashSet<>();
     Set<String> deletions = new HashSet<>();
@@ -90,7 +90,7 @@ record Trial(
   }
 
   /** Returns the trial of the releases that one revision has created, by item. */
-  static Trial of(Bake bake, Map<String, Release> releases) {
+  public static Trial of(Bake bake, Map<String, Release> releases) {
     // Everyone has the change. A start or a first metric must fit into the bake time.
     RolloutPlan own = bake.plan();
     var step = new RolloutSteps.Step(RolloutSteps.PROMOTION_PERCENT, own.checks().bakeMillis() / 2);
@@ -119,31 +119,31 @@ record Trial(
         null);
   }
 
-  SortedSet<String> items() {
+  public SortedSet<String> items() {
     return new TreeSet<>(revisions.keySet());
   }
 
-  long revision() {
+  public long revision() {
     return revisions.values().iterator().next();
   }
 
-  boolean isBake() {
+  public boolean isBake() {
     return rollout == null;
   }
 
   /** Returns the planned time of all steps, or the bake time. */
-  long durationMillis() {
+  public long durationMillis() {
     return isBake()
         ? plan.checks().bakeMillis()
         : plan.steps().steps().stream().mapToLong(RolloutSteps.Step::waitMillis).sum();
   }
 
-  @Nullable Retest retest(Cohort cohort) {
+  public @Nullable Retest retest(Cohort cohort) {
     return roster.retests().get(cohort);
   }
 
   /** Returns whether an application had instances when the canary started, and has none now. */
-  boolean hasLostAllInstances(State state, String application) {
+  public boolean hasLostAllInstances(State state, String application) {
     return rollout != null
         && !ApplicationIndex.of(state, namespace).registered().contains(application)
         && rollout.applications().registered().contains(application);
@@ -157,7 +157,7 @@ record Trial(
   }
 
   /** Returns the applications that read each item. May parse items. */
-  Map<String, Set<String>> readers(State state) {
+  public Map<String, Set<String>> readers(State state) {
     Map<String, Set<String>> stored = rollout == null ? Map.of() : rollout.applications().readers();
     if (!stored.isEmpty()) {
       return stored;

@@ -1,8 +1,12 @@
-package dev.muster.config.controller;
+package dev.muster.config.controller.signal;
 
 import dev.muster.config.application.process.RegisteredInstance;
-import dev.muster.config.controller.Measurement.Sample;
-import dev.muster.config.controller.Member.Condition;
+import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Member;
+import dev.muster.config.controller.evidence.Member.Condition;
+import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.Standing;
+import dev.muster.config.controller.signal.Measurement.Sample;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
 import java.util.ArrayList;
