@@ -114,8 +114,11 @@ record CanaryPolicy(Trial trial) implements Policy {
       Retest retest = findings.retests().get(cohort.cohort());
       if (retest != null && retest.awaitsResult()) {
         String request = request(retest, cohort);
+        boolean isOverdue = cohort.phaseMillis() >= retest.onsetMillis() + PATIENCE_MILLIS;
         Pace pace = request.isEmpty() ? Pace.RUNNING : Pace.STALLED;
-        return new Wait(request + retest.account(), cohort.isQueued() ? Pace.QUEUED : pace);
+        return new Wait(
+            request + retest.account() + (isOverdue ? override(retest, cohort) : ""),
+            cohort.isQueued() ? Pace.QUEUED : pace);
       }
     }
     Integer percent = plan.nextPercent();

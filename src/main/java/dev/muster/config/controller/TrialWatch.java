@@ -105,6 +105,7 @@ final class TrialWatch {
                     signalWatch.measure(round, cause -> cause.isSupported(state)),
                     signals.clock().millis());
             verdicts.add(verdict);
+
             retests.compute(cohort, (key, before) -> verdict.next(mayRetest));
             if (round.isDue()) {
               markIfPassed(verdict, watch);

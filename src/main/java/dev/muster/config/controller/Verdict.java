@@ -45,7 +45,7 @@ record Verdict(
   /** How long processes must fail for the cohort to be worse. */
   static final long WORSE_MILLIS = 30_000;
 
-  /** How long they must fail before nobody waits for a recovery any more. */
+  /** How long most of them must fail before nobody waits for a recovery any more. */
   static final long LASTING_MILLIS = 150_000;
 
   /** How much longer than the first time a process must stay well to clear the change. */
@@ -62,9 +62,7 @@ record Verdict(
     Retest retest = trial.retest(cohort.cohort());
     if (retest == null || !retest.awaitsResult()) {
       return trends.stream()
-          // A first failure that counts is more than a suspicion, so it must set the canaries
-          // apart.
-          .filter(trend -> isSuspicious(trend) && (mayRetest || !cohort.hasOutage()))
+          .filter(this::isSuspicious)
           .findFirst()
           .map(trend -> mayRetest ? withdraw(trend) : accuse(trend))
           .orElse(retest);
@@ -304,18 +302,23 @@ record Verdict(
   }
 
   private @Nullable Objection trouble(Trend trend) {
+    String reason = about(trend.trouble().sentence());
     if (trend.trouble().millis() < WORSE_MILLIS) {
-      return trend.isFailing()
-          ? Objection.Kind.PENDING.because(about(trend.trouble().sentence()))
-          : null;
+      return trend.isFailing() ? Objection.Kind.PENDING.because(reason) : null;
     } else if (trend.trouble().millis() < LASTING_MILLIS || !trend.isFailing()) {
-      return Objection.Kind.UNSTABLE.because(about(trend.trouble().sentence()));
+      return Objection.Kind.UNSTABLE.because(reason);
     }
     List<Observed> failing = trend.latest().failing(Observed::hasChange);
     long well = cohort.count(Observed::isWell) - failing.stream().filter(Observed::isWell).count();
+    if (failing.size() > well) {
+      return Objection.Kind.BROKEN.because(reason);
+    }
+    // In a large cohort, unrelated failures of single processes can follow each other.
     return new Objection(
-        failing.size() > well ? Objection.Kind.BROKEN : Objection.Kind.WORSE,
-        about(trend.trouble().sentence()));
+        trend.trouble().millis() < 2 * LASTING_MILLIS
+            ? Objection.Kind.UNSTABLE
+            : Objection.Kind.WORSE,
+        reason);
   }
 
   /** A reason is hidden from other teams only if it names its application. */

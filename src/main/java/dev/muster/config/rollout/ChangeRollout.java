@@ -156,12 +156,13 @@ public record ChangeRollout(String namespace, List<Rollout> items) {
   }
 
   /**
-   * Returns the changes that delete the plan and the canaries. A plan with a bake time leaves a
-   * note, which takes effect if the same transaction publishes the items.
+   * Returns the changes that delete the plan and the canaries. A plan that affects the bake time
+   * leaves a note, which takes effect if the same transaction publishes the items.
    */
   public List<Change> delete() {
     List<Change> changes = new ArrayList<>();
-    if (plan().checks().bake() != null && !first().isHalted()) {
+    if ((plan().checks().bake() != null || plan().checks().ignoresRequests())
+        && !first().isHalted()) {
       changes.addAll(RolloutNotes.ofPlan(namespace, plan()));
     }
     Stream.concat(

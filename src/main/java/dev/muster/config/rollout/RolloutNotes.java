@@ -9,6 +9,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -92,13 +93,19 @@ public final class RolloutNotes {
         settings != null && settings.stat().modifiedRevision() < revision
             ? DefaultRollout.setting(settings)
             : null;
-    return Stream.concat(
-            notes(state, namespace, revision).map(note -> RolloutPlan.find(note.attributes())),
-            Stream.of(fallback))
-        .filter(plan -> plan != null && plan.checks().bake() != null)
-        .findFirst()
-        .filter(plan -> !plan.checks().skipsBake())
-        .orElse(null);
+    RolloutPlan own =
+        notes(state, namespace, revision)
+            .map(note -> RolloutPlan.find(note.attributes()))
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(RolloutPlan.NONE);
+    RolloutPlan plan = own.checks().bake() != null ? own : fallback;
+    if (plan == null || plan.checks().bakeMillis() == 0) {
+      return null;
+    }
+    return own.checks().ignoresRequests()
+        ? plan.withChecks(plan.checks().ignoringRequests())
+        : plan;
   }
 
   /** Returns false if no release of a namespace has a {@link #bakePlan}. */

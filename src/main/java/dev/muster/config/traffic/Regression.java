@@ -53,9 +53,11 @@ public record Regression(Kind kind, int bucket, RequestCounts before, RequestCou
 
   private static Stream<Regression> candidates(RequestCounts before, RequestCounts after) {
     int bucket = slowBucket(before);
+    // A short past can miss up to three failures by chance.
+    double luck = Math.min(0.01, 3.0 / before.all());
     return Stream.of(Kind.values())
         .map(kind -> new Regression(kind, bucket, before, after))
-        .filter(each -> each.share(after) >= 2 * each.share(before) + each.kind.margin);
+        .filter(each -> each.share(after) >= 2 * (each.share(before) + luck) + each.kind.margin);
   }
 
   /** Returns the bound after the one that covers the 90th percentile, and at least 250 ms. */

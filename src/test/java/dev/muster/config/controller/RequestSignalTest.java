@@ -83,7 +83,7 @@ class RequestSignalTest {
     "SERVER_ERRORS, 3, 40, failed",
     "SERVER_ERRORS, 1, 150, failed",
     "CLIENT_ERRORS, 3, 40, returned a 4xx status for",
-    "SLOW, 3, 40, took over 250 ms for"
+    "SLOW, 3, 50, took over 250 ms for"
   })
   void aBadValueHaltsWithItsNumbersAndItsOverride(
       Regression.Kind kind, int processes, int seconds, String verb) {
@@ -227,6 +227,37 @@ class RequestSignalTest {
       }
     }
     assertOutcome(15 * SECOND, "halted");
+  }
+
+  @Test
+  void aSlowMomentAfterEachRefreshIsNoFailure() {
+    harm = Regression.Kind.SLOW;
+    requestsPerSecond = 20;
+    deploy(3);
+    isHarmed = pod -> fleet.now() - pod.affectedMillis < 2 * SECOND;
+    commit(Effect.ERRORS);
+    assertOutcome(130 * SECOND, "published");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aKillSwitchInAnotherFileOnlyDelaysACanary(int processes) {
+    deploy(processes);
+    commit(Effect.GOOD);
+    run(20 * SECOND);
+    fleet.publish("cart-prod.yml", Effect.ERRORS);
+    assertOutcome(6 * MINUTE, "published");
+  }
+
+  @Test
+  void ignoredRequestsStayIgnoredInTheNamespacesBakeTime() {
+    deploy(3);
+    fleet.configure(
+        ChangeRule.Update.NONE,
+        RolloutPlan.NONE.withChecks(new RolloutChecks(false, null, MINUTE)));
+    fleet.commit(PLAN.withChecks(PLAN.checks().ignoringRequests()), Effect.ERRORS, "cart.yml");
+    run(4 * MINUTE);
+    assertEquals(Bake.Outcome.PASSED, fleet.bake("cart.yml").outcome());
   }
 
   @Test

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -199,6 +200,18 @@ class VerdictTest {
   }
 
   @Test
+  void anAutoscalerMayRemoveNewProcessesOneByOne() {
+    deploy(Style.OWN, 2);
+    bake(null);
+    fleet.run(MINUTE);
+    for (Pod added : deploy(Style.OWN, 9)) {
+      fleet.stop(added);
+      fleet.run(MINUTE);
+    }
+    assertBake(Bake.Outcome.PASSED);
+  }
+
+  @Test
   void aDeploymentOfWorkersDoesNotClearAChangeThatEndsThem() {
     deploy(Style.JOB, 2);
     fleet.commit(
@@ -275,6 +288,10 @@ class VerdictTest {
     fleet.run(5 * MINUTE);
     assertEquals(1, fleet.canaries().size());
     assertOutcome("running: The metric query for cart (prod) is above its limit, as it was before");
+
+    fleet.canaries().get(0).effects = Set.of();
+    fleet.run(MINUTE);
+    assertOutcome("published");
   }
 
   @Test

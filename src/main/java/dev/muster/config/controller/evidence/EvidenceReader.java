@@ -204,7 +204,13 @@ public final class EvidenceReader {
             result,
             use,
             deliveries.awaitsRestart(client),
-            (retest == null || !retest.awaitsResult()) && others.hasNewer(process)),
+            (retest == null || !retest.awaitsResult()) && others.hasNewer(process),
+            retest == null
+                ? Long.MAX_VALUE
+                : others
+                    .publicationMillis(process)
+                    .map(ageMillis)
+                    .reduce(Long.MAX_VALUE, Math::min)),
         vitals(
             processes.isAmbiguous(process) ? Condition.AMBIGUOUS : condition,
             process.isEnded(),
@@ -298,7 +304,8 @@ public final class EvidenceReader {
         cohort,
         items,
         new Member.Traits(false, false, false, false, ""),
-        new Member.Exposure(isCanary, triedMillis(client), startMillis, result, use, false, false),
+        new Member.Exposure(
+            isCanary, triedMillis(client), startMillis, result, use, false, false, Long.MAX_VALUE),
         vitals(condition(client, cohort, instances), false, instances));
   }
 
@@ -353,7 +360,8 @@ public final class EvidenceReader {
             false,
             instance.createdRevision() < trial.revision(),
             instance.address()),
-        new Member.Exposure(isTargeted, triedMillis(instance.id()), null, null, use, false, false),
+        new Member.Exposure(
+            isTargeted, triedMillis(instance.id()), null, null, use, false, false, Long.MAX_VALUE),
         vitals(condition(instance.id(), cohort, List.of(instance)), false, List.of(instance)));
   }
 

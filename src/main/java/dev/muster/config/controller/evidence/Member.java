@@ -40,6 +40,7 @@ public record Member(
    * @param result the worst that is recorded for its items, or null
    * @param awaitsRestart whether it has put off the latest revision that it received
    * @param hasNewerChange whether it got a later change before it turned critical, if it has
+   * @param publishedAgeMillis the time since any of its items was published; known only in a retest
    */
   public record Exposure(
       boolean isCanary,
@@ -48,7 +49,8 @@ public record Member(
       @Nullable Result result,
       Use use,
       boolean awaitsRestart,
-      boolean hasNewerChange) {}
+      boolean hasNewerChange,
+      long publishedAgeMillis) {}
 
   /**
    * How it is doing.

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -60,6 +61,14 @@ final class OtherChanges {
     return trial.isBake()
         && Stream.concat(released, Stream.ofNullable(laterCanaries.get(process.client())))
             .anyMatch(millis -> millis <= failedMillis);
+  }
+
+  /** Returns when each of a process's items was last published. */
+  LongStream publicationMillis(ClientProcess process) {
+    return process
+        .items()
+        .flatMap(item -> Stream.ofNullable(Releases.latest(state, trial.namespace(), item)))
+        .mapToLong(Release::millis);
   }
 
   /** Returns whether a process lacks a source's change that was published during a canary. */

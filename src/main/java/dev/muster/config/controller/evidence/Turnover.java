@@ -185,8 +185,17 @@ public final class Turnover {
     int failed =
         losses.size()
             + (int) running.stream().filter(each -> each.standing() == Standing.FAILED).count();
+    // An exit that is outlived, and that no start has followed, is only scaling down.
+    List<Loss> shown =
+        losses.stream()
+            .filter(
+                loss ->
+                    loss.cause != Cause.EXITED
+                        || lastStartMillis >= loss.atMillis
+                        || !isOutlived.test(loss))
+            .toList();
     return new Summary(
-        List.copyOf(losses),
+        shown,
         wellBefore == 0 ? well + failed : wellBefore,
         departures,
         retiredMillis,
@@ -196,10 +205,13 @@ public final class Turnover {
         Set.copyOf(unrelated));
   }
 
-  /** A process that has died leaves the application worse until another one replaces it. */
+  /**
+   * A process that has died leaves the application worse until another one replaces it. An exit
+   * shows only once a successor is up, so it is kept for longer.
+   */
   private boolean lingers(Loss loss, int well) {
     boolean isReplaced = well >= wellBefore || lastStartMillis >= loss.atMillis;
-    return watchedMillis - loss.atMillis < AFTERMATH_MILLIS
+    return watchedMillis - loss.atMillis < (loss.cause == Cause.EXITED ? 3 : 1) * AFTERMATH_MILLIS
         || (loss.process.member().isLeaseExpired() && !isReplaced);
   }
 }

@@ -95,7 +95,7 @@ final class MetricSignal implements Signal {
     }
     olderValue = before.getNow(Double.NaN);
     // An incident that is older than the change speaks against it only if it gets much worse.
-    boolean isOlder = value <= olderValue + Math.abs(olderValue);
+    boolean isOlder = value > check.max() && value <= olderValue + Math.abs(olderValue);
     List<Sample> samples =
         new ArrayList<>(isOlder ? List.of() : samples(ofSubjects, answer, check, subjects));
     boolean needsOthers =

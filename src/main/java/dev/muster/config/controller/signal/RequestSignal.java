@@ -7,6 +7,7 @@ import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.signal.Measurement.Sample;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
+import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.traffic.Interval;
 import dev.muster.config.traffic.Regression;
 import dev.muster.config.traffic.RequestCounts;
@@ -19,9 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.function.LongPredicate;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A process is failing if its requests fare clearly worse than they did before the change. */
@@ -29,17 +28,11 @@ final class RequestSignal implements Signal {
   /** By then, the counts from just before the change have arrived. */
   private static final long BASELINE_DELAY_MILLIS = 6_000;
 
-  /** How long a new process may be slow. */
-  private static final long WARM_UP_MILLIS = 60_000;
-
   /** How long a result waits for counts, or for raised errors to become conclusive. */
   private static final long EXTENSION_MILLIS = 60_000;
 
   /** Processes send their counts every five seconds during a retest. Older ones prove nothing. */
   private static final long RETEST_AGE_MILLIS_MAX = 12_000;
-
-  /** Fewer requests do not show that a process is well. */
-  private static final int REQUESTS_MIN = 5;
 
   private final RequestHistory history;
   private final ClusterClock clock;
@@ -49,24 +42,6 @@ final class RequestSignal implements Signal {
 
   /** The latest comparison of each process, by client. */
   private Map<String, Comparison> comparisons = Map.of();
-
-  /**
-   * A process's latest steady stretch, beside its baseline.
-   *
-   * @param newest the last interval that it has reported
-   * @param requests how many it has served since it got or lost the change
-   * @param regression null unless it is clearly worse
-   * @param isRaised whether it looks worse, clearly or not
-   * @param wellSinceMillis when it last looked worse
-   */
-  private record Comparison(
-      Interval newest,
-      long requests,
-      RequestCounts before,
-      RequestCounts after,
-      @Nullable Regression regression,
-      boolean isRaised,
-      long wellSinceMillis) {}
 
   RequestSignal(RequestHistory history, ClusterClock clock) {
     this.history = history;
@@ -96,6 +71,10 @@ final class RequestSignal implements Signal {
     }
     if (!isBaselineFinal) {
       updateBaseline(round);
+    } else if (baseline != null && isObsolete(round, baseline)) {
+      baseline =
+          RequestBaseline.measure(
+              clock, clock.millis(), round.members(), each -> intervals(round, each));
     }
     comparisons = baseline == null ? Map.of() : compareAll(round, baseline);
     List<Comparison> ofCanaries =
@@ -109,16 +88,16 @@ final class RequestSignal implements Signal {
     Map<String, String> sentences = new HashMap<>();
     for (Observed process : round.cohort().processes()) {
       Comparison own = comparisons.get(process.client());
-      if (own != null && own.regression != null) {
+      if (own != null && own.regression() != null) {
         samples.add(Sample.failing(process, true));
-        sentences.put(process.client(), own.regression.describe(process.member().name()));
+        sentences.put(process.client(), own.regression().describe(process.member().name()));
       } else if (own != null && common != null && process.runsChange()) {
         samples.add(Sample.failing(process, true));
         sentences.put(process.client(), common.describe(ofCanaries.size() + " processes"));
       } else if (own != null && isWell(round, process, own)) {
         samples.add(
             Sample.well(
-                process, Math.min(clock.ageMillis(own.wellSinceMillis), process.wellMillis())));
+                process, Math.min(clock.ageMillis(own.wellSinceMillis()), process.wellMillis())));
       }
     }
     Function<List<Observed>, String> sentence =
@@ -131,7 +110,10 @@ final class RequestSignal implements Signal {
             sentence,
             sentence,
             "%d requests",
-            ofCanaries.stream().mapToLong(Comparison::requests).sum()));
+            ofCanaries.stream()
+                .filter(each -> each.before().all() > 0)
+                .mapToLong(Comparison::requests)
+                .sum()));
   }
 
   /** Measures the baseline when the first process gets the change, and once more a little later. */
@@ -152,6 +134,26 @@ final class RequestSignal implements Signal {
               clock, clock.millis() - ageMillis, round.members(), each -> intervals(round, each));
       isBaselineFinal = ageMillis >= BASELINE_DELAY_MILLIS;
     }
+  }
+
+  /**
+   * Another change, such as a kill switch, may have set a new normal. That can be measured once no
+   * process has had this change for a while.
+   */
+  private boolean isObsolete(Round round, RequestBaseline past) {
+    return round.retests(this, Phase.WITHDRAWN)
+        && round.cohort().phaseMillis() >= EXTENSION_MILLIS
+        && round
+                .cohort()
+                .count(
+                    each ->
+                        each.hasChange()
+                            || (round.isRetested(each) && each.member().exposure().awaitsRestart()))
+            == 0
+        && round
+                .cohort()
+                .count(each -> each.member().exposure().publishedAgeMillis() < past.ageMillis())
+            > 0;
   }
 
   private boolean hasCounts(Round round) {
@@ -185,9 +187,10 @@ final class RequestSignal implements Signal {
       boolean isCurrent =
           last != null
               && retest == null
-              && last.newest.equals(all.get(all.size() - 1))
-              && last.before.equals(before);
-      next.put(process.client(), isCurrent ? last : compare(process, all, ageMillis, before));
+              && last.newest().equals(all.get(all.size() - 1))
+              && last.before().equals(before);
+      next.put(
+          process.client(), isCurrent ? last : Comparison.of(clock, all, ageMillis, before, last));
     }
     return next;
   }
@@ -198,7 +201,7 @@ final class RequestSignal implements Signal {
    */
   private RequestCounts usual(Round round, RequestBaseline past) {
     RequestCounts total = past.total();
-    if (total.all() >= REQUESTS_MIN
+    if (total.all() >= Comparison.REQUESTS_MIN
         && 10 * (total.serverErrors() + total.clientErrors()) < total.all()) {
       return total;
     }
@@ -208,61 +211,10 @@ final class RequestSignal implements Signal {
             .limit(RequestBaseline.PROCESSES_MAX)
             .map(each -> Stretch.baseline(intervals(round, each.member())))
             .reduce(RequestCounts.NONE, RequestCounts::plus);
-    return peers.all() >= REQUESTS_MIN
-            && (total.all() < REQUESTS_MIN || Regression.find(peers, total) != null)
+    return peers.all() >= Comparison.REQUESTS_MIN
+            && (total.all() < Comparison.REQUESTS_MIN || Regression.find(peers, total) != null)
         ? peers
         : total;
-  }
-
-  private Comparison compare(
-      Observed process, List<Interval> all, long ageMillis, RequestCounts before) {
-    Interval newest = all.get(all.size() - 1);
-    // A process splits its counts where it applies a change, so that date is the more exact one.
-    LongPredicate isRecent =
-        millis -> clock.ageMillis(millis) <= ageMillis + RequestBaseline.TOLERANCE_MILLIS;
-    ToLongFunction<Interval> date =
-        isRecent.test(newest.appliedMillis()) ? Interval::appliedMillis : Interval::fromMillis;
-    List<Interval> recent =
-        all.stream().filter(each -> isRecent.test(date.applyAsLong(each))).toList();
-    Stretch stretch =
-        recent.isEmpty() ? new Stretch(clock.millis(), RequestCounts.NONE) : Stretch.latest(recent);
-    Regression regression = Regression.find(before, stretch.counts());
-    if (regression != null
-        && regression.kind() == Regression.Kind.SLOW
-        && !hasPast(all, isRecent)) {
-      regression =
-          Regression.find(
-              before, Stretch.sum(recent.stream().filter(RequestSignal::isWarm).toList()));
-    }
-    boolean isRaised = Regression.isPossible(before, stretch.counts());
-    Comparison last = comparisons.get(process.client());
-    long wellSinceMillis = last == null ? stretch.fromMillis() : last.wellSinceMillis;
-    return new Comparison(
-        newest,
-        Stretch.sum(recent).all(),
-        before,
-        stretch.counts(),
-        regression,
-        isRaised,
-        isRaised ? clock.millis() : wellSinceMillis);
-  }
-
-  /** Returns whether the process's current run served some fast requests before the change. */
-  private static boolean hasPast(List<Interval> all, LongPredicate isRecent) {
-    long startedMillis = all.get(all.size() - 1).startedMillis();
-    RequestCounts past =
-        Stretch.sum(
-            all.stream()
-                .filter(
-                    each ->
-                        each.startedMillis() == startedMillis
-                            && !isRecent.test(each.appliedMillis()))
-                .toList());
-    return past.all() - past.slower().get(Regression.FIRST_SLOW_BUCKET) >= REQUESTS_MIN;
-  }
-
-  private static boolean isWarm(Interval interval) {
-    return interval.fromMillis() - interval.startedMillis() >= WARM_UP_MILLIS;
   }
 
   /** Finds errors that are clear only in the sum of several processes with little traffic. */
@@ -270,12 +222,12 @@ final class RequestSignal implements Signal {
     if (all.size() < 2) {
       return null;
     }
-    RequestCounts before = all.get(0).before;
+    RequestCounts before = all.get(0).before();
     Regression found =
         Regression.find(
             before,
             all.stream()
-                .filter(each -> each.regression == null && each.before.equals(before))
+                .filter(each -> each.regression() == null && each.before().equals(before))
                 .map(Comparison::after)
                 .reduce(RequestCounts.NONE, RequestCounts::plus));
     return found == null || found.kind() == Regression.Kind.SLOW ? null : found;
@@ -285,9 +237,9 @@ final class RequestSignal implements Signal {
   private boolean isWell(Round round, Observed process, Comparison own) {
     boolean isStale =
         round.openRetest() != null
-            && clock.ageMillis(own.newest.toMillis()) > RETEST_AGE_MILLIS_MAX;
+            && clock.ageMillis(own.newest().toMillis()) > RETEST_AGE_MILLIS_MAX;
     boolean mayBeIdle = !process.hasChange() && round.isRetested(process);
-    return !own.isRaised && !isStale && (own.requests >= REQUESTS_MIN || mayBeIdle);
+    return !own.isRaised() && !isStale && (own.requests() >= Comparison.REQUESTS_MIN || mayBeIdle);
   }
 
   private @Nullable Objection objection(Round round, List<Comparison> ofCanaries) {
@@ -303,7 +255,7 @@ final class RequestSignal implements Signal {
             : ofCanaries.stream()
                 .anyMatch(
                     each ->
-                        clock.ageMillis(each.newest.toMillis())
+                        clock.ageMillis(each.newest().toMillis())
                             > waitedMillis + RequestBaseline.TOLERANCE_MILLIS);
     if (lacksCounts) {
       return new Objection(
@@ -313,10 +265,10 @@ final class RequestSignal implements Signal {
     // Slowness becomes conclusive only some time after the warm-up.
     Predicate<Comparison> isUndecided =
         each ->
-            each.isRaised
+            each.isRaised()
                 && (waitedMillis < EXTENSION_MILLIS
-                    || clock.ageMillis(each.newest.startedMillis())
-                        < WARM_UP_MILLIS + EXTENSION_MILLIS);
+                    || clock.ageMillis(each.newest().startedMillis())
+                        < Comparison.WARM_UP_MILLIS + EXTENSION_MILLIS);
     return ofCanaries.stream().anyMatch(isUndecided)
         ? Objection.Kind.PENDING.because(
             "The requests of " + round.name() + " look worse, but are too few to tell.")
