@@ -234,7 +234,7 @@ test("a commit halts, is retried, published and rolled back on one page", async 
     .getByRole("row", { name: /Tighten.*halted/ })
     .getByRole("link")
     .click();
-  await click("Retry");
+  await click("Resume");
   await stage("Canary 25%: current");
   await production("PUT", "", { approvals: 0 });
   await click("Publish to all");

@@ -34,6 +34,11 @@ export function useApprovals(namespace: string): number {
   return useNamespaces().data?.find(({ name }) => name === namespace)?.approvals ?? 0;
 }
 
+/** Whether the namespace refuses a write that would skip its default canary. */
+export function useRequiresCanary(namespace: string): boolean {
+return useNamespaces().data?.find(({ name }) => name === namespace)?.requireCanary ?? false;
+}
+
 /** Returns the canary that a namespace's changes get by default, if it has one. */
 export function useDefaultRollout(namespace: string) {
   const rollout = useNamespaces().data?.find(({ name }) => name === namespace)?.rollout;

@@ -1,5 +1,6 @@
 import { Label } from "@patternfly/react-core";
 import { useParams } from "react-router";
+import { statusOf } from "../api/applications";
 import { Allowed } from "../ui/Allowed";
 import { ConfigStatus } from "../ui/ConfigStatus";
 import { Loaded } from "../ui/Loaded";
@@ -30,7 +31,7 @@ export function ApplicationPage() {
       breadcrumbs={[["Applications", `/ns/${encodeURIComponent(namespace)}/applications`]]}
       labels={
         <span className="application-labels">
-          {found && <ConfigStatus status={found.status} />}
+          {found && <ConfigStatus status={statusOf(found)} />}
           {unhealthy > 0 && (
             <Label isCompact color="orange">
               {formatNumber(unhealthy)} unhealthy

@@ -189,7 +189,7 @@ function Details({
           {itemCount > items.length && ` of ${formatCount(itemCount, "file")} in the change`}
         </summary>
         {isOpen &&
-          items.map(({ name, action, unified }) => (
+          items.map(({ name, action, unified, whyNoDiff }) => (
             <div key={name} className="plan-item">
               <p>
                 <Link to={itemAddress(namespace, name)}>{name}</Link>{" "}
@@ -202,7 +202,7 @@ function Details({
               </p>
               {unified === undefined ? (
                 <p className="muster-subtle">
-                  No diff: the content is unpublished, secret, binary, very large or not retained.
+                  No diff. {whyNoDiff}
                 </p>
               ) : (
                 <UnifiedDiff itemName={`${name} in revision ${revision}`} text={unified} />

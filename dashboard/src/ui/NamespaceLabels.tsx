@@ -3,7 +3,7 @@ import { currentFreeze, type Namespace } from "../api/namespaces";
 import { formatCount } from "./numbers";
 import { useNow } from "./time";
 
-/** Marks a namespace that is frozen now, or whose changes require review. */
+/** Marks a namespace that is frozen now, or whose changes require a review or a canary. */
 export function NamespaceLabels({ namespace }: { namespace: Namespace }) {
   const freeze = currentFreeze(namespace, useNow());
   const { approvals } = namespace;
@@ -26,7 +26,8 @@ export function NamespaceLabels({ namespace }: { namespace: Namespace }) {
         >
           Review required
         </Label>
-      )}
+      )}{" "}
+{namespace.requireCanary && <Label isCompact color="purple">Canary required</Label>}
     </>
   );
 }

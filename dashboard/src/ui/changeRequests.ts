@@ -2,7 +2,9 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useNavigate } from "react-router";
 import { ApiProblem, call, formWith, get, type Query, type Schemas } from "../api/http";
 import type { ItemId } from "../api/items";
+import { useRequiresCanary } from "../api/namespaces";
 import { requestAddress } from "./addresses";
+import { useReviewReason } from "./NamespaceStatus";
 import { notify } from "./notices";
 import { AUTHOR } from "./stored";
 import { showWarnings } from "./warnings";
@@ -79,14 +81,22 @@ export function useRequestWrites(namespace: string) {
   };
 }
 
-/** Returns a function that opens a request with one change and navigates to that request. */
+/**
+ * Returns a function that opens a request with one change and navigates to that request. If the
+ * request needs no review and only carries a required canary, the function also starts it.
+ */
 export function useProposeChange({ namespace, name }: ItemId) {
-  const { create } = useRequestWrites(namespace);
+  const { create, advance } = useRequestWrites(namespace);
+const needsReview = useReviewReason(namespace) !== undefined;
+const startsCanary = useRequiresCanary(namespace) && !needsReview;
   const navigate = useNavigate();
   return async (change: Omit<ProposedChange, "item">, message: string): Promise<void> => {
     const number = await create({ item: name, ...change }, message);
     notify(`Opened change request ${number} in ${namespace}`);
-    await navigate(requestAddress(namespace, number));
+    if (startsCanary) {
+await advance(number, { action: "publish", version: 1 }).catch((problem: Error) => notify("Could not start its canary", "danger", [problem.message]));
+}
+await navigate(requestAddress(namespace, number));
   };
 }
 

@@ -15,11 +15,12 @@ import { formatBytes, formatNumber } from "../../ui/numbers";
 import { RelativeTime } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
 import { useCanPublish } from "../permissions";
-import { useApprovals } from "../../api/namespaces";
+import { useApprovals, useRequiresCanary } from "../../api/namespaces";
 import { useProposeChange } from "../../ui/changeRequests";
 import { useDifference, useItemWrites, type Release } from "./api";
 import type { ItemId } from "../../api/items";
 import { ChangedKeys } from "./ChangedKeys";
+import { DeletionWarnings } from "./DeletionWarnings";
 import { ListenerCount } from "./ListenerCount";
 import { MetadataForm } from "./MetadataForm";
 import { SchemasCard } from "./SchemasCard";
@@ -42,7 +43,8 @@ export function DetailsTab({
   const propose = useProposeChange(id);
   const canPublish = useCanPublish(id);
   const requiresReview = useApprovals(id.namespace) > 0;
-  const fields: readonly (readonly [string, ReactNode])[] = [
+  const requiresCanary = useRequiresCanary(id.namespace);
+const fields: readonly (readonly [string, ReactNode])[] = [
     ["Type", newest.contentType],
     ["Size", formatBytes(newest.size)],
     ["Release", formatNumber(newest.release)],
@@ -92,7 +94,7 @@ export function DetailsTab({
             />
           )}
           onConfirm={async (revision) => {
-            if (requiresReview) {
+            if (requiresReview || requiresCanary) {
               await propose({ delete: true, base: revision }, "");
               return;
             }
@@ -105,7 +107,9 @@ export function DetailsTab({
           {requiresReview && (
             <p>This namespace requires review, so this creates a change request.</p>
           )}
-          <p>The item can be restored until its retention period ends.</p>
+          {requiresCanary && <p>The deletion goes to a canary first.</p>}
+<DeletionWarnings id={id} revision={newest.revision} />
+<p>The item can be restored until its retention period ends.</p>
           <ListenerCount id={id} />
         </ConfirmByName>
       )}

@@ -12,7 +12,7 @@ import { useId, useState } from "react";
 import { ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
 import { useCanPublish } from "../permissions";
-import { useApprovals } from "../../api/namespaces";
+import { useApprovals, useRequiresCanary } from "../../api/namespaces";
 import { useProposeRelease } from "../requests/useProposeRelease";
 import { useItemWrites, type Release } from "./api";
 import type { ItemId } from "../../api/items";
@@ -48,14 +48,16 @@ export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
   };
   const textOf = (key: Field) => typed[key]?.text ?? stored[key];
   const changed = FIELDS.some(([key]) => textOf(key) !== stored[key]);
-  const saving = useMutation({
+  // Labels can select a variant, so they are the only field that reaches clients.
+const needsCanary = useRequiresCanary(id.namespace) && textOf("labels") !== stored.labels;
+const saving = useMutation({
     mutationFn: async () => {
       const metadata = {
         owner: textOf("owner"),
         description: textOf("description"),
         labels: parseLabels(textOf("labels")),
       };
-      if (requiresReview) {
+      if (requiresReview || needsCanary) {
         await propose(newest, metadata, newest.revision, "");
         return;
       }
@@ -91,7 +93,7 @@ export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
       {canPublish && (
         <div className="item-bar">
           <Button type="submit" isDisabled={!changed} isLoading={saving.isPending}>
-            {requiresReview ? "Request change" : "Save"}
+            {requiresReview ? "Request change" : needsCanary ? "Start canary" : "Save"}
           </Button>
           {changed && (
             <Button variant="link" onClick={() => setTyped({})}>

@@ -39,7 +39,9 @@ export function NamespaceForm({
   const [appNamedLayers, setAppNamedLayers] = useState(hadAppNamedLayers);
   const [initialRollout] = useState(() => draftOf(namespace?.rollout));
   const [rollout, setRollout] = useState(initialRollout);
-  const isAdmin = useCan("admin", resourceIn(name));
+  const requiredCanary = namespace?.requireCanary ?? false;
+const [requireCanary, setRequireCanary] = useState(requiredCanary);
+const isAdmin = useCan("admin", resourceIn(name));
   const client = useQueryClient();
   const saving = useMutation({
     mutationFn: () =>
@@ -55,7 +57,8 @@ export function NamespaceForm({
           Number(approvals) === (namespace?.approvals ?? 0) ? undefined : Number(approvals),
         freezes: freezes === initialFreezes ? undefined : freezesOf(freezes),
         rollout: rollout === initialRollout ? undefined : rolloutOf(rollout, namespace?.rollout),
-        appNamedLayers: appNamedLayers === hadAppNamedLayers ? undefined : appNamedLayers,
+        requireCanary: requireCanary === requiredCanary ? undefined : requireCanary,
+appNamedLayers: appNamedLayers === hadAppNamedLayers ? undefined : appNamedLayers,
       }),
     onSuccess: () => {
       notify(`${namespace === undefined ? "Created" : "Updated"} namespace ${name}`);
@@ -133,7 +136,8 @@ export function NamespaceForm({
             onChange={(_, next) => setApprovals(next)}
           />
         </FormGroup>
-        <Freezes windows={freezes} onChange={setFreezes} />
+        <Checkbox id="require-canary" label="Require the canary" description="Refuse direct writes that would skip the default rollout, unless they decline it explicitly." isChecked={requireCanary} onChange={(_, checked) => setRequireCanary(checked)} />
+<Freezes windows={freezes} onChange={setFreezes} />
       </FormFieldGroup>
     </FormDialog>
   );

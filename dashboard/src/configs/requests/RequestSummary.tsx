@@ -35,7 +35,8 @@ export function RequestSummary({ namespace, request }: { namespace: string; requ
             by <b>{request.author}</b>
           </>
         )}
-        {request.approvals.map(({ by, at }) => (
+        {request.bake === "0s" && " · no bake time, so never rolled back automatically"}
+{request.approvals.map(({ by, at }) => (
           <span key={by}>
             {" "}
             · approved by <b>{displayName(by)}</b> <RelativeTime at={at} />

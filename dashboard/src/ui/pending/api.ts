@@ -108,7 +108,7 @@ async function writeFile(
   const { data } = await (canary === undefined
     ? call("PUT", "namespaces/{namespace}/configs/{item}", {
         ...options,
-        query: { ...attribution, secret: fields?.secret, bake },
+        query: { ...attribution, ...NO_CANARY, secret: fields?.secret, bake },
         ifRevision: base.revision,
       })
     : call("PUT", "namespaces/{namespace}/rollouts/{item}", {

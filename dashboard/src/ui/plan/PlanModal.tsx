@@ -1,5 +1,5 @@
 import {
-  Button,
+  Alert, Button,
   Checkbox,
   Form,
   FormGroup,
@@ -12,7 +12,7 @@ import {
 } from "@patternfly/react-core";
 import { useState, type ReactNode } from "react";
 import type { Schemas } from "../../api/http";
-import { useNamespaces } from "../../api/namespaces";
+import { useNamespaces, useRequiresCanary } from "../../api/namespaces";
 import { AuthorField } from "../AuthorField";
 import { ProblemAlert } from "../Loaded";
 import { useReviewReason } from "../NamespaceStatus";
@@ -69,7 +69,8 @@ export function PlanModal(props: Props) {
   const review = wantsReview || reviewReason !== undefined;
   const chosen = useCanary(namespace, canaries === "none" ? NO_CANARY : defaults?.rollout);
   const { canary } = chosen;
-  const namespaces = useNamespaces();
+  const skipsRequiredCanary = useRequiresCanary(namespace) && canaries !== "none" && !canary;
+const namespaces = useNamespaces();
   // Without the namespace's settings, the change would skip its default rollout.
   const isDefaultUnknown = canaries !== "none" && namespaces.data === undefined;
   const settledCanary = useDebounced(canary, DEBOUNCE_MILLIS);
@@ -176,7 +177,8 @@ export function PlanModal(props: Props) {
                 }}
               />
             )}
-            {canaries !== "none" && bakeTime && (
+            {skipsRequiredCanary && <Alert isInline isPlain component="p" variant="warning" className="plan-full-width" title={`${namespace} requires a canary. The audit log records that you skip it.`} />}
+{canaries !== "none" && bakeTime && (
               <Checkbox
                 id="plan-bake"
                 className="plan-full-width"

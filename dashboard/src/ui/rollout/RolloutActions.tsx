@@ -70,7 +70,7 @@ export function RolloutActions({
         </Button>
       )}
       {!onlyAbort &&
-        button(isRunning ? "Pause" : isHalted ? "Retry" : "Resume", () =>
+        button(isRunning ? "Pause" : "Resume", () =>
           change({ state: isRunning ? "paused" : "running" }),
         )}
       <Button

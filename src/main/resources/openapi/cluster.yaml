@@ -100,6 +100,7 @@ Namespace, NamespaceBody:
   itemsMax: The quota of configuration items
   bytesMax: The quota in bytes for items, releases and schemas; instances do not count
   approvals: The number of approvals that a change request needs; above 0, items change only through change requests
+  requireCanary: Whether a write that would skip the default rollout fails with `canary-needed`, unless it has `steps=none`
   appNamedLayers: Whether effective configurations include files named after the application, and those of profiles that the client did not request itself
 
 Namespace:

@@ -297,6 +297,7 @@ Application, ApplicationDetail:
   profiles: The profiles that its files distinguish or its processes request
   items: The names of the application's own items
   counts: The number of its processes with each status
+  halted: Whether a rollout that affects it has halted
   rollouts: One item of each rollout that affects it. `GET .../rollouts/{item}` has the details
 
 ApplicationDetail:
@@ -424,7 +425,8 @@ TimelineItem:
   name: The item's name
   action: The action of its release; absent if the change is not published
   release: The number of its release; absent if the change is not published
-  unified: The diff, if `diff` is set; absent for secrets, binary items, aborted changes and pruned history
+  unified: The diff, if `diff` is set; absent if there is `whyNoDiff`
+  whyNoDiff: Why the diff that was asked for is missing, as a sentence
 
 GitCommit:
   id: The commit's full id

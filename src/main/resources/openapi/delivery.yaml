@@ -94,6 +94,7 @@ RequestSummary:
   makers: The identities that created or edited the request, which cannot review it
   author: The request's author; may be empty
   message: The reason given by the author; may be empty
+  bake: "`0s` if the request declines the bake time, and so is never rolled back automatically; otherwise absent"
   items: The names of the first 32 items that the request changes
   itemCount: The number of items that the request changes
   approvals: The approvals of the current version

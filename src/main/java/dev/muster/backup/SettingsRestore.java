@@ -115,6 +115,9 @@ public final class SettingsRestore {
     if (before.approvals() != after.approvals()) {
       changes.add("approvals: " + before.approvals() + " -> " + after.approvals());
     }
+    if (before.requiresCanary() != after.requiresCanary()) {
+      changes.add("requireCanary: " + before.requiresCanary() + " -> " + after.requiresCanary());
+    }
     if (!before.freezes().equals(after.freezes())) {
       changes.add("freezes: " + freezes(before) + " -> " + freezes(after));
     }

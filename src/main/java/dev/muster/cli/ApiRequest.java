@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class ApiRequest {
   private final String method;
   private final StringBuilder target = new StringBuilder("/api/v1");
-  private final HttpRequest.Builder builder =
+  private HttpRequest.Builder builder =
       HttpRequest.newBuilder().timeout(Duration.ofSeconds(30)).header("User-Agent", "muster-cli");
   private BodyPublisher body = BodyPublishers.noBody();
   private boolean waits;
@@ -23,6 +23,15 @@ final class ApiRequest {
   ApiRequest(String method, String... segments) {
     this.method = method;
     appendPath(segments);
+  }
+
+  ApiRequest copy() {
+    ApiRequest copy = new ApiRequest(method);
+    copy.target.replace(0, copy.target.length(), target.toString());
+    copy.builder = builder.copy();
+    copy.body = body;
+    copy.waits = waits;
+    return copy;
   }
 
   ApiRequest appendPath(String... segments) {

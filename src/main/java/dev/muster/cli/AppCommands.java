@@ -17,7 +17,7 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
   void list() throws IOException {
     JsonNode list = connection.open().json(connection.request("GET", "applications"));
     ArrayNode rows = list.withArrayProperty("applications").deepCopy();
-    rows.forEach(row -> ((ObjectNode) row).set("processes", row.at("/counts/total")));
+    rows.forEach(row -> withHalt((ObjectNode) row).set("processes", row.at("/counts/total")));
     terminal.result(
         list.path("applications"), Terminal.table(rows, "name", "status", "processes", "profiles"));
     noteOmissions(list);
@@ -35,7 +35,8 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
     JsonNode processes = detail.path("processes");
     StringBuilder text =
         new StringBuilder(
-            Terminal.details(detail, "name", "status", "loader", "profiles", "files"));
+            Terminal.details(
+                withHalt(detail.deepCopy()), "name", "status", "loader", "profiles", "files"));
     text.append("\n\n")
         .append(
             processes.isEmpty()
@@ -122,6 +123,14 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
       }
     }
     terminal.content(content);
+  }
+
+  /** Replaces the status {@code rolling-out}, which the API also gives after a halt. */
+  private static ObjectNode withHalt(ObjectNode application) {
+    boolean isHalted =
+        application.path("halted").asBoolean()
+            && application.path("status").asText().equals("rolling-out");
+    return isHalted ? application.put("status", "halted") : application;
   }
 
   private void printMasked(JsonNode properties) {

@@ -82,7 +82,7 @@ final class ApplyCommand implements Callable<Integer> {
       // An older server would ignore the file's secret flags. It rejects this parameter.
       request.param("review", "never");
     }
-    return plan.run(connection, terminal, request);
+    return plan.runWithNotice(connection, terminal, request);
   }
 
   private boolean hasDefaultRollout() throws IOException {

@@ -128,7 +128,9 @@ final class ChangesCommand implements Callable<Integer> {
                 item ->
                     item.path("unified").asText("").isEmpty()
                         ? item.path("name").asText()
-                            + ": no diff; the content is unpublished, unchanged, secret, binary, very large or not retained"
+                            + ": no diff. "
+                            + item.path("whyNoDiff")
+                                .asText(item.has("unified") ? "The content is unchanged." : "")
                         : item.path("unified").asText().stripTrailing())
             .collect(Collectors.joining("\n", "\n", ""));
   }

@@ -12,8 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,15 +21,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "config", description = "Read and change configuration items.")
 record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
   private static final String ABSENT = "\"0\"";
-
-  /** The options of a direct write that concern its bake time. */
-  static final class BakeOptions {
-    @Option(names = "--bake", paramLabel = "0s", description = "Decline the namespace's bake time.")
-    @Nullable String time;
-
-    @Option(names = "--wait-bake", description = BakeWait.OPTION)
-    boolean waits;
-  }
 
   @Command(description = "List items.")
   void list(@Parameters(paramLabel = "PREFIX", arity = "0..1") @Nullable String prefix)
@@ -66,45 +55,32 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
       @Option(names = "--secret", description = "Encrypt the item.") boolean secret,
       @Option(names = "--if-revision", description = "Require this revision, or 0 for a new item.")
           @Nullable Long revision,
-      @Option(names = "--review", description = PlanOptions.REVIEW) boolean review,
-      @Mixin BakeOptions bake,
-      @Mixin AttributionOptions attribution)
+      @Mixin ItemWrite.Options options)
       throws IOException {
-    if (review) {
-      return propose(
-          ApiClient.JSON
-              .createObjectNode()
-              .put("item", item)
-              .put("contentBase64", bytes(file, terminal))
-              .put("contentType", type)
-              .put("secret", secret ? true : null)
-              .put("base", revision),
-          attribution,
-          bake);
-    }
-    return write(
-        bake,
-        attribution
-            .applyTo(request("PUT", "configs", item))
+    byte[] content = bytes(file, terminal);
+    ApiRequest direct =
+        request("PUT", "configs", item)
             .param("secret", secret ? true : null)
             .header("Content-Type", type)
             .ifMatch(revision)
-            .body(read(file, terminal)));
+            .body(BodyPublishers.ofByteArray(content));
+    ObjectNode change =
+        ApiClient.JSON
+            .createObjectNode()
+            .put("item", item)
+            .put("contentBase64", content)
+            .put("contentType", type)
+            .put("secret", secret ? true : null)
+            .put("base", revision);
+    return new ItemWrite(connection, terminal, options).run(direct, change);
   }
 
   @Command(description = "Delete an item. Its history is kept.")
-  int delete(
-      @Parameters(paramLabel = "ITEM") String item,
-      @Option(names = "--review", description = PlanOptions.REVIEW) boolean review,
-      @Mixin BakeOptions bake,
-      @Mixin AttributionOptions attribution)
+  int delete(@Parameters(paramLabel = "ITEM") String item, @Mixin ItemWrite.Options options)
       throws IOException {
-    return review
-        ? propose(
-            ApiClient.JSON.createObjectNode().put("item", item).put("delete", true),
-            attribution,
-            bake)
-        : write(bake, attribution.applyTo(request("DELETE", "configs", item)));
+    ObjectNode change = ApiClient.JSON.createObjectNode().put("item", item).put("delete", true);
+    return new ItemWrite(connection, terminal, options)
+        .run(request("DELETE", "configs", item), change);
   }
 
   @Command(
@@ -156,7 +132,7 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
       return plan.run(connection, terminal, attribution.applyTo(request));
     }
     ApiRequest request = request("POST", "history", item).param("rollback", release);
-    printWritten(plan.send(connection.open(), attribution.applyTo(request)));
+    ItemWrite.print(terminal, plan.send(connection.open(), attribution.applyTo(request)));
     return 0;
   }
 
@@ -218,7 +194,7 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
     return BodyPublishers.ofByteArray(bytes(file, terminal));
   }
 
-  private static byte[] bytes(String file, Terminal terminal) throws IOException {
+  static byte[] bytes(String file, Terminal terminal) throws IOException {
     try (InputStream content = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
       byte[] bytes = content.readNBytes(Limits.NODE_DATA_BYTES_MAX + 1);
       if (bytes.length > Limits.NODE_DATA_BYTES_MAX) {
@@ -230,52 +206,6 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
       }
       return bytes;
     }
-  }
-
-  private int write(BakeOptions bake, ApiRequest request) throws IOException {
-    JsonNode written =
-        PlanOptions.sendReviewable(connection.open(), request.param("bake", bake.time));
-    printWritten(written);
-    return bake.waits
-        ? new ChangeWait(connection, terminal, null)
-            .bake()
-            .forRevision(written.path("revision").asLong())
-        : 0;
-  }
-
-  private int propose(ObjectNode change, AttributionOptions attribution, BakeOptions bake)
-      throws IOException {
-    JsonNode opened =
-        connection
-            .open()
-            .json(
-                attribution
-                    .applyTo(connection.request("POST", "change-requests"))
-                    .param("bake", bake.time)
-                    .json(Map.of("changes", List.of(change))));
-    terminal.result(opened, PlanText.opened(opened.path("number").asLong()));
-    try {
-      var request = connection.request("GET", "change-requests", opened.path("number").asText());
-      JsonNode plan = connection.open().json(request.linearizable());
-      plan.path("warnings").forEach(warning -> terminal.note("Warning: " + warning.asText()));
-    } catch (CliException unreadable) {
-      terminal.note("Its consequences were not checked: " + unreadable.getMessage());
-    }
-    return bake.waits
-        ? new ChangeWait(connection, terminal, null)
-            .withBake(true)
-            .forRequest(opened.path("number").asLong())
-        : 0;
-  }
-
-  private void printWritten(JsonNode written) {
-    terminal.result(
-        written,
-        "%s %s (revision %s)"
-            .formatted(
-                written.path("name").asText(),
-                written.path("result").asText(),
-                written.path("revision")));
   }
 
   private void print(String item, HttpResponse<InputStream> response, boolean endLine)

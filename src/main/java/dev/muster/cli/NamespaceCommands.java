@@ -3,7 +3,6 @@ package dev.muster.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +37,10 @@ record NamespaceCommands(ConnectionOptions connection, Terminal terminal) {
     JsonNode rollout = namespace.path("rollout");
     terminal.result(
         namespace,
-        rollout.isObject() ? rollout.toPrettyString() : name + " has no default rollout.");
+        rollout.isObject()
+            ? rollout.toPrettyString()
+                + (namespace.path("requireCanary").asBoolean() ? "\nThe canary is required." : "")
+            : name + " has no default rollout.");
   }
 
   @Command(description = "Change a namespace's default rollout, bake time and metric check.")
@@ -50,6 +52,11 @@ record NamespaceCommands(ConnectionOptions connection, Terminal terminal) {
           @Nullable String where,
       @Option(names = "--reset", description = "Drop what is not given, instead of keeping it.")
           boolean reset,
+      @Option(
+              names = "--require-canary",
+              negatable = true,
+              description = "Let no write skip the default rollout, unless it has --steps none.")
+          @Nullable Boolean requireCanary,
       @Mixin CheckOptions checks)
       throws IOException {
     ApiClient api = connection.open();
@@ -60,7 +67,11 @@ record NamespaceCommands(ConnectionOptions connection, Terminal terminal) {
             : ApiClient.JSON.createObjectNode().put("steps", "none");
     rollout.setAll(rollout.objectNode().put("steps", steps).put("where", where).removeNulls());
     checks.applyTo(rollout);
-    ApiRequest request = new ApiRequest("PUT", "namespaces", name).json(Map.of("rollout", rollout));
+    ObjectNode settings = rollout.objectNode().set("rollout", rollout);
+    if (requireCanary != null || (reset && current.path("requireCanary").asBoolean())) {
+      settings.put("requireCanary", requireCanary != null && requireCanary);
+    }
+    ApiRequest request = new ApiRequest("PUT", "namespaces", name).json(settings);
     api.json(request.ifMatch(current.path("revision").asLong()));
     show(name);
   }

@@ -95,6 +95,15 @@ final class PlanOptions {
         : exitCode;
   }
 
+  /** Like {@link #run}, but shows the {@link LossNotice} before anything reaches a client. */
+  int runWithNotice(ConnectionOptions connection, Terminal terminal, ApiRequest request)
+      throws IOException {
+    if (!dryRun && !review) {
+      LossNotice.show(connection.open(), terminal, applyTo(request.copy(), true));
+    }
+    return run(connection, terminal, request);
+  }
+
   /** Sends the write of a command that has {@code --review}, which a rejection then suggests. */
   static JsonNode sendReviewable(ApiClient api, ApiRequest request) {
     return ApiClient.json(exchange(api, request));

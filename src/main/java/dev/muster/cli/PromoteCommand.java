@@ -55,7 +55,7 @@ final class PromoteCommand implements Callable<Integer> {
             .applyTo(connection.request("POST", "promote"))
             .param("from", from)
             .json(Map.of("items", picks()));
-    return plan.run(connection, terminal, request);
+    return plan.runWithNotice(connection, terminal, request);
   }
 
   private List<Map<String, ?>> picks() {

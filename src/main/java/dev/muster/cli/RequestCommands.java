@@ -48,6 +48,7 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
             "version",
             "author",
             "message",
+            "bake",
             "at",
             "missed"));
     view.path("request")

@@ -2,6 +2,7 @@ package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -95,10 +96,15 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
       @Mixin WaitOptions wait,
       @Mixin AttributionOptions attribution)
       throws IOException {
+    byte[] content = ConfigCommands.bytes(file, terminal);
+    LossNotice.show(
+        connection,
+        terminal,
+        ApiClient.JSON.createObjectNode().put("item", item).put("contentBase64", content));
     send(
         targeting
             .applyTo(request("PUT", item, attribution))
-            .body(ConfigCommands.read(file, terminal)),
+            .body(BodyPublishers.ofByteArray(content)),
         "Started",
         item);
     return wait.forRollout(connection, terminal, item);

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,6 +25,7 @@ final class Terminal {
   private final PrintStream err;
   private final boolean interactive;
   private final boolean showsOutput;
+  private final Set<String> warned = new HashSet<>();
 
   @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print results as JSON.")
   boolean json;
@@ -44,7 +47,7 @@ final class Terminal {
 
   /** Prints the result as JSON if that was requested, and otherwise the text. */
   void result(JsonNode result, String text) {
-    result.path("warnings").forEach(warning -> note("Warning: " + warning.asText()));
+    result.path("warnings").forEach(warning -> warn(warning.asText()));
     if (json || !text.isEmpty()) {
       out.println(json ? result.toString() : printable(text));
     }
@@ -71,6 +74,18 @@ final class Terminal {
 
   void note(String text) {
     err.println(printable(text));
+  }
+
+  /** Prints a warning once, even if both a plan and its result have it. */
+  void warn(String warning) {
+    if (warned.add(warning)) {
+      note("Warning: " + warning);
+    }
+  }
+
+  /** Returns whether a person is likely to read the notes as they appear. */
+  boolean isAttended() {
+    return interactive && !json;
   }
 
   /** Asks a yes-or-no question. Without a terminal, the answer is no. */
@@ -123,7 +138,7 @@ final class Terminal {
 
   /** Shows a progress bar while the stream is read. The total is negative if it is unknown. */
   InputStream withProgress(String label, long totalBytes, InputStream stream) {
-    return interactive && !json ? new ProgressStream(stream, label, totalBytes, err) : stream;
+    return isAttended() ? new ProgressStream(stream, label, totalBytes, err) : stream;
   }
 
   /** Reports finished steps: in place on a terminal, and otherwise as a line for each tenth. */

@@ -132,6 +132,7 @@ public enum ErrorCode {
   MEMBERSHIP_REJECTED(409, "Membership change rejected"),
   ROLLOUT_UNDER_WAY(409, "Rollout in progress"),
   REVIEW_NEEDED(409, "Review required"),
+  CANARY_NEEDED(409, "Canary required"),
   FROZEN(409, "Namespace frozen"),
   BASE_MOVED(409, "Change request out of date"),
   CHANGE_REQUEST_ENDED(409, "Change request closed"),

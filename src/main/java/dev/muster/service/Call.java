@@ -43,6 +43,7 @@ public final class Call {
   private String declaredAuthor = "";
   private String message = "";
   private boolean skipsBake;
+  private volatile boolean skipsCanary;
   private List<Fence> fences = List.of();
   private UnaryOperator<Address> checkedAs = UnaryOperator.identity();
   private volatile @Nullable ServiceOperation operation;
@@ -141,6 +142,16 @@ public final class Call {
   public Call withoutBake() {
     skipsBake = true;
     return this;
+  }
+
+  /** Declines the canary of the change that this call writes. The audit event records that. */
+  public Call withoutCanary() {
+    skipsCanary = true;
+    return this;
+  }
+
+  public boolean skipsCanary() {
+    return skipsCanary;
   }
 
   /** Makes writes fail unless these locks are still held with the given fencing tokens. */

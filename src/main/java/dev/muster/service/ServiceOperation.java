@@ -173,6 +173,9 @@ public final class ServiceOperation {
       return Uni.createFrom().voidItem();
     }
     Map<String, String> details = new TreeMap<>(call.auditDetails());
+    if (call.skipsCanary()) {
+      details.put("steps", "none");
+    }
     if (outcome == AuditOutcome.REFUSED && error != null) {
       details.put("why", error.detail()); // A denial names permissions, never content.
     }

@@ -56,7 +56,7 @@ class SettingsRestoreTest {
         List.of(
             "Changes the namespace's settings (description: new -> old; " + RULE_CHANGES + ")."),
         run(restore));
-    assertEquals(new ChangeRule(0, List.of()), ChangeRule.of(store.local(), "n"));
+    assertEquals(new ChangeRule(0, List.of(), false), ChangeRule.of(store.local(), "n"));
   }
 
   private List<String> run(SettingsRestore restore) {

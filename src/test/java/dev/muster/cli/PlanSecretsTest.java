@@ -3,6 +3,7 @@ package dev.muster.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
@@ -56,6 +57,18 @@ class PlanSecretsTest extends CliFixture {
         ok("apply", files, "--review", "--json").out() + ok("request", "show", "1", "--json").out();
     assertContains("db2://${password}", output);
     assertFalse(output.contains("hunter"), output);
+  }
+
+  @Test
+  void anAbortedCanaryOfASecretKeepsNoDiff() throws IOException {
+    ok("config", "put", "web.yaml", file("a", "password: hunter2"), "--secret");
+    ok("rollout", "start", "web.yaml", file("a", "password: hunter3"), "--percent", "5");
+    ok("rollout", "abort", "web.yaml");
+    ok("config", "put", "web.yaml", file("a", "password: hunter4"));
+    JsonNode aborted = ok("changes", "--diff", "--json").json().path(1);
+    assertEquals("aborted", aborted.path("outcome").asText());
+    assertEquals("The item is secret.", aborted.at("/items/0/whyNoDiff").asText());
+    assertFalse(aborted.toString().contains("hunter"), aborted::toString);
   }
 
   @Test

@@ -440,12 +440,16 @@ public final class FollowPlan {
 
   private Submission prepare(List<ItemChange> changes, long request) {
 
-    return pipeline.prepare(
-        state,
-        new ChangeSet(target.namespace, changes, target.publication())
-            .withOrigin(Origin.of(target.region == null ? Origin.Kind.BRIDGE : Origin.Kind.REGION))
-            .withReveal(item -> true),
-        new ChangePipeline.Route(ChangePipeline.ReviewMode.AUTO, null, target.author(), request));
+    Submission submission =
+        pipeline.prepare(
+            state,
+            new ChangeSet(target.namespace, changes, target.publication())
+                .withOrigin(
+                    Origin.of(target.region == null ? Origin.Kind.BRIDGE : Origin.Kind.REGION))
+                .withReveal(item -> true),
+            new ChangePipeline.Route(
+                ChangePipeline.ReviewMode.AUTO, null, target.author(), request));
+    return target.region == null ? submission.enforcingCanary() : submission;
   }
 
   /**

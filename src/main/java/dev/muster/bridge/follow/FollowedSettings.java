@@ -62,7 +62,11 @@ record FollowedSettings(Node local, Node other) {
             .sorted(Comparator.comparingLong(ChangeRule.Freeze::fromMillis))
             .limit(ConfigLimits.FREEZES_MAX)
             .toList();
-    var rule = new ChangeRule.Update(Math.max(own.approvals(), primary.approvals()), freezes);
+    var rule =
+        new ChangeRule.Update(
+            Math.max(own.approvals(), primary.approvals()),
+            freezes,
+            own.requiresCanary() || primary.requiresCanary());
     return update((standby, theirs) -> theirs, rule, DefaultRollout.setting(other))
         .applyTo(local.attributes());
   }
@@ -75,7 +79,7 @@ record FollowedSettings(Node local, Node other) {
             Retention.Update.NONE,
             null,
             NamespaceQuota.Update.NONE,
-            new ChangeRule.Update(rule.approvals(), rule.freezes()),
+            new ChangeRule.Update(rule.approvals(), rule.freezes(), rule.requiresCanary()),
             null,
             Objects.requireNonNullElse(DefaultRollout.setting(other), RolloutPlan.NONE))
         .applyTo(local.attributes());

@@ -62,7 +62,8 @@ public final class HarmlessWrites {
             && (isNew || item.contains("+") || content.data().utf8().contains(TextCipher.MARKER)));
   }
 
-  private static boolean isHarmless(Section section) {
+  /** Returns whether a section has only ordinary keys, which select no other layers. */
+  public static boolean isHarmless(Section section) {
     return section.includes().isEmpty()
         && section.properties().keySet().stream()
             .noneMatch(

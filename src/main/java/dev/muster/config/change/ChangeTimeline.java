@@ -180,9 +180,8 @@ public record ChangeTimeline(
 
   private Entry unpublished(long revision, long millis, Outcome outcome, ChangeRecord record) {
     List<String> items = record.items().stream().filter(isListed).toList();
-    var listed =
-        new ChangeRecord(
-            record.origin(), record.publication(), record.request(), items, record.canary());
-    return new Entry(revision, millis, outcome, listed, record.items().size(), new TreeMap<>());
+
+    return new Entry(
+        revision, millis, outcome, record.withItems(items), record.items().size(), new TreeMap<>());
   }
 }

@@ -5,6 +5,7 @@ import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.review.ChangeRule;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.secret.SecretException;
@@ -106,6 +107,8 @@ public final class CurrentItem {
 
   /** Returns whether a new version needs encryption or schema validation, which can be slow. */
   boolean isSlowToPublish() {
-    return !schemas.isEmpty() || isSecret();
+    return !schemas.isEmpty()
+        || isSecret()
+        || (node() == null && ChangeRule.enforcesCanary(state(), namespace()));
   }
 }

@@ -4,6 +4,7 @@ import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.ItemVersion.Validation;
+import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.Histories;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,10 +46,16 @@ public class ItemWriter {
   private final OptimisticWriter edits;
   private final Planner planner;
   private final boolean mayReveal;
+  private final Consumer<Plan> check;
 
   @Inject
   public ItemWriter(ReplicatedStore store, Secrets secrets) {
-    this(store, new OptimisticWriter(store, new WriteQueues()), new Planner(secrets), false);
+    this(
+        store,
+        new OptimisticWriter(store, new WriteQueues()),
+        new Planner(secrets),
+        false,
+        plan -> {});
   }
 
   /** Creates an instance without master keys. */
@@ -56,21 +64,31 @@ public class ItemWriter {
   }
 
   private ItemWriter(
-      ReplicatedStore store, OptimisticWriter edits, Planner planner, boolean mayReveal) {
+      ReplicatedStore store,
+      OptimisticWriter edits,
+      Planner planner,
+      boolean mayReveal,
+      Consumer<Plan> check) {
     this.edits = edits;
     this.store = store;
     this.planner = planner;
     this.mayReveal = mayReveal;
+    this.check = check;
   }
 
   /** Returns a copy that writes through another store, such as one tied to a leader term. */
   public ItemWriter withStore(ReplicatedStore other) {
-    return new ItemWriter(other, edits, planner, mayReveal);
+    return new ItemWriter(other, edits, planner, mayReveal, check);
   }
 
   /** Returns a copy for a caller with the reveal permission; see {@link ChangeSet}. */
   public ItemWriter withRevealPermission() {
-    return new ItemWriter(store, edits, planner, true);
+    return new ItemWriter(store, edits, planner, true, check);
+  }
+
+  /** Returns a copy that passes each valid plan to a check that may throw. */
+  public ItemWriter withCheck(Consumer<Plan> other) {
+    return new ItemWriter(store, edits, planner, mayReveal, other);
   }
 
   /**
@@ -206,15 +224,16 @@ public class ItemWriter {
         ConfigWrites.CHANGE_ATTEMPTS_MAX,
         state -> {
           Preconditions.requireItem(state, namespace, item);
-          return planner.planOne(state, deletion);
+          return planner.planOne(state, deletion, check);
         });
   }
 
   /** Deletes an item's superseded releases, or the whole history of a deleted item. */
   public CompletableFuture<WriteResult> purgeHistory(
       String namespace, String item, Precondition precondition) {
-    return ConfigWrites.run(
+    return ConfigWrites.runOnWorker(
         store,
+        ConfigWrites.ATTEMPTS_MAX,
         state -> {
           Preconditions.requireNamespace(state, namespace);
           Path path = Releases.path(namespace, item);
@@ -226,8 +245,9 @@ public class ItemWriter {
               precondition, "item '" + item + "'", Configs.find(state, namespace, item));
           // The guard fails if this node has not applied the newest release yet.
           return PlannedWrite.deletion(
-              List.of(new Guard.Unchanged(path, history.stat().subtreeRevision())),
-              Histories.purge(state, path, history));
+                  List.of(new Guard.Unchanged(path, history.stat().subtreeRevision())),
+                  Histories.purge(state, path, history))
+              .with(List.of(), ChangeRecord.purgeDiffs(state, namespace, item));
         });
   }
 
@@ -243,7 +263,7 @@ public class ItemWriter {
             ConfigWrites.runAsync(
                 store,
                 ConfigWrites.CHANGE_ATTEMPTS_MAX,
-                state -> planner.planOne(state, changeSet));
+                state -> planner.planOne(state, changeSet, check));
     // Of concurrent edits of the content only one succeeds, so this node's edits take turns.
     return edit.dependsOnContent()
         ? edits.enqueue(Configs.path(namespace, item), write)

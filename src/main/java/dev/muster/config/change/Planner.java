@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +68,7 @@ public final class Planner {
   }
 
   /** Plans the write of a change set with one item, on a worker only if the edit is slow. */
-  CompletableFuture<PlannedWrite> planOne(State state, ChangeSet changeSet) {
+  CompletableFuture<PlannedWrite> planOne(State state, ChangeSet changeSet, Consumer<Plan> check) {
     Preconditions.requireNamespace(state, changeSet.namespace());
     ItemChange change = changeSet.changes().get(0);
     CurrentItem current = new CurrentItem(state, changeSet, secrets, change.item());
@@ -78,11 +79,13 @@ public final class Planner {
           List<Blocker> problems =
               Blocker.from(change.item(), () -> steps.add(step(current, change)));
           Plan plan = new Plan(this, state, changeSet, steps, problems);
-          return plan.toWrite().withResult(done -> plan.steps().get(0).result(done));
+          PlannedWrite write = plan.toWrite();
+          check.accept(plan);
+          return write.withResult(done -> plan.steps().get(0).result(done));
         });
   }
 
-  /** Returns whether publishing an item needs a schema check or encryption, and so a worker. */
+  /** Returns whether publishing an item needs a worker, as for a schema check or encryption. */
   public boolean isSlowToPublish(State state, String namespace, String item) {
     ChangeSet none = new ChangeSet(namespace, List.of(), Publication.ANONYMOUS);
     return new CurrentItem(state, none, secrets, item).isSlowToPublish();

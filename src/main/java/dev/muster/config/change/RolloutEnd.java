@@ -77,8 +77,11 @@ public final class RolloutEnd {
   static List<Change> record(State state, ChangeRollout rollout, End end, String cause) {
     String namespace = rollout.namespace();
     ChangeRequest request = request(state, rollout);
-    List<Change> changes =
-        new ArrayList<>(describe(state, rollout, end, cause).put(state, namespace));
+    ChangeRecord record = describe(state, rollout, end, cause);
+    if (!record.hasReleases()) {
+      record = record.withDiffs(CanaryDiffs.toKeep(state, rollout));
+    }
+    List<Change> changes = new ArrayList<>(record.put(state, namespace));
     if (request != null) {
       Outcome outcome =
           switch (end) {

@@ -1,5 +1,6 @@
 package dev.muster.config.history;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.JsonRecords;
 import dev.muster.config.item.Publication;
@@ -13,6 +14,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -20,20 +22,22 @@ import org.pcollections.TreePMap;
 /**
  * What a change's releases do not tell: its commits and request, or why its canary ended. The
  * transaction that publishes or aborts a change stores this as {@code
- * /muster/changes/{namespace}/c{number}}, and it never changes. A direct write needs none, because
- * each release has the kind and size of its change. The {@link HistoryReaper} deletes a record with
- * the last of its releases.
+ * /muster/changes/{namespace}/c{number}}, and only a purge changes it. A direct write needs none,
+ * because each release has the kind and size of its change. The {@link HistoryReaper} deletes a
+ * record with the last of its releases.
  *
  * @param request the number of its change request, or 0
  * @param items the first {@link #ITEMS_MAX} items
  * @param canary null if the change was published to all clients at once
+ * @param diffs what an aborted or replaced canary has tried, by item; null if that is not kept
  */
 public record ChangeRecord(
     Origin origin,
     Publication publication,
     long request,
     List<String> items,
-    @Nullable Canary canary) {
+    @Nullable Canary canary,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, ItemDiff> diffs) {
   public static final Path ALL = Path.of("/muster/changes");
 
   /** As many as a rollout can have. */
@@ -68,6 +72,44 @@ public record ChangeRecord(
     REPLACED
   }
 
+  public ChangeRecord(
+      Origin origin,
+      Publication publication,
+      long request,
+      List<String> items,
+      @Nullable Canary canary) {
+    this(origin, publication, request, items, canary, null);
+  }
+
+  public ChangeRecord withItems(List<String> other) {
+    return new ChangeRecord(origin, publication, request, other, canary, diffs);
+  }
+
+  public ChangeRecord withDiffs(@Nullable Map<String, ItemDiff> other) {
+    return new ChangeRecord(origin, publication, request, items, canary, other);
+  }
+
+  /** Returns what an aborted or replaced canary has tried in an item. */
+  public ItemDiff diff(String item) {
+    return diffs == null
+        ? ItemDiff.missing(ItemDiff.Gap.NOT_RETAINED)
+        : diffs.getOrDefault(item, ItemDiff.missing(ItemDiff.Gap.TOO_LARGE));
+  }
+
+  /** Returns the changes that drop the diffs of every record that quotes an item. */
+  public static List<Change> purgeDiffs(State state, String namespace, String item) {
+    List<Change> changes = new ArrayList<>();
+    for (var entry : state.tree().children(path(namespace)).entrySet()) {
+      ChangeRecord record = hasReleases(entry.getValue()) ? null : read(entry.getValue());
+      if (record != null && record.diff(item).unified() != null) {
+        changes.add(
+            new Change.SetData(
+                path(namespace).child(entry.getKey()), JsonRecords.encode(record.withDiffs(null))));
+      }
+    }
+    return changes;
+  }
+
   public static Path path(String namespace) {
     return ALL.child(namespace);
   }
@@ -90,7 +132,7 @@ public record ChangeRecord(
         listed.add(item);
       }
     }
-    Bytes data = JsonRecords.encode(new ChangeRecord(origin, publication, request, listed, canary));
+    Bytes data = JsonRecords.encode(withItems(listed));
     if (!state.settings().has(Feature.CHANGE_RECORDS) || !hasRoom(state, data.length())) {
       return List.of();
     }

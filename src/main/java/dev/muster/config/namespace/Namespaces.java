@@ -19,6 +19,7 @@ import dev.muster.config.change.ConfigWrites;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.change.Preconditions;
+import dev.muster.config.change.request.RequiredCanary;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.LostHistories;
 import dev.muster.config.history.Releases;
@@ -188,6 +189,9 @@ public class Namespaces {
             existing == null ? withAppNamedLayers(TreePMap.empty(), true) : existing.attributes());
     Preconditions.check(precondition, "the namespace '" + name + "'", existing);
     DefaultRollout.requireSupported(state, update.rollout);
+    if (update.rollout != null || update.rule.requiresCanary() != null) {
+      RequiredCanary.validateSetting(state, attributes);
+    }
     if (existing == null) {
       Node leftoverHistory = state.tree().find(Releases.path(name));
       if (leftoverHistory != null) {

@@ -435,6 +435,16 @@ public record ChangeRequest(
     return versionAttributes(version + 1, all, publication, origin);
   }
 
+  /**
+   * Returns the rollout that an item starts. The request's {@code bake=0s} overrides its bake time.
+   */
+  public @Nullable RolloutPlan planOf(Item item) {
+    RolloutPlan plan = item.plan();
+    return plan != null && publication().skipsBake()
+        ? plan.withChecks(plan.checks().withoutBake())
+        : plan;
+  }
+
   public PSortedMap<String, String> approved(String user, long millis) {
     return node.attributes().plus(APPROVAL + user, Long.toString(millis));
   }

@@ -5,6 +5,7 @@ import dev.muster.config.DisplayText;
 import dev.muster.config.RejectedWriteException;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.label.SharedLabel;
+import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
@@ -28,12 +29,16 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
- * A namespace's review policy: its required approvals and freeze windows, stored as attributes of
- * its node. {@link #enforce} checks every transaction, based on the paths that it changes.
+ * A namespace's review policy: its required approvals, required canary and freeze windows, stored
+ * as attributes of its node. {@link #enforce} checks every transaction, based on the paths that it
+ * changes.
  *
  * @param approvals how many a {@link ChangeRequest} needs; 0 allows direct publishing
+ * @param requiresCanary whether a change must take the default rollout unless it declines it. The
+ *     paths of a transaction cannot tell, so {@code RequiredCanary} checks the plans
  */
-public record ChangeRule(int approvals, List<Freeze> freezes) {
+public record ChangeRule(int approvals, List<Freeze> freezes, boolean requiresCanary) {
+  private static final String REQUIRE_CANARY = "require-canary";
   private static final String APPROVALS = "approvals";
   private static final String FREEZE = "freeze.";
 
@@ -73,8 +78,15 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
   }
 
   /** An update of the rule. Null fields keep their value. */
-  public record Update(@Nullable Integer approvals, @Nullable List<Freeze> freezes) {
+  public record Update(
+      @Nullable Integer approvals,
+      @Nullable List<Freeze> freezes,
+      @Nullable Boolean requiresCanary) {
     public static final Update NONE = new Update(null, null);
+
+    public Update(@Nullable Integer approvals, @Nullable List<Freeze> freezes) {
+      this(approvals, freezes, null);
+    }
 
     public Update {
       if (approvals != null) {
@@ -98,6 +110,9 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
       if (count != null && !count.equals("0")) {
         all = all.plus(APPROVALS, count);
       }
+      if (requiresCanary == null ? before.containsKey(REQUIRE_CANARY) : requiresCanary) {
+        all = all.plus(REQUIRE_CANARY, "true");
+      }
       List<Freeze> windows = freezes == null ? freezesIn(before) : freezes;
       for (int i = 0; i < windows.size(); i++) {
         all = all.plus(FREEZE + (char) ('a' + i), windows.get(i).encode());
@@ -107,20 +122,31 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
   }
 
   public static ChangeRule of(Node namespace) {
-    PSortedMap<String, String> attributes = namespace.attributes();
+    return of(namespace.attributes());
+  }
+
+  public static ChangeRule of(PSortedMap<String, String> attributes) {
     return new ChangeRule(
-        Integer.parseInt(attributes.getOrDefault(APPROVALS, "0")), freezesIn(attributes));
+        Integer.parseInt(attributes.getOrDefault(APPROVALS, "0")),
+        freezesIn(attributes),
+        attributes.containsKey(REQUIRE_CANARY));
   }
 
   /** Reads a namespace's rule. One that is missing or still being created has no restrictions. */
   public static ChangeRule of(State state, String namespace) {
     Node node = NamespaceNodes.find(state, namespace);
-    return node == null ? new ChangeRule(0, List.of()) : of(node);
+    return node == null ? new ChangeRule(0, List.of(), false) : of(node);
+  }
+
+  /** Returns whether a namespace has a default canary and requires it. */
+  public static boolean enforcesCanary(State state, String namespace) {
+    return of(state, namespace).requiresCanary && DefaultRollout.of(state, namespace) != null;
   }
 
   /** Returns whether a namespace's attribute is part of its rule. */
   public static boolean isRuleAttribute(String name) {
     return name.equals(APPROVALS)
+        || name.equals(REQUIRE_CANARY)
         || name.startsWith(FREEZE)
         || name.equals(StandbyNodes.SUPERSEDED);
   }

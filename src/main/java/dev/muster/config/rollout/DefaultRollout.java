@@ -38,7 +38,8 @@ public final class DefaultRollout {
     return namespace == null ? null : read(namespace.attributes());
   }
 
-  private static @Nullable RolloutPlan read(PSortedMap<String, String> attributes) {
+  /** Returns the setting among a namespace's attributes, or null. */
+  public static @Nullable RolloutPlan read(PSortedMap<String, String> attributes) {
     PSortedMap<String, String> own = TreePMap.empty();
     for (Map.Entry<String, String> attribute : attributes.entrySet()) {
       if (attribute.getKey().startsWith(PREFIX)) {

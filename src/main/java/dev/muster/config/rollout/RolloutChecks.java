@@ -9,6 +9,7 @@ import dev.muster.store.core.Limits;
 import dev.muster.store.core.State;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * What a rollout asks of its canaries, apart from their reports and their health. Immutable.
@@ -58,6 +59,11 @@ public record RolloutChecks(
               option + " needs all members of the cluster to be upgraded.")
           .toException();
     }
+  }
+
+  /** Returns these checks with {@code bake=0s}. */
+  public RolloutChecks withoutBake() {
+    return of(addTo(TreePMap.empty()).plus(BAKE, "0"));
   }
 
   /** Returns the setting {@code retest}, or null for its default. */

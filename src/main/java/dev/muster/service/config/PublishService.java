@@ -2,6 +2,7 @@ package dev.muster.service.config;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.request.RequiredCanary;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
@@ -104,22 +105,16 @@ public class PublishService {
         key,
         false,
         () ->
-            call.fenced(configs, configs::withStore)
+            fenced(call)
                 .setMetadata(
                     key.namespace(), key.name(), metadata, call.publication(), precondition));
   }
 
   public Uni<Versioned<Deleted>> delete(Call call, ItemKey key, Precondition precondition) {
     Supplier<CompletionStage<WriteResult>> delete =
-        () ->
-            call.fenced(configs, configs::withStore)
-                .delete(key.namespace(), key.name(), call.publication(), precondition);
+        () -> fenced(call).delete(key.namespace(), key.name(), call.publication(), precondition);
     return call.perform(Action.CONFIG_DELETE, key.address())
-        .run(
-            () ->
-                Uni.createFrom()
-                    .completionStage(delete)
-                    .flatMap(result -> warnings.deleted(call, key, result)));
+        .run(() -> warnings.delete(call, key, delete));
   }
 
   private Uni<Versioned<ItemWritten>> write(
@@ -128,17 +123,17 @@ public class PublishService {
       ItemKey key,
       boolean patch,
       Supplier<CompletionStage<WriteResult>> write) {
-    return call.perform(action, key.address())
-        .run(
-            () ->
-                Uni.createFrom()
-                    .completionStage(write)
-                    .flatMap(result -> warnings.written(call, key, result, patch)));
+    return call.perform(action, key.address()).run(() -> warnings.publish(call, key, write, patch));
+  }
+
+  private ItemWriter fenced(Call call) {
+    ItemWriter fenced = call.fenced(configs, configs::withStore);
+    return call.skipsCanary() ? fenced : fenced.withCheck(RequiredCanary::checkDirectWrite);
   }
 
   /** Returns a writer that checks the call's fences and discloses only what the caller may see. */
   private ItemWriter writer(Call call, ItemKey key) {
-    ItemWriter fenced = call.fenced(configs, configs::withStore);
+    ItemWriter fenced = fenced(call);
     return SecretAccess.tryReveal(call, key) ? fenced.withRevealPermission() : fenced;
   }
 }

@@ -6,6 +6,7 @@ import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.application.HarmlessWrites;
+import dev.muster.config.application.process.LostKeys;
 import dev.muster.config.change.PastStates;
 import dev.muster.config.change.Plan;
 import dev.muster.config.effective.EffectiveConfigs;
@@ -15,6 +16,7 @@ import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
@@ -40,7 +42,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,14 +68,33 @@ public class PublishWarnings {
     this.cipher = cipher;
   }
 
-  public Uni<Versioned<ItemWritten>> written(Call call, ItemKey key, WriteResult writeResult) {
-    return written(call, key, writeResult, false, gitWarning(key, false));
+  /** A finished write of one item, and the state from before it. */
+  private record Write(Call call, ItemKey key, State before, WriteResult result) {}
+
+  private Uni<Write> run(Call call, ItemKey key, Supplier<CompletionStage<WriteResult>> write) {
+    State before = store.local();
+    return Uni.createFrom()
+        .completionStage(write)
+        .map(result -> new Write(call, key, before, result));
   }
 
-  public Uni<Versioned<ItemWritten>> rolledBack(Call call, ItemKey key, WriteResult writeResult) {
-    WriteResult.Written result = WriteResults.written(writeResult);
+  /** Runs a write to an item's rollout, and returns its result with the warnings. */
+  public Uni<Versioned<ItemWritten>> rollOut(
+      Call call, ItemKey key, Supplier<CompletionStage<WriteResult>> write) {
+    return run(call, key, write).flatMap(done -> written(done, false, gitWarning(key, false)));
+  }
+
+  /** Runs the rollback of an item, and returns its result with the warnings. */
+  public Uni<Versioned<ItemWritten>> rollBack(
+      Call call, ItemKey key, Supplier<CompletionStage<WriteResult>> write) {
+    return run(call, key, write).flatMap(this::rolledBack);
+  }
+
+  private Uni<Versioned<ItemWritten>> rolledBack(Write write) {
+    ItemKey key = write.key;
+    WriteResult.Written result = WriteResults.written(write.result);
     if (result.effect() == WriteResult.Effect.UNCHANGED) {
-      return written(call, key, writeResult, false, gitWarning(key, true));
+      return written(write, false, gitWarning(key, true));
     }
     State state = store.local();
     long revision = result.stat().modifiedRevision();
@@ -80,9 +103,9 @@ public class PublishWarnings {
             () ->
                 SourceWarnings.ofMix(
                     PastStates.mixedBy(state, key.namespace(), key.name(), revision),
-                    new VisibleApplications(call, state, key.namespace())))
+                    new VisibleApplications(write.call, state, key.namespace())))
         .map(mixed -> concat(gitWarning(key, true), mixed))
-        .flatMap(notes -> written(call, key, writeResult, false, notes));
+        .flatMap(notes -> written(write, false, notes));
   }
 
   /** Promoting the canary of a commit is no departure from Git. */
@@ -96,20 +119,30 @@ public class PublishWarnings {
     return latest != null && latest.kind().isSource() ? List.of() : warning;
   }
 
-  Uni<Versioned<ItemWritten>> written(
-      Call call, ItemKey key, WriteResult writeResult, boolean patch) {
-    boolean isUnchanged =
-        WriteResults.written(writeResult).effect() == WriteResult.Effect.UNCHANGED;
-    return written(
-        call, key, writeResult, patch, isUnchanged ? gitWarning(key, false) : directWarnings(key));
+  /** Runs a direct write, and returns its result with the warnings. */
+  Uni<Versioned<ItemWritten>> publish(
+      Call call, ItemKey key, Supplier<CompletionStage<WriteResult>> write, boolean patch) {
+    return run(call, key, write)
+        .flatMap(
+            done -> {
+              boolean isUnchanged =
+                  WriteResults.written(done.result).effect() == WriteResult.Effect.UNCHANGED;
+              return written(
+                  done, patch, isUnchanged ? gitWarning(key, false) : directWarnings(call, key));
+            });
   }
 
-  private List<String> directWarnings(ItemKey key) {
+  private List<String> directWarnings(Call call, ItemKey key) {
     String skipped =
         "This write went to all clients at once, without the namespace's default canary. To take"
-            + " the canary, use 'muster rollout start ITEM FILE', or open a change request with --review.";
-    boolean hasCanary = DefaultRollout.of(store.local(), key.namespace()) != null;
-    return concat(gitWarning(key, false), hasCanary ? List.of(skipped) : List.of());
+            + " the canary, use 'muster rollout start ITEM FILE', or open a change request with --review."
+            + " 'muster namespace set --require-canary' makes that the rule.";
+    State state = store.local();
+    boolean isOversight =
+        DefaultRollout.of(state, key.namespace()) != null
+            && !call.skipsCanary()
+            && !ChangeRule.enforcesCanary(state, key.namespace());
+    return concat(gitWarning(key, false), isOversight ? List.of(skipped) : List.of());
   }
 
   private static List<String> standbyWarning(State state, String namespace) {
@@ -119,12 +152,11 @@ public class PublishWarnings {
     return StandbyNodes.isStandby(state, namespace) ? List.of(warning) : List.of();
   }
 
-  private Uni<Versioned<ItemWritten>> written(
-      Call call, ItemKey key, WriteResult writeResult, boolean patch, List<String> notes) {
-    WriteResult.Written written = WriteResults.written(writeResult);
+  private Uni<Versioned<ItemWritten>> written(Write write, boolean patch, List<String> notes) {
+    ItemKey key = write.key;
+    WriteResult.Written written = WriteResults.written(write.result);
     return withWarnings(
-        call,
-        key,
+        write,
         written.effect() == WriteResult.Effect.CREATED,
         notes,
         warnings ->
@@ -140,26 +172,31 @@ public class PublishWarnings {
                     warnings)));
   }
 
-  public Uni<Versioned<Deleted>> deleted(Call call, ItemKey key, WriteResult writeResult) {
-    long revision = WriteResults.deleted(writeResult, key.name()).revision();
+  /** Runs the deletion of an item, and returns its result with the warnings. */
+  Uni<Versioned<Deleted>> delete(
+      Call call, ItemKey key, Supplier<CompletionStage<WriteResult>> write) {
+    return run(call, key, write).flatMap(this::deleted);
+  }
+
+  private Uni<Versioned<Deleted>> deleted(Write write) {
+    ItemKey key = write.key;
+    long revision = WriteResults.deleted(write.result, key.name()).revision();
     return withWarnings(
-        call,
-        key,
+        write,
         false,
-        directWarnings(key),
+        directWarnings(write.call, key),
         warnings -> Versioned.at(revision, new Deleted(key.name(), revision, "deleted", warnings)));
   }
 
   private <T> Uni<T> withWarnings(
-      Call call,
-      ItemKey key,
-      boolean isNew,
-      List<String> notes,
-      Function<@Nullable List<String>, T> result) {
+      Write write, boolean isNew, List<String> notes, Function<@Nullable List<String>, T> result) {
+    Call call = write.call;
+    ItemKey key = write.key;
     State state = store.local();
     Set<String> items = Set.of(key.name());
     boolean needed =
         !HarmlessWrites.isHarmless(state, key.namespace(), key.name())
+            || LostKeys.arePossible(write.before, state, key.namespace(), key.name())
             || (call.caller().identity() != Identity.ANYONE
                 && HarmlessWrites.mayNeedGrant(state, key.namespace(), key.name(), isNew));
     Map<String, Content> contents = contents(state, key.namespace(), items);
@@ -168,7 +205,8 @@ public class PublishWarnings {
     return Workers.run(
         needed || ParseExecutor.isLarge(bytes),
         () -> {
-          List<String> broken = needed ? ofWritten(call, state, key.namespace(), items) : List.of();
+          List<String> broken =
+              needed ? ofWritten(call, write.before, state, key.namespace(), items) : List.of();
           List<String> warnings = concat(notes, concat(broken, ofContents(contents)));
           return result.apply(warnings.isEmpty() ? null : warnings);
         });
@@ -184,22 +222,38 @@ public class PublishWarnings {
     Set<String> items = plan.steps().stream().map(Plan.Step::item).collect(Collectors.toSet());
     boolean isOwnEdit = !edits.isEmpty() && !plan.changeSet().origin().kind().isSource();
     return concat(
-        describe(call, analysis, plan.state(), namespace, edits),
+        concat(
+            LossWarnings.of(call, plan.state(), namespace, edits),
+            describe(call, analysis, plan.state(), namespace, edits)),
         concat(
             ofContents(contents(analysis.after(), namespace, items)),
             isOwnEdit ? standbyWarning(plan.state(), namespace) : List.of()));
   }
 
   /** Returns what written items, or their canaries, do to applications. Call it on a worker. */
-  public List<String> ofWritten(Call call, State state, String namespace, Set<String> items) {
+  public List<String> ofWritten(
+      Call call, State before, State state, String namespace, Set<String> items) {
     List<Preview.Edit> written = items.stream().map(item -> new Preview.Edit(item, null)).toList();
     return AnalysisPermits.tryRun(
             CHECK_WAIT_MAX,
             () -> {
               var analysis = ChangeAnalysis.ofWritten(state, namespace, items);
-              return describe(call, analysis, state, namespace, written);
+              Map<String, Content> contents = contents(state, namespace, items);
+              List<Preview.Edit> edits =
+                  items.stream()
+                      .filter(item -> !isHalted(state, namespace, item))
+                      .map(item -> new Preview.Edit(item, contents.get(item)))
+                      .toList();
+              return concat(
+                  LossWarnings.of(call, before, namespace, edits),
+                  describe(call, analysis, state, namespace, written));
             })
         .orElse(List.of(UNCHECKED));
+  }
+
+  private static boolean isHalted(State state, String namespace, String item) {
+    Rollout rollout = Rollouts.find(state, namespace, item);
+    return rollout != null && rollout.isHalted();
   }
 
   /** Parses contents, keyed by item name, and returns the warnings that each causes alone. */
@@ -252,7 +306,7 @@ public class PublishWarnings {
   }
 
   private static List<String> concat(List<String> first, List<String> second) {
-    return Stream.concat(first.stream(), second.stream()).toList();
+    return Stream.concat(first.stream(), second.stream()).distinct().toList();
   }
 
   private List<String> describe(
@@ -270,7 +324,7 @@ public class PublishWarnings {
         analysis.failures(secrets).stream().map(at -> describe(call, at)).distinct().toList();
     List<String> lockouts =
         Lockouts.of(before, namespace, analysis, edits, secrets)
-            .warnings(new VisibleApplications(call, before, namespace)::includes);
+            .warnings(new VisibleApplications(call, before, namespace)::includesCredentials);
     return concat(
         analysis.isComplete() ? failures : concat(failures, List.of(ChangeAnalysis.INCOMPLETE)),
         concat(lockouts, analysis.encodingWarnings()));

@@ -38,6 +38,15 @@ public final class VisibleApplications {
   }
 
   public boolean includes(String name) {
+    return includesCredentials(name)
+        || call.isAllowed(Verb.READ, Addresses.service(namespace, name));
+  }
+
+  /**
+   * Returns whether the caller may learn an application's credentials and the grants that they
+   * lack. That takes one of its own items, because every consumer may read its service.
+   */
+  public boolean includesCredentials(String name) {
     if (index == null || name.equals(LayerName.DEFAULTS)) {
       return true;
     }
@@ -47,8 +56,7 @@ public final class VisibleApplications {
         known == null
             ? Stream.of(".yml", ".yaml", ".properties", ".json").map(name::concat).toList()
             : known.items();
-    return items.stream().anyMatch(this::includesItem)
-        || call.isAllowed(Verb.READ, Addresses.service(namespace, name));
+    return items.stream().anyMatch(this::includesItem);
   }
 
   public boolean includesItem(String item) {

@@ -177,6 +177,9 @@ public class NamespaceService {
       facts.put(
           "rollout", rollout.steps() + (rollout.bake() == null ? "" : " bake=" + rollout.bake()));
     }
+    if (reviewPolicy.requiresCanary() != null) {
+      facts.put("requireCanary", reviewPolicy.requiresCanary().toString());
+    }
     if (reviewPolicy.approvals() != null) {
       facts.put("approvals", reviewPolicy.approvals().toString());
     }

@@ -110,4 +110,9 @@ public enum ProblemKind {
   public static String text(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
+
+  /** Returns whether the detail names an application's credential or the grants that it lacks. */
+  boolean namesCredential() {
+    return this == APPLICATION_DENIED || this == CLIENT_CERTIFICATE_EXPIRING;
+  }
 }

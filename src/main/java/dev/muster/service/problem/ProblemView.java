@@ -91,12 +91,17 @@ public record ProblemView(Call call, State state) {
   private boolean isVisible(Finding at) {
     return seesAll(at.kind().scope, at.namespace())
         || switch (at.kind().scope) {
-          case APPLICATION, TOKEN -> applications(at).findAny().isPresent();
+          case APPLICATION -> applications(at).findAny().isPresent();
+          case TOKEN -> seesCredentials(at);
           case ITEM -> items(at).findAny().isPresent();
           case REQUEST -> items(at).count() == at.items().size();
           case SERVICE -> reads(Addresses.service(at.namespace(), at.subject()));
           default -> false;
         };
+  }
+
+  private boolean seesCredentials(Finding at) {
+    return applications(at).anyMatch(name -> visibleIn(at).includesCredentials(name));
   }
 
   private boolean reads(Address address) {
@@ -123,6 +128,10 @@ public record ProblemView(Call call, State state) {
     String detail = DisplayText.oneLine(at.detail(), DETAIL_CHARS_MAX);
     if (at.kind().scope == Scope.ITEM) {
       detail = visibleIn(at).redact(detail);
+    } else if (at.kind().namesCredential()
+        && !seesAll(at.kind().scope, at.namespace())
+        && !seesCredentials(at)) {
+      detail = "(details need read permission on its files)";
     }
     var fields =
         Map.of(

@@ -10,6 +10,7 @@ import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.change.Planner;
+import dev.muster.config.change.request.RequiredCanary;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
@@ -114,6 +115,7 @@ final class KeyWrites {
     try {
       PlannedWrite write = plan.toWrite().with(guards, changes);
       Command.Transact command = write.toCommand(state);
+      RequiredCanary.check(plan);
       Limits.check(command);
       return new WriteDecision.Submit<>(command, write.whenFull(), toResult);
     } catch (RejectedWriteException rejected) {

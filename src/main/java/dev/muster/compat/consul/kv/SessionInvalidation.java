@@ -138,6 +138,7 @@ final class SessionInvalidation {
     // The end of a session has no caller who could be allowed to abort the rollout of other items.
     ChangeRollout rollout = ChangeRollout.find(state, namespace, key.id().name());
     return ChangeRule.rejection(state, namespace) == null
+        && !ChangeRule.enforcesCanary(state, namespace)
         && (rollout == null || rollout.items().size() == 1)
         && Rollouts.findBlocker(state, namespace, key.id().name()) == null;
   }

@@ -54,7 +54,7 @@ final class RequestContents {
   static ChangeSet changeSet(String namespace, ChangeRequest request) {
     List<ItemChange> changes = new ArrayList<>();
     for (Item item : request.items()) {
-      RolloutPlan plan = item.plan();
+      RolloutPlan plan = request.planOf(item);
       changes.add(
           new ItemChange(item.name(), new RequestedEdit(item))
               .withCanary(plan == null ? null : plan.withApprovals(request.approvals().size())));

@@ -38,6 +38,7 @@ public final class Submission {
   private final Plan changes;
 
   private @Nullable List<Blocker> blockers;
+  private List<Blocker> missingCanary = List.of();
 
   /**
    * What a submission wrote.
@@ -89,7 +90,13 @@ public final class Submission {
     if (blockers == null) {
       blockers = findBlockers();
     }
-    return blockers;
+    return Stream.concat(blockers.stream(), missingCanary.stream()).toList();
+  }
+
+  /** Lets the namespace's {@link RequiredCanary} block this submission, and returns it. */
+  public Submission enforcingCanary() {
+    missingCanary = Blocker.from(null, () -> RequiredCanary.check(changes));
+    return this;
   }
 
   private List<Blocker> findBlockers() {
@@ -137,6 +144,7 @@ public final class Submission {
    */
   public CompletableFuture<Outcome> run(LongFunction<List<Change>> alongside) {
     if (opensRequest()) {
+      Blocker.throwFirst(missingCanary);
       return submit(changes, true, planned -> planRequest(planned, alongside))
           .thenApply(
               result -> {

@@ -15,9 +15,9 @@ import dev.muster.protocol.http.MediaTypes;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
+import dev.muster.protocol.rest.binding.DirectWriteParams;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
-import dev.muster.protocol.rest.binding.PublicationParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.RequestBinder;
 import dev.muster.protocol.rest.binding.StreamParams;
@@ -203,7 +203,7 @@ public class ConfigItemResource {
   public Uni<Versioned<ItemWritten>> put(
       @BeanParam ItemPath path,
       @BeanParam MetadataParams metadata,
-      @BeanParam PublicationParams publication) {
+      @BeanParam DirectWriteParams publication) {
     Call call = publication.call();
     ItemKey key = path.key();
     MetadataChange change = metadata.change();
@@ -230,7 +230,7 @@ public class ConfigItemResource {
   public Uni<Versioned<ItemWritten>> patch(
       @BeanParam ItemPath path,
       @BeanParam DocumentParam document,
-      @BeanParam PublicationParams publication) {
+      @BeanParam DirectWriteParams publication) {
     Call call = publication.call();
     ItemKey key = path.key();
     Precondition precondition = precondition();
@@ -244,7 +244,7 @@ public class ConfigItemResource {
   @Performs(Action.CONFIG_DELETE)
   @Accepts({ApiHeader.IF_MATCH, ApiHeader.FENCE})
   public Uni<Versioned<Deleted>> delete(
-      @BeanParam ItemPath path, @BeanParam PublicationParams publication) {
+      @BeanParam ItemPath path, @BeanParam DirectWriteParams publication) {
     return publisher.delete(publication.call(), path.key(), precondition());
   }
 }

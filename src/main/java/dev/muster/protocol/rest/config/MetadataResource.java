@@ -9,9 +9,9 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
+import dev.muster.protocol.rest.binding.DirectWriteParams;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
-import dev.muster.protocol.rest.binding.PublicationParams;
 import dev.muster.service.Action;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ConfigService;
@@ -84,7 +84,7 @@ public class MetadataResource {
   @Performs(Action.METADATA_PUT)
   @Accepts({ApiHeader.IF_MATCH, ApiHeader.FENCE})
   public Uni<Versioned<ItemWritten>> put(
-      @BeanParam ItemPath path, @BeanParam PublicationParams publication, MetadataBody body) {
+      @BeanParam ItemPath path, @BeanParam DirectWriteParams publication, MetadataBody body) {
     return publisher.setMetadata(publication.call(), path.key(), body.metadata(), precondition());
   }
 }

@@ -13,8 +13,8 @@ import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.MediaTypes;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
+import dev.muster.protocol.rest.binding.DirectWriteParams;
 import dev.muster.protocol.rest.binding.Performs;
-import dev.muster.protocol.rest.binding.PublicationParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
@@ -103,7 +103,7 @@ public class PropertiesResource {
       @BeanParam ItemPath path,
       @BeanParam KeyParam property,
       @BeanParam DocumentParam document,
-      @BeanParam PublicationParams publication) {
+      @BeanParam DirectWriteParams publication) {
     Call call = publication.call();
     ItemKey key = path.key();
     String name = property.name();
@@ -129,7 +129,7 @@ public class PropertiesResource {
       @BeanParam ItemPath path,
       @BeanParam KeyParam property,
       @BeanParam DocumentParam document,
-      @BeanParam PublicationParams publication) {
+      @BeanParam DirectWriteParams publication) {
     return publisher.removeProperty(
         publication.call(), path.key(), property.name(), document.selectedLine(), precondition());
   }

@@ -28,7 +28,8 @@ public record NamespaceBody(
     @Schema(minimum = "0", maximum = "" + ConfigLimits.APPROVALS_MAX) @Nullable Integer approvals,
     @Schema(maxItems = ConfigLimits.FREEZES_MAX) @Nullable List<@Nullable Freeze> freezes,
     @Nullable Boolean appNamedLayers,
-    @Nullable PlannedRollout rollout) {
+    @Nullable PlannedRollout rollout,
+    @Nullable Boolean requireCanary) {
 
   /** Retention settings. {@code days} is a JSON node to distinguish null from omitted. */
   public record HistoryBody(
@@ -54,7 +55,8 @@ public record NamespaceBody(
         new NamespaceQuota.Update(itemsMax, bytesMax),
         new ChangeRule.Update(
             approvals,
-            freezes == null ? null : freezes.stream().map(NamespaceBody::freeze).toList()),
+            freezes == null ? null : freezes.stream().map(NamespaceBody::freeze).toList(),
+            requireCanary),
         appNamedLayers,
         rollout == null ? null : rollout.toDefault("rollout"));
   }

@@ -58,7 +58,8 @@ public class ApplicationService {
       List<String> profiles,
       List<String> items,
       ProcessCounts counts,
-      List<String> rollouts) {}
+      List<String> rollouts,
+      boolean halted) {}
 
   public record ApplicationList(
       List<Application> applications,
@@ -77,6 +78,7 @@ public class ApplicationService {
       List<String> absentFiles,
       ProcessCounts counts,
       List<String> rollouts,
+      boolean halted,
       List<ApplicationProcess> processes,
       boolean truncated,
       long revision,

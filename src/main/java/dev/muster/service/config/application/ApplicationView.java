@@ -22,10 +22,12 @@ import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +50,9 @@ final class ApplicationView {
    */
   private final Map<String, List<String>> rollouts = new HashMap<>();
 
+  /** The applications that a halted rollout affects. */
+  private final Set<String> halted = new HashSet<>();
+
   ApplicationView(
       Call call, State state, String namespace, EffectiveConfigs configs, long nowMillis) {
     this.denials = new Denials(state, namespace, configs, nowMillis);
@@ -66,6 +71,9 @@ final class ApplicationView {
     for (String name : PlanReaders.of(state, rollout)) {
       List<String> named = rollouts.computeIfAbsent(name, first -> new ArrayList<>());
       visible.stream().findFirst().ifPresent(named::add);
+      if (rollout.first().isHalted()) {
+        halted.add(name);
+      }
     }
   }
 
@@ -103,7 +111,8 @@ final class ApplicationView {
         profiles(application, visible),
         visibleItems(application.items()),
         ProcessCounts.of(visible),
-        rollouts.getOrDefault(application.name(), List.of()));
+        rollouts.getOrDefault(application.name(), List.of()),
+        halted.contains(application.name()));
   }
 
   /** Returns null if there is no such application, or if the caller may not see it. */
@@ -124,6 +133,7 @@ final class ApplicationView {
         visibleItems(application.absentFiles()),
         ProcessCounts.of(visible),
         rollouts.getOrDefault(name, List.of()),
+        halted.contains(name),
         visible.stream()
             .sorted(Comparator.comparing(ProcessStatus::status).reversed())
             .limit(ProcessLimits.LISTED_MAX)

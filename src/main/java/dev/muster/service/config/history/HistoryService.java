@@ -161,13 +161,14 @@ public class HistoryService {
         .run(
             () -> {
               ItemWriter fenced = call.fenced(writer, writer::withStore);
-              var write =
-                  (SecretAccess.tryReveal(call, key) ? fenced.withRevealPermission() : fenced)
-                      .rollback(
-                          key.namespace(), key.name(), release, call.publication(), precondition);
-              return Uni.createFrom()
-                  .completionStage(write)
-                  .flatMap(result -> warnings.rolledBack(call, key, result));
+              ItemWriter allowed =
+                  SecretAccess.tryReveal(call, key) ? fenced.withRevealPermission() : fenced;
+              return warnings.rollBack(
+                  call,
+                  key,
+                  () ->
+                      allowed.rollback(
+                          key.namespace(), key.name(), release, call.publication(), precondition));
             });
   }
 

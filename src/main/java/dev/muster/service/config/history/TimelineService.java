@@ -3,18 +3,20 @@ package dev.muster.service.config.history;
 import dev.muster.config.ListPage;
 import dev.muster.config.application.Application;
 import dev.muster.config.application.ApplicationIndex;
+import dev.muster.config.change.CanaryDiffs;
 import dev.muster.config.change.ChangeTimeline;
 import dev.muster.config.change.ChangeTimeline.Entry;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.history.ItemDiff;
+import dev.muster.config.history.ItemDiff.Gap;
 import dev.muster.config.history.Origin;
 import dev.muster.config.history.Point;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
-import dev.muster.config.item.ContentDiff;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
@@ -87,7 +89,11 @@ public class TimelineService {
 
   /** One item of a change. The diff of a secret is never returned. */
   public record TimelineItem(
-      String name, @Nullable String action, @Nullable Long release, @Nullable String unified) {}
+      String name,
+      @Nullable String action,
+      @Nullable Long release,
+      @Nullable String unified,
+      @Nullable String whyNoDiff) {}
 
   public Uni<Versioned<TimelinePage>> list(
       Call call,
@@ -122,14 +128,15 @@ public class TimelineService {
     private final String namespace;
     private final Visibility visibility;
     private final VisibleApplications applications;
-    private int diffCharsLeft;
+    private final boolean showsDiffs;
+    private int diffCharsLeft = RequestLimits.TRANSFER_DIFF_CHARS_MAX;
 
     PageBuilder(Call call, State state, String namespace, Visibility visibility, boolean diff) {
       this.state = state;
       this.namespace = namespace;
       this.visibility = visibility;
       this.applications = new VisibleApplications(call, state, namespace);
-      this.diffCharsLeft = diff ? RequestLimits.TRANSFER_DIFF_CHARS_MAX : 0;
+      this.showsDiffs = diff;
     }
 
     TimelinePage build(TimelineFilter filter, Cursor cursor) {
@@ -237,48 +244,52 @@ public class TimelineService {
 
     private TimelineItem describe(Entry entry, String item) {
       Release release = entry.releases().get(item);
+      ItemDiff diff = showsDiffs ? shownDiff(entry, item) : new ItemDiff(null, null);
+      Gap gap = diff.gap();
+      return new TimelineItem(
+          item,
+          release == null ? null : release.action().text(),
+          release == null ? null : release.number(),
+          diff.unified(),
+          gap == null ? null : gap.sentence);
+    }
+
+    private ItemDiff shownDiff(Entry entry, String item) {
+      if (Releases.wasSecret(state, namespace, item)) {
+        return ItemDiff.missing(Gap.SECRET);
+      }
+      if (diffCharsLeft > 0) {
+        ItemDiff diff = diff(entry, item);
+        diffCharsLeft -= diff.chars();
+        if (diffCharsLeft >= 0) {
+          return diff;
+        }
+      }
+      return ItemDiff.missing(Gap.PAGE_FULL);
+    }
+
+    private ItemDiff diff(Entry entry, String item) {
+      Release release = entry.releases().get(item);
       if (release != null) {
         Release previous = Releases.find(state, namespace, item, release.number() - 1);
-        boolean isKnown = previous != null || release.number() == 1;
-        return new TimelineItem(
-            item,
-            release.action().text(),
-            release.number(),
-            isKnown ? diff(item, content(previous), content(release)) : null);
+        return previous != null || release.number() == 1
+            ? ItemDiff.between(item, content(previous), content(release))
+            : ItemDiff.missing(Gap.NOT_RETAINED);
       }
       // An ended canary can share the revision of its entry with the canary that replaced it.
       ChangeRecord.Canary own = entry.record().canary();
       Rollout canary = Rollouts.find(state, namespace, item);
-      return new TimelineItem(
-          item,
-          null,
-          null,
-          canary == null || own == null || canary.revision() != own.revision()
-              ? null
-              : diff(
-                  item,
-                  content(Configs.find(state, namespace, item)),
-                  content(Configs.asItem(canary.content()))));
-    }
-
-    private @Nullable String diff(String item, @Nullable Content before, @Nullable Content after) {
-      if (diffCharsLeft <= 0
-          || Releases.wasSecret(state, namespace, item)
-          || Stream.of(before, after)
-              .anyMatch(content -> content != null && content.isEncrypted())) {
-        return null;
+      if (canary != null && own != null && canary.revision() == own.revision()) {
+        return CanaryDiffs.of(state, namespace, canary);
       }
-      String diff = ContentDiff.unified(item, before, item, after);
-      diffCharsLeft -= diff == null ? 0 : diff.length();
-      return diffCharsLeft < 0 ? null : diff;
+      Node current = Configs.find(state, namespace, item);
+      return current != null && Content.of(current).isEncrypted()
+          ? ItemDiff.missing(Gap.SECRET)
+          : entry.record().diff(item);
     }
 
     private static @Nullable Content content(@Nullable Release release) {
       return release == null || release.isDeletion() ? null : release.itemContent();
-    }
-
-    private static @Nullable Content content(@Nullable Node item) {
-      return item == null ? null : Content.of(item);
     }
   }
 }

@@ -168,6 +168,7 @@ public class ChangeRequestService {
   /** Publishes all items atomically. A namespace administrator can force this during a freeze. */
   public Uni<Versioned<RequestWritten>> publish(Call call, RequestRef ref, boolean force) {
     Action action = force ? Action.CHANGE_REQUEST_FORCE_PUBLISH : Action.CHANGE_REQUEST_PUBLISH;
+    State before = store.local();
     Address address = force ? Addresses.namespace(ref.namespace) : Addresses.configs(ref.namespace);
     return call.perform(action, address)
         .submit(
@@ -177,14 +178,14 @@ public class ChangeRequestService {
               return requests.publish(ref.namespace, ref.number, publisher(call, ref), override);
             },
             writeResult -> written(ref.namespace, writeResult))
-        .flatMap(result -> Workers.offload(() -> result.map(at -> withWarnings(call, at))));
+        .flatMap(result -> Workers.offload(() -> result.map(at -> withWarnings(call, before, at))));
   }
 
-  private RequestWritten withWarnings(Call call, RequestWritten at) {
+  private RequestWritten withWarnings(Call call, State before, RequestWritten at) {
     State state = store.local();
     ChangeRequest request = ChangeRequest.find(state, at.namespace, at.number);
     List<String> items = request == null ? List.of() : request.itemNames().toList();
-    List<String> found = warnings.ofWritten(call, state, at.namespace, Set.copyOf(items));
+    List<String> found = warnings.ofWritten(call, before, state, at.namespace, Set.copyOf(items));
     return new RequestWritten(at.namespace, at.number, at.revision, found.isEmpty() ? null : found);
   }
 
@@ -276,6 +277,11 @@ public class ChangeRequestService {
   private List<Proposal> authorize(Call call, String namespace, List<Proposal> changes) {
     // An item without a plan joins the rollout of the others, or else the namespace's default.
     boolean namesPlan = changes.stream().anyMatch(change -> change.plan() != null);
+    if (namesPlan
+        && changes.stream()
+            .noneMatch(change -> change.plan() != null && change.plan().hasSteps())) {
+      call.withoutCanary();
+    }
     RolloutPlan fallback = namesPlan ? null : DefaultRollout.of(store.local(), namespace);
     return changes.stream()
         .map(change -> authorize(call, namespace, change))

@@ -18,6 +18,7 @@ public record RequestSummary(
     List<String> makers,
     String author,
     String message,
+    @Nullable String bake,
     List<String> items,
     int itemCount,
     List<Approval> approvals,
@@ -45,6 +46,7 @@ public record RequestSummary(
         List.copyOf(request.editors()),
         request.publication().author(),
         request.publication().message(),
+        request.publication().skipsBake() ? "0s" : null,
         request.itemNames().limit(ITEMS_MAX).toList(),
         request.node().children().size(),
         request.approvals().entrySet().stream()

@@ -9,6 +9,7 @@ import dev.muster.config.item.ContentDiff;
 import dev.muster.config.item.MetadataDiff;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.service.Payload;
 import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.service.config.schema.ValidationError;
@@ -61,6 +62,7 @@ public record RequestedItem(
         content == null
             ? List.of()
             : MetadataDiff.between(current, content, item.rebased(state, namespace).metadata());
+    RolloutPlan plan = request.planOf(item);
     return new RequestedItem(
         item.name(),
         item.isDeletion(),
@@ -73,7 +75,7 @@ public record RequestedItem(
         content == null ? null : item.metadata().labels(),
         current == null ? List.of() : changedFields(metadata),
         metadata,
-        item.plan() == null ? null : PlannedRollout.of(item.plan()),
+        plan == null ? null : PlannedRollout.of(plan),
         item.origin() == 0 ? null : item.origin(),
         item.base(),
         open && item.isOutdated(state, namespace),

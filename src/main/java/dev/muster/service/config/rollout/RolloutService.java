@@ -278,10 +278,7 @@ public class RolloutService {
             : Uni.createFrom().item(List.of());
     return call.perform(action, key.address())
         .run(
-            () ->
-                watchers
-                    .flatMap(names -> Uni.createFrom().completionStage(write.apply(names)))
-                    .flatMap(result -> warnings.written(call, key, result)));
+            () -> watchers.flatMap(names -> warnings.rollOut(call, key, () -> write.apply(names))));
   }
 
   private static List<String> shuffledNames(SubscriptionListing<ListenerStatus> watchers) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param diff whether the result includes content diffs
  * @param canary the rollout for changed contents; null to publish to all clients at once
  * @param allowsDefault whether the namespace's default rollout applies if there is no canary
+ * @param skipsCanary whether the caller has declined the canary, even a required one
  * @param skipsBake whether the change declines the bake time
  * @param seenRevision the revision of the dry run that the caller has approved, or null
  */
@@ -21,11 +22,12 @@ public record ChangeOptions(
     ReviewMode review,
     @Nullable RolloutPlan canary,
     boolean allowsDefault,
+    boolean skipsCanary,
     boolean skipsBake,
     @Nullable Long seenRevision) {
   public ChangeOptions(
       boolean dryRun, boolean diff, ReviewMode review, @Nullable RolloutPlan canary) {
-    this(dryRun, diff, review, canary, false, false, null);
+    this(dryRun, diff, review, canary, false, false, false, null);
   }
 
   /** Publishes directly. */
@@ -37,11 +39,13 @@ public record ChangeOptions(
    */
   public ChangeOptions withDefaultRollout(State state, String namespace) {
     var plan = allowsDefault && canary == null ? DefaultRollout.of(state, namespace) : canary;
-    return new ChangeOptions(dryRun, diff, review, plan, allowsDefault, skipsBake, seenRevision);
+    return new ChangeOptions(
+        dryRun, diff, review, plan, allowsDefault, skipsCanary, skipsBake, seenRevision);
   }
 
   public ChangeOptions withSeenRevision(long revision) {
-    return new ChangeOptions(dryRun, diff, review, canary, allowsDefault, skipsBake, revision);
+    return new ChangeOptions(
+        dryRun, diff, review, canary, allowsDefault, skipsCanary, skipsBake, revision);
   }
 
   /** Returns whether only the default rollout keeps these changes from being published at once. */

@@ -90,7 +90,13 @@ public class ChangeService {
             options.allowsDefault(),
             ReviewIdentity.of(call),
             0);
-    return call.fenced(pipeline, pipeline::withStore).prepare(state, changeSet, route);
+    Submission submission =
+        call.fenced(pipeline, pipeline::withStore).prepare(state, changeSet, route);
+    if (options.skipsCanary()) {
+      call.withoutCanary();
+      return submission;
+    }
+    return submission.enforcingCanary();
   }
 
   /**

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestProfile(TokensOnly.class)
 class ProblemsTest extends AccessFixture {
   private static final String PROBLEMS = "/api/v1/problems";
-  private static final String INCLUDE = "muster.include: db.yml";
+  private static final String INCLUDE = "a: 1\nmuster.include: db.yml";
   private static final String REGISTER = "read,register services/till";
 
   /** Also the name of the application's role and token. */
@@ -79,6 +79,7 @@ class ProblemsTest extends AccessFixture {
       })
   void aLockoutIsNamedByThePlanTheWriteAndTheList(
       String target, String text, String verb, String item) {
+    put(admin, "configs/till.yml", ""); // The write under test then loses no key.
     String grant = "'%s' lacks %s:/namespaces/%1$s/configs/%s".formatted(namespace, verb, item);
     var change =
         Map.of(
@@ -133,6 +134,36 @@ class ProblemsTest extends AccessFixture {
         .then()
         .body("total", equalTo(0))
         .body("checks.complete", not(hasItem(true)));
+  }
+
+  @Test
+  void aConsumerOfTheServiceLearnsNoCredentialAndNoItem() {
+    String consumer = tokenWithGrant("read", "/namespaces/" + namespace + "/services/till");
+    String expiring = uniqueName("expiring");
+    read(createToken(
+                "{\"name\":\"%s\",\"roles\":[\"%s\"],\"expiresInSeconds\":3600}"
+                    .formatted(expiring, namespace))
+            .path("token"))
+        .statusCode(200);
+    Await.until("the token is recorded", () -> kinds(till).contains("token-expiring"));
+    put(admin, "configs/till.yml", INCLUDE);
+
+    assertEquals(List.of("application-denied"), kinds(consumer));
+    as(consumer)
+        .get(PROBLEMS)
+        .then()
+        .body(not(containsString(expiring)))
+        .body(not(containsString("db.yml")));
+    as(admin).delete(ACCESS + "/tokens/" + expiring).then().statusCode(200);
+  }
+
+  @Test
+  void aPublisherThatMayNotReadLearnsNoLostKey() {
+    String publisher = tokenWithGrant("publish", "/namespaces/" + namespace + "/configs/till.yml");
+    put(publisher, "configs/till.yml", "b: 1")
+        .body("warnings", contains(containsString("not named here")));
+    put(till, "configs/till.yml", "c: 1")
+        .body("warnings", contains(containsString("lose the key b")));
   }
 
   @Test

@@ -62,7 +62,14 @@ public record ChangeParams(
     RolloutPlan canary = canary();
     boolean allowsDefault = steps == null && !"never".equals(review);
     return new ChangeOptions(
-        dryRun, diff, mode, canary, allowsDefault, checks.toUpdate().onlySkipsBake(), null);
+        dryRun,
+        diff,
+        mode,
+        canary,
+        allowsDefault,
+        PlannedRollout.NO_STEPS.equals(steps),
+        checks.toUpdate().onlySkipsBake(),
+        null);
   }
 
   private @Nullable RolloutPlan canary() {

@@ -1,0 +1,56 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.service.config.LossWarnings;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Tells a person at a terminal which keys running applications are about to lose, in time to
+ * cancel. It pauses instead of asking, because standard input may be the content, and a script must
+ * not hang.
+ */
+final class LossNotice {
+  private static final int PAUSE_SECONDS = 5;
+
+  private LossNotice() {}
+
+  /** Shows the notice for one item, given as an entry of a change request. */
+  static void show(ConnectionOptions connection, Terminal terminal, JsonNode change)
+      throws IOException {
+    ApiRequest dryRun = connection.request("POST", "change-requests").param("dryRun", true);
+    show(connection.open(), terminal, dryRun.json(Map.of("changes", List.of(change))));
+  }
+
+  /** Sends the dry run of a write, and pauses if it loses keys. Does nothing without a terminal. */
+  static void show(ApiClient api, Terminal terminal, ApiRequest dryRun) {
+    if (!terminal.isAttended()) {
+      return;
+    }
+    List<String> losses;
+    try {
+      losses =
+          api.json(dryRun)
+              .path("warnings")
+              .valueStream()
+              .map(JsonNode::asText)
+              .filter(warning -> warning.startsWith(LossWarnings.PREFIX))
+              .toList();
+    } catch (CliException refused) {
+      return; // The write reports its own errors and losses, and needs fewer permissions.
+    }
+    if (losses.isEmpty()) {
+      return;
+    }
+    losses.forEach(terminal::warn);
+    terminal.note("Continuing in " + PAUSE_SECONDS + " s. Press Ctrl+C to cancel.");
+    try {
+      TimeUnit.SECONDS.sleep(PAUSE_SECONDS);
+    } catch (InterruptedException cancelled) {
+      Thread.currentThread().interrupt();
+      throw new CliException("Cancelled. Nothing was written.");
+    }
+  }
+}

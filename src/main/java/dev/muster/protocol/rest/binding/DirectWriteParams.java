@@ -1,0 +1,25 @@
+package dev.muster.protocol.rest.binding;
+
+import dev.muster.service.Call;
+import jakarta.ws.rs.BeanParam;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.Nullable;
+
+/** The parameters of a write that publishes one item to all clients at once. */
+public record DirectWriteParams(
+    @BeanParam PublicationParams publication,
+    @Parameter(
+            description =
+                "`none` publishes even if the namespace requires a canary, as does `bake=0s`. The audit log records it")
+        @RestQuery
+        @Schema(enumeration = "none")
+        @Nullable String steps) {
+
+  /** A write without a bake time, such as a kill switch, must not wait for a canary either. */
+  public Call call() {
+    Call call = publication.call();
+    return steps == null && publication.bake() == null ? call : call.withoutCanary();
+  }
+}

@@ -1,0 +1,227 @@
+package dev.muster.cli;
+
+import static io.restassured.RestAssured.given;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.cluster.Await;
+import dev.muster.config.application.process.ProcessRecord;
+import dev.muster.store.replicated.ReplicatedStore;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.response.Response;
+import jakarta.inject.Inject;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests lost keys, required canaries, and what is left of an aborted change. */
+@QuarkusTest
+class WriteSafeguardsTest extends CliFixture {
+  private static final String TILL = "url: /pay\npool: 2\nhosts: [a, b]\n";
+  private static final String LOSE = "Running processes of 'till' with profile prod lose ";
+
+  @Inject ReplicatedStore store;
+
+  @BeforeEach
+  void startTheApplication() {
+    attached = new Terminal.Attached(false, false);
+    put("application.yml", "pool: 1");
+    put("till.yml", TILL);
+    put("till-dev.yml", "debug: true");
+    start("till@1", "/effective/till?profile=prod");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "till.yml | {ulr: /pay, hosts: [a]} | the key url.",
+        "till.yml | '' | the keys hosts[0], url.",
+        "till.yml | {url: /other, hosts: [b]} |",
+        "application.yml | '' |",
+        "till-dev.yml | '' |"
+      })
+  void aPlanAndAWriteNameOnlyWhatARunningProfileLoses(String item, String text, String lost) {
+    List<String> expected = lost == null ? List.of() : List.of(LOSE + lost);
+    assertEquals(
+        expected, warnings(propose("?dryRun=true", Map.of("item", item, "content", text))));
+    assertEquals(expected, warnings(put(item, text)));
+  }
+
+  @Test
+  void aCanaryAndADeletionNameTheKeys() throws IOException {
+    assertContains(
+        LOSE,
+        ok("rollout", "start", "till.yml", file("a", "b: 1"), "--percent", "5", "--json").err());
+    ok("rollout", "abort", "till.yml");
+    assertEquals(List.of(), warnings(given().delete(api("/configs/application.yml"))));
+    assertEquals(
+        List.of(LOSE + "the keys hosts[0], pool, url."),
+        warnings(given().delete(api("/configs/till.yml"))));
+  }
+
+  @Test
+  void theReadersOfSingleItemsLoseKeysOrEverything() {
+    put("rules.json", "{\"a\": 1}");
+    put("site.txt", "hello");
+    start("one", "/configs/rules.json");
+    start("two", "/configs/site.txt");
+    assertEquals(List.of("Running processes lose the key a."), warnings(put("rules.json", "{}")));
+    assertEquals(List.of(), warnings(put("site.txt", "bye")));
+    assertEquals(List.of("Running processes lose all of site.txt."), warnings(put("site.txt", "")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "config put till.yml DIR/till.yml",
+        "config delete till.yml",
+        "apply DIR",
+        "rollout start till.yml DIR/till.yml --percent 5"
+      })
+  void aTerminalNamesTheKeysInTimeToCancel(String line) throws Exception {
+    attached = new Terminal.Attached(false, true);
+    file("till.yml", "");
+    var err = new ByteArrayOutputStream();
+    var command =
+        new Thread(
+            () ->
+                run(
+                    new ByteArrayOutputStream(),
+                    err,
+                    line.replace("DIR", directory.toString()).split(" ")));
+    command.start();
+    Await.until("the pause", () -> err.toString(UTF_8).contains("Ctrl+C"));
+    command.interrupt();
+    command.join();
+    assertContains(LOSE, err.toString(UTF_8));
+    assertEquals(TILL, published());
+  }
+
+  @Test
+  void aRequiredCanaryRefusesDirectWritesAndTheCliTakesIt() throws IOException {
+    requireCanary();
+    for (Response refused :
+        List.of(
+            put("till.yml", "a: 1"),
+            put("till-prod.yml", "a: 1"),
+            given().delete(api("/configs/till.yml")),
+            given().delete(api("/properties/till.yml?key=url")),
+            given()
+                .contentType("application/json")
+                .body("[{\"key\": \"till.yml\", \"value\": \"YTogMQ==\"}]")
+                .post(api("/import?review=never")))) {
+      assertEquals("canary-needed", refused.path("code"), refused::asString);
+    }
+    assertEquals(
+        409, given().body("a: 1").put("/ns/" + namespace + "/v1/kv/till.yml").statusCode());
+    assertContains(
+        "is rolling out", ok("config", "put", "till.yml", file("a", TILL + "b: 1")).out());
+    assertContains("10:5m,100", ok("rollout", "status", "till.yml").out());
+    assertEquals(TILL, published());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--steps=none", "--bake=0s"})
+  void aKillSwitchAndItsRollbackGoAtOnce(String option) throws IOException {
+    requireCanary();
+    ok("config", "put", "till.yml", file("a", TILL + "b: 1"), option);
+    assertEquals(TILL + "b: 1", published());
+    assertContains(
+        "\"steps\":\"none\"",
+        given()
+            .get("/api/v1/audit?subject=namespaces/" + namespace + "/configs/till.yml")
+            .asString());
+    ok("config", "rollback", "till.yml", "1");
+    assertEquals(TILL, published());
+  }
+
+  @Test
+  void whatNoProcessGetsNeedsNoCanary() {
+    requireCanary();
+    assertEquals(201, put("gate.yml", "a: 1").statusCode());
+    assertEquals(200, put("till.yml", TILL).statusCode());
+    assertEquals(200, put("till.yml?owner=ann", TILL).statusCode());
+  }
+
+  @Test
+  void theSettingNeedsStepsAndStaysUntilItIsTurnedOff() {
+    exits(1, "namespace", "set", namespace, "--require-canary");
+    requireCanary();
+    exits(1, "namespace", "set", namespace, "--steps", "none");
+    ok("namespace", "set", namespace, "--bake", "1m");
+    assertEquals(409, put("till.yml", "a: 1").statusCode());
+    ok("namespace", "set", namespace, "--no-require-canary");
+    assertEquals(200, put("till.yml", "a: 1").statusCode());
+  }
+
+  @Test
+  void reviewersSeeThatARequestHasNoBakeTime() {
+    var rollout = Map.of("steps", "10:5m,100", "bake", "1h");
+    propose("?bake=0s", Map.of("item", "till.yml", "content", "a: 1", "rollout", rollout));
+    Response request = given().get(api("/change-requests/1"));
+    assertEquals("0s", request.path("request.bake"));
+    assertEquals("0s", request.path("changes[0].rollout.bake"));
+  }
+
+  @Test
+  void aHaltIsNamedAndAnAbortKeepsItsDiffUntilAPurge() throws IOException {
+    ok("rollout", "start", "till.yml", file("a", TILL + "tried: 1\n"), "--percent", "5");
+    given().post(api("/rollouts/till.yml?state=halted")).then().statusCode(200);
+    assertContains("status: halted", exits(3, "app", "status", "till").out());
+    assertEquals("rolling-out", given().get(api("/applications/till")).path("status"));
+    ok("rollout", "abort", "till.yml");
+    assertContains("+tried: 1", ok("changes", "--diff", "--limit", "1").out());
+
+    given().delete(api("/history/till.yml")).then().statusCode(200);
+    assertContains("no longer retained", ok("changes", "--diff", "--limit", "1").out());
+  }
+
+  @Test
+  void aLargeAbortedChangeSaysWhyItHasNoDiff() throws IOException {
+    ok("rollout", "start", "till.yml", file("a", "a: " + "x".repeat(10_000)), "--percent", "5");
+    ok("rollout", "abort", "till.yml");
+    assertContains("too large", ok("changes", "--diff", "--limit", "1").out());
+  }
+
+  private void start(String client, String target) {
+    given().header("Muster-Client", client).get(api(target)).then().statusCode(200);
+    Await.until(
+        "the process is recorded",
+        () -> ProcessRecord.nodesOf(store.local(), namespace, client).findAny().isPresent());
+  }
+
+  private void requireCanary() {
+    ok("namespace", "set", namespace, "--steps", "10:5m,100", "--require-canary");
+  }
+
+  private String published() {
+    return ok("config", "get", "till.yml").out();
+  }
+
+  private Response put(String target, String text) {
+    return given()
+        .contentType("application/octet-stream")
+        .body(text.getBytes(UTF_8))
+        .put(api("/configs/" + target));
+  }
+
+  private Response propose(String query, Map<String, Object> change) {
+    return given()
+        .contentType("application/json")
+        .body(Map.of("changes", List.of(change)))
+        .post(api("/change-requests" + query));
+  }
+
+  private static List<String> warnings(Response response) {
+    assertEquals(200, response.statusCode(), response::asString);
+    return Objects.requireNonNullElse(response.path("warnings"), List.of());
+  }
+}
