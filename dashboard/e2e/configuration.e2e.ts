@@ -6,5 +6,6 @@ TestEnvironment.share({
   keyboard: () => import("./keyboard.suite"),
   changes: () => import("./changes.suite"),
   applications: () => import("./applications.suite"),
+  traffic: () => import("./traffic.suite"),
   sources: () => import("./sources.suite"),
 });

@@ -9,7 +9,7 @@ const POLL_MILLIS = 15_000;
 
 /** Returns the status to show. The API's is `rolling-out` also after a halt. */
 export function statusOf({ status, halted }: Pick<ApplicationSummary, "status" | "halted">) {
-return halted && status === "rolling-out" ? "halted" : status;
+  return halted && status === "rolling-out" ? "halted" : status;
 }
 
 /** The query of a namespace's applications with their statuses. */
@@ -18,8 +18,11 @@ export function applicationsQuery(namespace: string) {
     queryKey: ["applications", "list", namespace],
     queryFn: ({ signal }) =>
       get("namespaces/{namespace}/applications", { path: { namespace }, signal }),
-    select: (list) => ({...list, applications: list.applications.map((each) => ({ ...each, status: statusOf(each) }))}),
-refetchInterval: pollEvery(POLL_MILLIS),
+    select: (list) => ({
+      ...list,
+      applications: list.applications.map((each) => ({ ...each, status: statusOf(each) })),
+    }),
+    refetchInterval: pollEvery(POLL_MILLIS),
     meta: {
       watches: ["/config", "/muster/namespaces", "/muster/rollouts", "/muster/rejections"].map(
         (branch) => `${branch}/${namespace}`,

@@ -36,7 +36,7 @@ export function useApprovals(namespace: string): number {
 
 /** Whether the namespace refuses a write that would skip its default canary. */
 export function useRequiresCanary(namespace: string): boolean {
-return useNamespaces().data?.find(({ name }) => name === namespace)?.requireCanary ?? false;
+  return useNamespaces().data?.find(({ name }) => name === namespace)?.requireCanary ?? false;
 }
 
 /** Returns the canary that a namespace's changes get by default, if it has one. */

@@ -11,14 +11,16 @@ import { UrlTabs } from "../ui/UrlTabs";
 import { useRouteName } from "../ui/useRouteName";
 import { useApplication } from "./api";
 import "./applications.css";
+import { LatestVerdict } from "./LatestVerdict";
 import { ProcessesTab } from "./ProcessesTab";
 import { Rejection } from "./Rejection";
 import { Rollouts } from "./Rollouts";
 import { TeamAccess } from "./TeamAccess";
 import { TimelineTab } from "./TimelineTab";
+import { Traffic } from "./traffic/Traffic";
 import { ValuesTab } from "./values/ValuesTab";
 
-/** One application: its status and rollouts, its values, its processes and its timeline. */
+/** One application: its status, rollouts and requests, its values, its processes and its timeline. */
 export function ApplicationPage() {
   const { namespace = "" } = useParams();
   const name = useRouteName("ns/:namespace/applications");
@@ -53,6 +55,8 @@ export function ApplicationPage() {
           <div className="application-page" key={`${namespace}/${name}`}>
             {application && <Rejection namespace={namespace} application={application} />}
             {application && <Rollouts namespace={namespace} application={application} />}
+            {application && <Traffic namespace={namespace} app={name} />}
+            {application && <LatestVerdict namespace={namespace} app={name} />}
             <UrlTabs
               label="Application"
               tabs={[

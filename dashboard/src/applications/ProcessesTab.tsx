@@ -9,7 +9,8 @@ import { EmptyHelp } from "../ui/EmptyHelp";
 import { Software } from "../ui/Software";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { ConfigStatus } from "../ui/ConfigStatus";
-import { keyOf, nameOf, type Application, type Process } from "./api";
+import { keyOf, nameOf, useTraffic, type Application, type Process } from "./api";
+import { FAILED, LATENCY, RATE, textOf, type Figures } from "./traffic/measures";
 import { UnusedKeys } from "./UnusedKeys";
 
 interface Props {
@@ -24,6 +25,8 @@ interface Row {
   readonly instance?: Instance;
   /** Whether other instances have the same client, and so the same status. */
   readonly isShared: boolean;
+  /** Its requests of about the last minute. */
+  readonly figures: Figures | undefined;
 }
 
 /** The application's processes, with the software version and configuration that each runs. */
@@ -60,11 +63,14 @@ function ProcessTable({
   instances,
 }: Props & { instances: readonly Instance[] }) {
   const { processes, counts } = application;
+  const counted = useTraffic(namespace, application.name).data?.processes ?? [];
+  const figures = new Map(counted.map((each) => [each.client, each.figures]));
   const byId = new Map(instances.map((instance) => [instance.id, instance]));
   const clientCounts = new Map<string | undefined, number>();
   for (const { client } of processes) clientCounts.set(client, (clientCounts.get(client) ?? 0) + 1);
   const rows: Row[] = processes.map((process) => ({
     name: nameOf(process),
+    figures: figures.get(process.client ?? ""),
     process,
     instance: process.service === application.name ? byId.get(process.instance ?? "") : undefined,
     isShared: process.client !== undefined && (clientCounts.get(process.client) ?? 0) > 1,
@@ -90,7 +96,7 @@ function ProcessTable({
         <VirtualTable
           label="Processes"
           rows={rows}
-          columns={columnsOf(namespace)}
+          columns={columnsOf(namespace, figures.size > 0)}
           keyOf={({ process }) => keyOf(process)}
         />
       )}
@@ -110,7 +116,27 @@ function ProcessTable({
   );
 }
 
-function columnsOf(namespace: string): Column<Row>[] {
+const REQUESTS: Column<Row> = {
+  name: "Requests",
+  width: "minmax(6.5rem, 1.2fr)",
+  cell: ({ figures }) =>
+    figures &&
+    (figures.requests === 0 ? (
+      "none"
+    ) : (
+      <div
+        className="application-cell"
+        title={`${figures.serverErrors} server errors and ${figures.clientErrors} client errors in ${figures.requests} requests`}
+      >
+        <div>{textOf(FAILED, figures)} failed</div>
+        <small>
+          {textOf(RATE, figures)} · {textOf(LATENCY, figures)}
+        </small>
+      </div>
+    )),
+};
+
+function columnsOf(namespace: string, hasFigures: boolean): Column<Row>[] {
   return [
     {
       name: "Process",
@@ -138,7 +164,13 @@ function columnsOf(namespace: string): Column<Row>[] {
           </span>
         ),
     },
-    { name: "Version", width: "minmax(5rem, 0.6fr)", cell: ({ instance }) => instance?.version },
+    ...(hasFigures ? [REQUESTS] : []),
+    {
+      name: "Version",
+      wideOnly: hasFigures,
+      width: "minmax(5rem, 0.6fr)",
+      cell: ({ instance }) => instance?.version,
+    },
     {
       name: "Profiles",
       width: "minmax(5rem, 0.7fr)",

@@ -1,5 +1,5 @@
 import { Button, Label } from "@patternfly/react-core";
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { Link } from "react-router";
 import { resourceIn, usePermissions } from "../api/permissions";
 import { itemAddress, requestAddress } from "../ui/addresses";
@@ -12,6 +12,7 @@ import { PlanDialog } from "../ui/plan/PlanDialog";
 import { RollBackChangeDialog } from "../ui/plan/RollBackChangeDialog";
 import { UnifiedDiff } from "../ui/plan/UnifiedDiff";
 import { RelativeTime } from "../ui/time";
+import { useUrlState } from "../ui/useUrlState";
 import { subjectOf, useTimeline, type Application, type Change } from "./api";
 import { BakeNote } from "./BakeNote";
 
@@ -33,6 +34,7 @@ const isShared = (application: Application, item: string) =>
   !application.items.includes(item) && !item.startsWith(`${application.name}/`);
 const timeOf = ({ at }: Change) => TIME.format(new Date(at));
 const isPublished = ({ outcome }: Change) => /published|rolled-back/.test(outcome);
+const scrollTo = (entry: HTMLElement | null) => entry?.scrollIntoView({ block: "nearest" });
 const stands = (change: Change) => isPublished(change) && change.outcome !== "rolled-back";
 
 /** The changes of the application's own and shared files, each with its diff and the way back. */
@@ -44,6 +46,12 @@ export function TimelineTab({
   application: Application;
 }) {
   const query = useTimeline(namespace, application.name);
+  const selected = Number(useUrlState("change")[0]);
+  const oldest = query.data?.pages.at(-1)?.changes.at(-1)?.revision ?? 0;
+  const { hasNextPage, fetchNextPage } = query;
+  useEffect(() => {
+    if (selected > 0 && selected < oldest && hasNextPage) void fetchNextPage();
+  }, [selected, oldest, hasNextPage, fetchNextPage]);
   const [dialog, setDialog] = useState<{ kind: Rollback; change: Change }>();
   const close = () => setDialog(undefined);
   const { can, canWithin } = usePermissions();
@@ -97,7 +105,10 @@ export function TimelineTab({
             {changes.length === 0 && <p className="muster-subtle">No changes are retained.</p>}
             <ol className="application-timeline" aria-label="Timeline">
               {changes.map((change, index) => (
-                <li key={`${change.revision} ${change.outcome} ${change.items[0]?.name}`}>
+                <li
+                  key={`${change.revision} ${change.outcome} ${change.items[0]?.name}`}
+                  {...(change.revision === selected && { ref: scrollTo, "aria-current": true })}
+                >
                   <div className="application-heading">
                     <time dateTime={change.at}>{timeOf(change)}</time>
                     <ConfigStatus status={change.outcome} />
@@ -110,7 +121,7 @@ export function TimelineTab({
                     namespace={namespace}
                     application={application}
                     change={change}
-                    startsOpen={index < EXPANDED_MAX}
+                    startsOpen={index < EXPANDED_MAX || change.revision === selected}
                   />
                 </li>
               ))}
@@ -167,7 +178,8 @@ function Details({
   startsOpen: boolean;
 }) {
   const { revision, at, authors, commits, request, why, items, itemCount } = change;
-  const [isOpen, setOpen] = useState(startsOpen);
+  const [choice, setOpen] = useState<boolean>();
+  const isOpen = choice ?? startsOpen;
   return (
     <>
       <p className="muster-subtle">
@@ -201,9 +213,7 @@ function Details({
                 {action === "deleted" && <Label isCompact>deleted</Label>}
               </p>
               {unified === undefined ? (
-                <p className="muster-subtle">
-                  No diff. {whyNoDiff}
-                </p>
+                <p className="muster-subtle">No diff. {whyNoDiff}</p>
               ) : (
                 <UnifiedDiff itemName={`${name} in revision ${revision}`} text={unified} />
               )}

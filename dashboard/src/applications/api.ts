@@ -1,6 +1,7 @@
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { ApiProblem, get, type Schemas } from "../api/http";
 import { pollEvery } from "../api/queries";
+import { applicationAddress } from "../ui/addresses";
 
 export type Application = Schemas["ApplicationDetail"];
 export type Process = Schemas["ApplicationProcess"];
@@ -10,6 +11,9 @@ export type Change = Schemas["TimelineChange"];
 const POLL_MILLIS = 5_000;
 const BAKE_REFRESH_MILLIS = 5_000;
 const CHANGES_PER_PAGE = 20;
+const RECENT_CHANGES_MAX = 100;
+
+const isBaking = ({ bake }: Change) => bake?.state === "baking";
 
 /** An application's files, processes and status. The data is null if Muster does not know it. */
 export function useApplication(namespace: string, app: string) {
@@ -50,11 +54,41 @@ export function useTimeline(namespace: string, app: string) {
     getNextPageParam: (page) => page.next,
     // A bake time can end without a release or a rollout.
     refetchInterval: ({ state }) =>
-      state.data?.pages.some(({ changes }) => changes.some(({ bake }) => bake?.state === "baking"))
-        ? BAKE_REFRESH_MILLIS
-        : false,
+      state.data?.pages.some(({ changes }) => changes.some(isBaking)) ? BAKE_REFRESH_MILLIS : false,
     meta: { watches: [`/history/${namespace}`, `/muster/rollouts/${namespace}`] },
   });
+}
+
+/** The newest changes without their diffs, for the chart's marks and the latest verdict. */
+export function useRecentChanges(namespace: string, app: string): readonly Change[] {
+  const { data } = useQuery({
+    queryKey: ["applications", "timeline", namespace, app, "recent"],
+    queryFn: ({ signal }) =>
+      get("namespaces/{namespace}/changes", {
+        path: { namespace },
+        query: { app, limit: RECENT_CHANGES_MAX },
+        signal,
+      }),
+    refetchInterval: ({ state }) =>
+      state.data?.changes.some(isBaking) ? BAKE_REFRESH_MILLIS : false,
+    meta: { watches: [`/history/${namespace}`, `/muster/rollouts/${namespace}`] },
+  });
+  return data?.changes ?? [];
+}
+
+/** The requests of the application's last hour, and those of each process's last minute. */
+export function useTraffic(namespace: string, app: string) {
+  return useQuery({
+    queryKey: ["traffic", namespace, app],
+    queryFn: ({ signal }) =>
+      get("namespaces/{namespace}/traffic/{app}", { path: { namespace, app }, signal }),
+    refetchInterval: pollEvery(POLL_MILLIS),
+  });
+}
+
+/** Returns the address of a change in the application's timeline. */
+export function changeAddress(namespace: string, app: string, { revision }: Change): string {
+  return `${applicationAddress(namespace, app, "timeline")}&change=${revision}`;
 }
 
 export function nameOf({ instance, client }: Process): string {

@@ -8,7 +8,7 @@ import { ProblemAlert } from "../ui/Loaded";
 import { formatCount } from "../ui/numbers";
 import { Screen } from "../ui/Screen";
 import { useDefaultNamespace } from "../ui/useDefaultNamespace";
-import { useProblems } from "./api";
+import { useProblems } from "../api/problems";
 import { Applications } from "./Applications";
 import { Changes } from "./Changes";
 import { OverviewStats } from "./OverviewStats";

@@ -1,5 +1,6 @@
 import type { Schemas } from "../api/http";
 import {
+  applicationAddress,
   itemAddress,
   requestAddress,
   rolloutAddress,
@@ -36,6 +37,7 @@ export function headline(area: Area, problems: readonly Problem[]): string {
 export const APPLICATION_KINDS: Readonly<Record<string, { status: string; tab?: string }>> = {
   "application-denied": { status: "denied", tab: "instances" },
   "config-rejected": { status: "rejecting", tab: "timeline" },
+  "requests-failing": { status: "failing", tab: "timeline" },
   "bake-failed": { status: "unhealthy", tab: "timeline" },
   "no-healthy-instance": { status: "unhealthy", tab: "instances" },
   "instances-unhealthy": { status: "unhealthy", tab: "instances" },
@@ -61,6 +63,8 @@ export function linkOf(
     namespace === "" ? undefined : { name, to: `/ns/${encodeURIComponent(namespace)}/${path}` };
   if (request !== undefined)
     return { name: `Request ${request}`, to: requestAddress(namespace, request) };
+  if (kind === "requests-failing")
+    return { name: "Timeline", to: applicationAddress(namespace, subject, "timeline") };
   switch (scope) {
     case "cluster":
     case "member":

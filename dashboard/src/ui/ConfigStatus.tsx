@@ -5,6 +5,7 @@ const COLORS: Readonly<Record<string, LabelProps["color"]>> = {
   denied: "red",
   rejecting: "red",
   halted: "red",
+  failing: "red",
   waiting: "orange",
   unhealthy: "orange",
   paused: "orange",

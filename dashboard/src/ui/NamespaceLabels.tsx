@@ -27,7 +27,11 @@ export function NamespaceLabels({ namespace }: { namespace: Namespace }) {
           Review required
         </Label>
       )}{" "}
-{namespace.requireCanary && <Label isCompact color="purple">Canary required</Label>}
+      {namespace.requireCanary && (
+        <Label isCompact color="purple">
+          Canary required
+        </Label>
+      )}
     </>
   );
 }

@@ -87,16 +87,18 @@ export function useRequestWrites(namespace: string) {
  */
 export function useProposeChange({ namespace, name }: ItemId) {
   const { create, advance } = useRequestWrites(namespace);
-const needsReview = useReviewReason(namespace) !== undefined;
-const startsCanary = useRequiresCanary(namespace) && !needsReview;
+  const needsReview = useReviewReason(namespace) !== undefined;
+  const startsCanary = useRequiresCanary(namespace) && !needsReview;
   const navigate = useNavigate();
   return async (change: Omit<ProposedChange, "item">, message: string): Promise<void> => {
     const number = await create({ item: name, ...change }, message);
     notify(`Opened change request ${number} in ${namespace}`);
     if (startsCanary) {
-await advance(number, { action: "publish", version: 1 }).catch((problem: Error) => notify("Could not start its canary", "danger", [problem.message]));
-}
-await navigate(requestAddress(namespace, number));
+      await advance(number, { action: "publish", version: 1 }).catch((problem: Error) =>
+        notify("Could not start its canary", "danger", [problem.message]),
+      );
+    }
+    await navigate(requestAddress(namespace, number));
   };
 }
 

@@ -44,7 +44,7 @@ export function DetailsTab({
   const canPublish = useCanPublish(id);
   const requiresReview = useApprovals(id.namespace) > 0;
   const requiresCanary = useRequiresCanary(id.namespace);
-const fields: readonly (readonly [string, ReactNode])[] = [
+  const fields: readonly (readonly [string, ReactNode])[] = [
     ["Type", newest.contentType],
     ["Size", formatBytes(newest.size)],
     ["Release", formatNumber(newest.release)],
@@ -108,8 +108,8 @@ const fields: readonly (readonly [string, ReactNode])[] = [
             <p>This namespace requires review, so this creates a change request.</p>
           )}
           {requiresCanary && <p>The deletion goes to a canary first.</p>}
-<DeletionWarnings id={id} revision={newest.revision} />
-<p>The item can be restored until its retention period ends.</p>
+          <DeletionWarnings id={id} revision={newest.revision} />
+          <p>The item can be restored until its retention period ends.</p>
           <ListenerCount id={id} />
         </ConfirmByName>
       )}

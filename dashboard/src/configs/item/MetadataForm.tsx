@@ -49,8 +49,8 @@ export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
   const textOf = (key: Field) => typed[key]?.text ?? stored[key];
   const changed = FIELDS.some(([key]) => textOf(key) !== stored[key]);
   // Labels can select a variant, so they are the only field that reaches clients.
-const needsCanary = useRequiresCanary(id.namespace) && textOf("labels") !== stored.labels;
-const saving = useMutation({
+  const needsCanary = useRequiresCanary(id.namespace) && textOf("labels") !== stored.labels;
+  const saving = useMutation({
     mutationFn: async () => {
       const metadata = {
         owner: textOf("owner"),

@@ -40,8 +40,8 @@ export function NamespaceForm({
   const [initialRollout] = useState(() => draftOf(namespace?.rollout));
   const [rollout, setRollout] = useState(initialRollout);
   const requiredCanary = namespace?.requireCanary ?? false;
-const [requireCanary, setRequireCanary] = useState(requiredCanary);
-const isAdmin = useCan("admin", resourceIn(name));
+  const [requireCanary, setRequireCanary] = useState(requiredCanary);
+  const isAdmin = useCan("admin", resourceIn(name));
   const client = useQueryClient();
   const saving = useMutation({
     mutationFn: () =>
@@ -58,7 +58,7 @@ const isAdmin = useCan("admin", resourceIn(name));
         freezes: freezes === initialFreezes ? undefined : freezesOf(freezes),
         rollout: rollout === initialRollout ? undefined : rolloutOf(rollout, namespace?.rollout),
         requireCanary: requireCanary === requiredCanary ? undefined : requireCanary,
-appNamedLayers: appNamedLayers === hadAppNamedLayers ? undefined : appNamedLayers,
+        appNamedLayers: appNamedLayers === hadAppNamedLayers ? undefined : appNamedLayers,
       }),
     onSuccess: () => {
       notify(`${namespace === undefined ? "Created" : "Updated"} namespace ${name}`);
@@ -136,8 +136,14 @@ appNamedLayers: appNamedLayers === hadAppNamedLayers ? undefined : appNamedLayer
             onChange={(_, next) => setApprovals(next)}
           />
         </FormGroup>
-        <Checkbox id="require-canary" label="Require the canary" description="Refuse direct writes that would skip the default rollout, unless they decline it explicitly." isChecked={requireCanary} onChange={(_, checked) => setRequireCanary(checked)} />
-<Freezes windows={freezes} onChange={setFreezes} />
+        <Checkbox
+          id="require-canary"
+          label="Require the canary"
+          description="Refuse direct writes that would skip the default rollout, unless they decline it explicitly."
+          isChecked={requireCanary}
+          onChange={(_, checked) => setRequireCanary(checked)}
+        />
+        <Freezes windows={freezes} onChange={setFreezes} />
       </FormFieldGroup>
     </FormDialog>
   );

@@ -36,7 +36,7 @@ export function RequestSummary({ namespace, request }: { namespace: string; requ
           </>
         )}
         {request.bake === "0s" && " · no bake time, so never rolled back automatically"}
-{request.approvals.map(({ by, at }) => (
+        {request.approvals.map(({ by, at }) => (
           <span key={by}>
             {" "}
             · approved by <b>{displayName(by)}</b> <RelativeTime at={at} />

@@ -1,5 +1,6 @@
 import {
-  Alert, Button,
+  Alert,
+  Button,
   Checkbox,
   Form,
   FormGroup,
@@ -70,7 +71,7 @@ export function PlanModal(props: Props) {
   const chosen = useCanary(namespace, canaries === "none" ? NO_CANARY : defaults?.rollout);
   const { canary } = chosen;
   const skipsRequiredCanary = useRequiresCanary(namespace) && canaries !== "none" && !canary;
-const namespaces = useNamespaces();
+  const namespaces = useNamespaces();
   // Without the namespace's settings, the change would skip its default rollout.
   const isDefaultUnknown = canaries !== "none" && namespaces.data === undefined;
   const settledCanary = useDebounced(canary, DEBOUNCE_MILLIS);
@@ -177,8 +178,17 @@ const namespaces = useNamespaces();
                 }}
               />
             )}
-            {skipsRequiredCanary && <Alert isInline isPlain component="p" variant="warning" className="plan-full-width" title={`${namespace} requires a canary. The audit log records that you skip it.`} />}
-{canaries !== "none" && bakeTime && (
+            {skipsRequiredCanary && (
+              <Alert
+                isInline
+                isPlain
+                component="p"
+                variant="warning"
+                className="plan-full-width"
+                title={`${namespace} requires a canary. The audit log records that you skip it.`}
+              />
+            )}
+            {canaries !== "none" && bakeTime && (
               <Checkbox
                 id="plan-bake"
                 className="plan-full-width"

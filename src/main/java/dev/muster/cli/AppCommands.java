@@ -57,6 +57,7 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
         }
       }
     }
+    text.append(new AppEvidence(connection, terminal, app).addTo((ObjectNode) detail));
     terminal.result(detail, text.toString());
     noteHalts(detail.path("rollouts"));
     int total = detail.at("/counts/total").asInt();

@@ -174,10 +174,11 @@ class WriteSafeguardsTest extends CliFixture {
   @Test
   void aHaltIsNamedAndAnAbortKeepsItsDiffUntilAPurge() throws IOException {
     ok("rollout", "start", "till.yml", file("a", TILL + "tried: 1\n"), "--percent", "5");
-    given().post(api("/rollouts/till.yml?state=halted")).then().statusCode(200);
+    given().post(api("/rollouts/till.yml?state=halted&message=slow")).then().statusCode(200);
     assertContains("status: halted", exits(3, "app", "status", "till").out());
     assertEquals("rolling-out", given().get(api("/applications/till")).path("status"));
     ok("rollout", "abort", "till.yml");
+    assertContains("aborted. slow", exits(3, "app", "status", "till").out());
     assertContains("+tried: 1", ok("changes", "--diff", "--limit", "1").out());
 
     given().delete(api("/history/till.yml")).then().statusCode(200);
@@ -189,6 +190,23 @@ class WriteSafeguardsTest extends CliFixture {
     ok("rollout", "start", "till.yml", file("a", "a: " + "x".repeat(10_000)), "--percent", "5");
     ok("rollout", "abort", "till.yml");
     assertContains("too large", ok("changes", "--diff", "--limit", "1").out());
+  }
+
+  @Test
+  void theStatusHasTheFiguresOfEachProcess() {
+    given()
+        .header("Muster-Client", "till@1")
+        .header(
+            "Muster-Requests", namespace + " a1 1000,9,0,0,0,0,0,0,0,0 6000,53,41,2,0,0,0,0,0,0")
+        .get(api("/effective/till?profile=prod"))
+        .then()
+        .statusCode(200);
+    Await.that("the counts are shown")
+        .untilAsserted(
+            () ->
+                assertContains(
+                    "till@1 5 s 44 41 2",
+                    exits(3, "app", "status", "till").out().replaceAll(" +", " ")));
   }
 
   private void start(String client, String target) {

@@ -1,0 +1,78 @@
+import { beforeAll, expect, test } from "vitest";
+import { confirmDialog } from "./editing";
+import { TestEnvironment } from "./environment";
+
+const env = TestEnvironment.shared();
+
+const shop = (method: string, path: string, body?: string | object) =>
+  env.muster.call(method, `namespaces/shop${path}`, body);
+
+/** Reads the configuration as a process, which may send its request counts. */
+function read(app: string, counts?: string) {
+  return env.muster.call("GET", `namespaces/shop/effective/${app}?profile=prod`, undefined, {
+    "Muster-Client": `${app}-1`,
+    ...(counts && { "Muster-Requests": `shop a1 ${counts}` }),
+  });
+}
+
+async function start(app: string) {
+  await shop("PUT", `/configs/${app}.yml`, "url: /pay\n");
+  await read(app);
+  await expect
+    .poll(() => shop("GET", `/applications/${app}`))
+    .toMatchObject({ counts: { total: 1 } });
+}
+
+beforeAll(() => shop("PUT", ""));
+
+test("the chart shows failing requests, and its mark leads to the diff and the rollback", async () => {
+  await start("till");
+  await shop("PUT", "/configs/till.yml", "ulr: /pay\n");
+  await read("till", "30000,300,0,0,0,0,0,0,0,0 50000,340,30,10,0,0,0,0,0,0");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/shop/applications/till?tab=instances");
+  const chart = page.getByRole("region", { name: "Requests and changes" });
+  await chart.getByText("Failed 100%").waitFor();
+  await page.getByRole("row", { name: /till-1.*100% failed/ }).waitFor();
+  await browser.checkAccessibility("application-traffic");
+
+  await chart
+    .getByRole("link", { name: /^Change at/ })
+    .first()
+    .click();
+  const change = page.getByRole("list", { name: "Timeline" }).locator("[aria-current]");
+  await change.getByText("ulr: /pay").waitFor();
+  await change.getByRole("button", { name: "Roll back this change" }).click();
+  await confirmDialog(page, "Roll back");
+  await expect.poll(() => shop("GET", "/configs/till.yml")).toContain("url: /pay");
+  browser.expectNoErrors();
+});
+
+test("a deletion names its lost keys, takes the required canary, and leaves its verdict", async () => {
+  await start("gate");
+  await shop("PUT", "", { rollout: { steps: "10:5m,100" }, requireCanary: true });
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/shop/configs/gate.yml?tab=details");
+  await page.getByRole("button", { name: "Delete item" }).click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByText("lose the key url").waitFor();
+  await page.getByLabel("Type gate.yml to confirm").fill("gate.yml");
+  await dialog.getByRole("button", { name: "Delete" }).click();
+  await page.getByRole("listitem", { name: /^Canary 10%/ }).waitFor();
+  expect(await shop("GET", "/configs/gate.yml")).toContain("url: /pay");
+
+  await shop("POST", "/rollouts/gate.yml?state=halted&message=Still+needed");
+  await browser.go("/ns/shop/applications");
+  await page
+    .getByRole("row", { name: /gate halted/ })
+    .getByRole("link")
+    .click();
+  await shop("DELETE", "/rollouts/gate.yml");
+  const verdict = page.getByRole("region", { name: "Latest verdict" });
+  await verdict.getByText("Still needed").waitFor();
+  await verdict.getByRole("link").click();
+  await page.locator("li[aria-current]").getByText("url: /pay").waitFor();
+  browser.expectNoErrors();
+});

@@ -1,0 +1,37 @@
+import { Alert, Skeleton } from "@patternfly/react-core";
+import { lazy, Suspense } from "react";
+import { useProblems } from "../../api/problems";
+import { ProblemAlert } from "../../ui/Loaded";
+import { useTraffic } from "../api";
+
+const TrafficChart = lazy(() => import("./TrafficChart"));
+
+interface Props {
+  readonly namespace: string;
+  readonly app: string;
+}
+
+/** How the application's requests have fared, if its processes count them. */
+export function Traffic(props: Props) {
+  const { data, error } = useTraffic(props.namespace, props.app);
+  // During an upgrade, an older member lacks the endpoint.
+  if (error && error.status !== 404)
+    return <ProblemAlert title="Could not load the request counts" problem={error} />;
+  if (!data?.points.some(({ total }) => total)) return null;
+  return (
+    <>
+      <FailingRequests {...props} />
+      <Suspense fallback={<Skeleton height="17rem" screenreaderText="Loading the chart" />}>
+        <TrafficChart {...props} traffic={data} />
+      </Suspense>
+    </>
+  );
+}
+
+function FailingRequests({ namespace, app }: Props) {
+  const problem = useProblems().data?.problems.find(
+    (each) =>
+      each.kind === "requests-failing" && each.namespace === namespace && each.subject === app,
+  );
+  return problem && <Alert isInline component="p" variant="danger" title={problem.summary} />;
+}

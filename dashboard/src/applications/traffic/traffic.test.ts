@@ -1,0 +1,46 @@
+import { expect, test } from "vitest";
+import { FAILED, linesOf, RATE } from "./measures";
+import { marksOf, spanOf } from "./timeAxis";
+
+const MINUTE = 60_000;
+const at = (minutes: number) => ({ at: new Date(minutes * MINUTE).toISOString() });
+const figures = (requests: number, serverErrors = 0, clientErrors = 0) => ({
+  requests,
+  serverErrors,
+  clientErrors,
+  perSecond: requests,
+});
+
+test("missing data is a gap, and an idle application has a rate but no failed share", () => {
+  const points = [at(0), { ...at(1), total: figures(0) }, { ...at(2), total: figures(10, 1, 4) }];
+  expect(linesOf(RATE, points)[0]).toEqual([null, 0, 10]);
+  expect(linesOf(FAILED, points)[0]).toEqual([null, null, 50]);
+});
+
+test("a trial has two lines instead of the total", () => {
+  const point = {
+    ...at(0),
+    total: figures(9, 3),
+    withChange: figures(3, 3),
+    withoutChange: figures(6),
+  };
+  expect(linesOf(FAILED, [point])).toEqual([[null], [0], [100]]);
+});
+
+test("the axis starts at the hour's first count or change", () => {
+  const hour = (first: number) =>
+    Array.from({ length: 60 }, (_, minute) => ({
+      ...at(minute),
+      ...(minute === first && { total: figures(1) }),
+    }));
+  expect(spanOf(hour(58), MINUTE, [at(-5)])).toEqual([50 * MINUTE, 60 * MINUTE]);
+  expect(spanOf(hour(30), MINUTE, [])[0]).toBe(30 * MINUTE);
+  expect(spanOf(hour(30), MINUTE, [at(20)])[0]).toBe(20 * MINUTE);
+});
+
+test("marks that would overlap become one, at the newest change", () => {
+  expect(marksOf([at(30), at(29), at(15)], [0, 60 * MINUTE], 0.03)).toEqual([
+    { newest: at(30), position: 0.5, count: 2 },
+    { newest: at(15), position: 0.25, count: 1 },
+  ]);
+});
