@@ -28,7 +28,7 @@ beforeAll(() => shop("PUT", ""));
 test("the chart shows failing requests, and its mark leads to the diff and the rollback", async () => {
   await start("till");
   await shop("PUT", "/configs/till.yml", "ulr: /pay\n");
-  await read("till", "30000,300,0,0,0,0,0,0,0,0 50000,340,30,10,0,0,0,0,0,0");
+  await read("till", "30000,300,0,0,0,0,0,0,0,0 80000,400,100,0,0,0,0,0,0,0");
   const browser = await env.openWindow();
   const { page } = browser;
   await browser.go("/ns/shop/applications/till?tab=instances");
@@ -62,6 +62,12 @@ test("a deletion names its lost keys, takes the required canary, and leaves its 
   await dialog.getByRole("button", { name: "Delete" }).click();
   await page.getByRole("listitem", { name: /^Canary 10%/ }).waitFor();
   expect(await shop("GET", "/configs/gate.yml")).toContain("url: /pay");
+
+  await shop("POST", "/rollouts/gate.yml?state=halted&message=Use+--requests+ignore");
+  await page.getByRole("button", { name: "Resume and ignore requests" }).click();
+  await expect
+    .poll(() => shop("GET", "/rollouts/gate.yml"))
+    .toMatchObject({ rollout: { state: "running", requests: "ignore" } });
 
   await shop("POST", "/rollouts/gate.yml?state=halted&message=Still+needed");
   await browser.go("/ns/shop/applications");

@@ -2672,6 +2672,8 @@ export interface components {
         Application: {
             /** @description The number of its processes with each status */
             counts: components["schemas"]["ProcessCounts"];
+            /** @description Whether a rollout that affects it has halted */
+            halted: boolean;
             /** @description The names of the application's own items */
             items: string[];
             /** @description The rules by which it finds its files: `spring`, `muster`, `items` if it reads single items, or `unknown` */
@@ -2722,6 +2724,8 @@ export interface components {
             files: string[];
             /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
             filtered?: boolean;
+            /** @description Whether a rollout that affects it has halted */
+            halted: boolean;
             /** @description The names of the application's own items */
             items: string[];
             /** @description The rules by which it finds its files: `spring`, `muster`, `items` if it reads single items, or `unknown` */
@@ -5730,6 +5734,8 @@ export interface components {
             modified: string;
             /** @description The namespace's name */
             name: string;
+            /** @description Whether a write that would skip the default rollout fails with `canary-needed`, unless it has `steps=none` */
+            requireCanary: boolean;
             /**
              * Format: int64
              * @description The revision that last modified the namespace's settings
@@ -5772,6 +5778,8 @@ export interface components {
              * @description The quota of configuration items
              */
             itemsMax?: number;
+            /** @description Whether a write that would skip the default rollout fails with `canary-needed`, unless it has `steps=none` */
+            requireCanary?: boolean;
             /** @description The default rollout of commits, requests and imports, and the bake time of all changes. The steps `none` without a `bake` remove it */
             rollout?: components["schemas"]["PlannedRollout"];
         };
@@ -6185,6 +6193,11 @@ export interface components {
             failures?: number;
             /** @description A Prometheus query whose result must stay within a limit for each application's canaries */
             metric?: components["schemas"]["PlannedMetric"];
+            /**
+             * @description `ignore` accepts a change that fails requests on purpose; by default Muster judges it by the requests that processes serve
+             * @enum {string}
+             */
+            requests?: "judge" | "ignore";
             /** @description `false` halts or rolls back at the first failure; by default Muster first tries to reproduce it */
             retest?: boolean;
             /** @description The service of the clients that do not reveal their application */
@@ -6274,7 +6287,7 @@ export interface components {
              * @description The stable error code, for programs to match on
              * @enum {string}
              */
-            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-application" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "wrong-cluster" | "invalid-secret" | "revision-not-reached" | "unavailable" | "internal-error";
+            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-application" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "canary-needed" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "wrong-cluster" | "invalid-secret" | "revision-not-reached" | "unavailable" | "internal-error";
             /** @description An explanation of this occurrence; the wording may change */
             detail: string;
             /**
@@ -7052,6 +7065,8 @@ export interface components {
             at?: string;
             /** @description The request's author; may be empty */
             author: string;
+            /** @description `0s` if the request declines the bake time, and so is never rolled back automatically; otherwise absent */
+            bake?: string;
             /** @description When the request was created (RFC 3339) */
             created: string;
             /**
@@ -7273,6 +7288,8 @@ export interface components {
              * @description The change request whose items all share this rollout; absent if the item has its own
              */
             request?: number;
+            /** @description `ignore` accepts a change that fails requests on purpose; by default Muster judges it by the requests that processes serve */
+            requests?: string;
             /** @description `false` halts or rolls back at the first failure; by default Muster first tries to reproduce it */
             retest?: boolean;
             /**
@@ -8241,8 +8258,10 @@ export interface components {
              * @description The number of its release; absent if the change is not published
              */
             release?: number;
-            /** @description The diff, if `diff` is set; absent for secrets, binary items, aborted changes and pruned history */
+            /** @description The diff, if `diff` is set; absent if there is `whyNoDiff` */
             unified?: string;
+            /** @description Why the diff that was asked for is missing, as a sentence */
+            whyNoDiff?: string;
         };
         TimelinePage: {
             /** @description The changes, newest first */
@@ -11846,6 +11865,8 @@ export interface operations {
                 owner?: string;
                 /** @description Encrypts the item and requires the reveal permission to read it. Unchanged if omitted */
                 secret?: boolean;
+                /** @description `none` publishes even if the namespace requires a canary, as does `bake=0s`. The audit log records it */
+                steps?: "none";
             };
             header?: {
                 /** @description `"17"` requires revision 17; `*` requires that the resource exists */
@@ -11938,6 +11959,8 @@ export interface operations {
                 bake?: "0s";
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
+                /** @description `none` publishes even if the namespace requires a canary, as does `bake=0s`. The audit log records it */
+                steps?: "none";
             };
             header?: {
                 /** @description `"17"` requires revision 17; `*` requires that the resource exists */
@@ -12040,6 +12063,8 @@ export interface operations {
                 line?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
+                /** @description `none` publishes even if the namespace requires a canary, as does `bake=0s`. The audit log records it */
+                steps?: "none";
             };
             header?: {
                 /** @description `"17"` requires revision 17; `*` requires that the resource exists */
@@ -12116,6 +12141,8 @@ export interface operations {
                 mode?: "merge" | "mirror";
                 /** @description Includes only items whose names start with this prefix */
                 prefix?: string;
+                /** @description `ignore` accepts a change that fails requests on purpose; `judge` (default) halts it */
+                requests?: "judge" | "ignore";
                 /** @description `false` halts or rolls back at the first failure, without reproducing it */
                 retest?: boolean;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
@@ -13777,6 +13804,8 @@ export interface operations {
                 metricUrl?: string;
                 /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
                 mode?: "merge" | "mirror";
+                /** @description `ignore` accepts a change that fails requests on purpose; `judge` (default) halts it */
+                requests?: "judge" | "ignore";
                 /** @description `false` halts or rolls back at the first failure, without reproducing it */
                 retest?: boolean;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
@@ -14427,6 +14456,8 @@ export interface operations {
                 bake?: "0s";
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
+                /** @description `none` publishes even if the namespace requires a canary, as does `bake=0s`. The audit log records it */
+                steps?: "none";
             };
             header?: {
                 /** @description `"17"` requires revision 17; `*` requires that the resource exists */
@@ -14649,6 +14680,8 @@ export interface operations {
                 metricQuery?: string;
                 /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
                 metricUrl?: string;
+                /** @description `ignore` accepts a change that fails requests on purpose; `judge` (default) halts it */
+                requests?: "judge" | "ignore";
                 /** @description `false` halts or rolls back at the first failure, without reproducing it */
                 retest?: boolean;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
@@ -14772,6 +14805,8 @@ export interface operations {
                 line?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
+                /** @description `none` publishes even if the namespace requires a canary, as does `bake=0s`. The audit log records it */
+                steps?: "none";
             };
             header?: {
                 /** @description `"17"` requires revision 17; `*` requires that the resource exists */
@@ -14832,6 +14867,8 @@ export interface operations {
                 line?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
+                /** @description `none` publishes even if the namespace requires a canary, as does `bake=0s`. The audit log records it */
+                steps?: "none";
             };
             header?: {
                 /** @description `"17"` requires revision 17; `*` requires that the resource exists */
@@ -15457,6 +15494,8 @@ export interface operations {
                 mode?: "merge" | "mirror";
                 /** @description Restores only the items with this prefix, and no schemas or settings */
                 prefix?: string;
+                /** @description `ignore` accepts a change that fails requests on purpose; `judge` (default) halts it */
+                requests?: "judge" | "ignore";
                 /** @description `false` halts or rolls back at the first failure, without reproducing it */
                 retest?: boolean;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
@@ -15546,6 +15585,8 @@ export interface operations {
                 metricQuery?: string;
                 /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
                 metricUrl?: string;
+                /** @description `ignore` accepts a change that fails requests on purpose; `judge` (default) halts it */
+                requests?: "judge" | "ignore";
                 /** @description `false` halts or rolls back at the first failure, without reproducing it */
                 retest?: boolean;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
@@ -15636,6 +15677,8 @@ export interface operations {
                 metricUrl?: string;
                 /** @description The release number */
                 release: number;
+                /** @description `ignore` accepts a change that fails requests on purpose; `judge` (default) halts it */
+                requests?: "judge" | "ignore";
                 /** @description `false` halts or rolls back at the first failure, without reproducing it */
                 retest?: boolean;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
@@ -15824,6 +15867,8 @@ export interface operations {
                 metricUrl?: string;
                 /** @description The percentage of clients to target, among those matching `where` */
                 percent?: number;
+                /** @description `ignore` accepts a change that fails requests on purpose; `judge` (default) halts it */
+                requests?: "judge" | "ignore";
                 /** @description `false` halts or rolls back at the first failure, without reproducing it */
                 retest?: boolean;
                 /** @description The service of the clients that do not reveal their application */
@@ -15923,6 +15968,8 @@ export interface operations {
                 percent?: number;
                 /** @description Publishes the content as a release */
                 promote?: boolean;
+                /** @description `ignore` accepts a change that fails requests on purpose; `judge` (default) halts it */
+                requests?: "judge" | "ignore";
                 /** @description `false` halts or rolls back at the first failure, without reproducing it */
                 retest?: boolean;
                 /** @description The service of the clients that do not reveal their application */

@@ -12,6 +12,14 @@ test("an empty credential is sent only to remove the stored one", () => {
   });
 });
 
+test("a save keeps the rollout options that the form lacks", () => {
+  const storedRollout = { steps: "5:1m,100", bake: "1h", requests: "ignore" } as const;
+  expect(bodyOf({ ...HTTPS, storedRollout, steps: "9:1m,100" }).rollout).toMatchObject({
+    ...storedRollout,
+    steps: "9:1m,100",
+  });
+});
+
 test("a token that was typed for another URL is not sent", () => {
   const body = bodyOf({ ...HTTPS, url: "git@example.com:a.git", token: "t", sshKey: "k" });
   expect(body).not.toHaveProperty("token");

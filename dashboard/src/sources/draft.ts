@@ -42,6 +42,8 @@ export function draftOf(source: Source | null) {
     webhookSecret: "",
     removesWebhookSecret: false,
     overtaking: source?.overtaking ?? true,
+    /** Has the options that the form lacks, which a save must keep. */
+    storedRollout: source?.rollout,
     steps: source?.rollout?.steps ?? "",
     where: source?.rollout?.where ?? "",
     failures: String(source?.rollout?.failures ?? 0),
@@ -94,6 +96,14 @@ export function bodyOf(draft: Draft): SourceBody {
       patterns: split(repository.patterns, /\s/),
     })),
     ...((webhookSecret !== "" || draft.removesWebhookSecret) && { webhookSecret }),
-    ...(steps !== "" && { rollout: { steps, where, service, failures: Number(draft.failures) } }),
+    ...(steps !== "" && {
+      rollout: {
+        ...(steps !== "none" && draft.storedRollout),
+        steps,
+        where,
+        service,
+        failures: Number(draft.failures),
+      },
+    }),
   };
 }

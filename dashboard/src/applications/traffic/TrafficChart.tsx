@@ -47,8 +47,8 @@ export default function TrafficChart({
   const changes = recent.filter((change) => positionOf(change, span) >= 0);
   const marks = marksOf(changes, span, MARK_PIXELS / (width - MARGIN.left - MARGIN.right));
   const pointed = cursor === undefined ? undefined : points[cursor];
-  const current = (measure: Measure) =>
-    points.slice(-CURRENT_POINTS).findLast(({ total }) => total && measure.of(total) !== undefined);
+  const latest = points.slice(-CURRENT_POINTS).filter(({ total }) => total);
+  const current = latest.findLast(({ total }) => total?.perSecond !== undefined) ?? latest.at(-1);
 
   return (
     <section className="traffic" aria-label="Requests and changes">
@@ -68,7 +68,7 @@ export default function TrafficChart({
       <div className="traffic-rows">
         {[FAILED, RATE, LATENCY].map((measure) => (
           <div key={measure.name} className="traffic-row">
-            <Readout measure={measure} point={pointed ?? current(measure)} />
+            <Readout measure={measure} point={pointed ?? current} />
             {width > 0 && (
               <Plot
                 {...{ measure, points, stepMillis, span, width }}

@@ -18,7 +18,7 @@ const ROUNDED = new Intl.NumberFormat("en", { maximumSignificantDigits: 3, notat
 export const FAILED: Measure = {
   name: "Failed",
   of: ({ requests, serverErrors, clientErrors }) =>
-    requests === 0 ? undefined : Math.min(100, (100 * (serverErrors + clientErrors)) / requests),
+    requests === 0 ? undefined : (100 * (serverErrors + clientErrors)) / requests,
   format: (percent) => `${ROUNDED.format(percent)}%`,
   axisMin: 10,
 };

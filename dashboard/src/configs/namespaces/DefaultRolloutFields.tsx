@@ -2,6 +2,7 @@ import { FormFieldGroup, FormFieldGroupHeader, FormGroup, TextInput } from "@pat
 import type { Schemas } from "../../api/http";
 import { Hint } from "../../ui/Hint";
 import { NO_CANARY } from "../../ui/plan/canary";
+import { RequestsField } from "../../ui/rollout/RequestsField";
 
 type Rollout = Schemas["PlannedRollout"];
 
@@ -28,21 +29,29 @@ const FIELDS = [
   ["max", "Highest passing value", "0.01", ""],
 ] as const;
 
-type Draft = Readonly<Record<(typeof FIELDS)[number][0], string>>;
+type Draft = Readonly<Record<(typeof FIELDS)[number][0], string> & Pick<Rollout, "requests">>;
 
-export function draftOf({ steps, bake = "", metric }: Rollout = NO_CANARY): Draft {
+export function draftOf({ steps, bake = "", metric, requests }: Rollout = NO_CANARY): Draft {
   const { url = "", query = "", max = "" } = metric ?? {};
-  return { steps: steps === NO_CANARY.steps ? "" : steps, bake, url, query, max: String(max) };
+  return {
+    steps: steps === NO_CANARY.steps ? "" : steps,
+    bake,
+    url,
+    query,
+    max: String(max),
+    requests,
+  };
 }
 
 /** Returns the setting, which keeps the options that the form lacks. An empty form removes it. */
 export function rolloutOf(draft: Draft, before: Rollout | undefined): Rollout {
-  const { steps, bake, url, query, max } = draft;
-  if (Object.values(draft).every((text) => text.trim() === "")) return NO_CANARY;
+  const { steps, bake, url, query, max, requests } = draft;
+  if (FIELDS.every(([field]) => draft[field].trim() === "")) return NO_CANARY;
   // A missing or malformed limit is sent as null, which the server rejects.
   const metric = { url: url.trim(), query, max: max.trim() === "" ? NaN : Number(max) };
   return {
     ...before,
+    requests,
     steps: steps.trim() || NO_CANARY.steps,
     bake: bake.trim() || undefined,
     metric: (url + query + max).trim() === "" ? undefined : metric,
@@ -75,6 +84,10 @@ export function DefaultRolloutFields({
           {hint && <Hint>{hint}</Hint>}
         </FormGroup>
       ))}
+      <RequestsField
+        value={draft.requests}
+        onChange={(requests) => onChange({ ...draft, requests })}
+      />
     </FormFieldGroup>
   );
 }

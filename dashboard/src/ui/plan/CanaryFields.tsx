@@ -1,6 +1,7 @@
 import { Checkbox, FormSelect, FormSelectOption, TextInput } from "@patternfly/react-core";
 import { useEffect, useId, useRef } from "react";
 import { Hint } from "../Hint";
+import { RequestsField } from "../rollout/RequestsField";
 import type { CanaryTarget, FieldError } from "./canary";
 import "./plan.css";
 
@@ -113,6 +114,10 @@ export function CanaryFields({
             value={target.service ?? ""}
             error={errorOf("service")}
             onChange={(service) => onChange({ ...target, service })}
+          />
+          <RequestsField
+            value={target.checks?.requests}
+            onChange={(requests) => onChange({ ...target, checks: { ...target.checks, requests } })}
           />
         </>
       )}

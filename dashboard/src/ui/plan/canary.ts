@@ -10,10 +10,10 @@ export interface CanaryTarget {
   readonly where: string;
   /** The service of the clients that do not reveal their application. */
   readonly service?: string;
-  /** The rest of the namespace's default, which the form does not edit. */
+  /** The rest of the namespace's default, of which the form edits only `requests`. */
   readonly checks?: Pick<
     Schemas["PlannedRollout"],
-    "failures" | "untried" | "metric" | "bake" | "retest"
+    "failures" | "untried" | "metric" | "bake" | "retest" | "requests"
   >;
 }
 

@@ -55,6 +55,8 @@ export function RolloutActions({
   });
   const isRunning = state === "running";
   const isHalted = state === "halted";
+  // A halt names this override only if requests have caused it.
+  const offersOverride = isHalted && !onlyAbort && rollout.why?.includes("--requests ignore");
   // Approvals cover the planned steps, so a reviewed rollout cannot be promoted before the last.
   const canPromote = useApprovals(namespace) === 0 || (waiting === true && next === 100);
   const button = (text: string, work: () => Promise<void>) => (
@@ -72,6 +74,10 @@ export function RolloutActions({
       {!onlyAbort &&
         button(isRunning ? "Pause" : "Resume", () =>
           change({ state: isRunning ? "paused" : "running" }),
+        )}
+      {offersOverride &&
+        button("Resume and ignore requests", () =>
+          change({ state: "running", requests: "ignore" }),
         )}
       <Button
         variant={isHalted && !canCorrect ? "primary" : "secondary"}

@@ -196,7 +196,7 @@ class DefaultRolloutTest {
         .body("changes.outcome", contains("rolling-out", "replaced", "published"))
         .body("changes.message", contains("good", "bad", ""))
         .body("changes[0].items[0].unified", containsString("+pool: 2"))
-        .body("changes[1].items[0].unified", nullValue());
+        .body("changes[1].items[0].unified", containsString("+pool: 0"));
   }
 
   @Test
