@@ -118,7 +118,8 @@ final class Harm {
     }
     // While Prometheus is down, only processes that count their requests can show errors.
     boolean shows = shows() && (effect != Effect.ERRORS || hasMetrics || victim.style == Style.OWN);
-    observableMillis += shows ? millis : 0;
+    // After two calm minutes, the next failure gets its own 30 s to be noticed.
+    observableMillis = (calmMillis > 120 * SECOND ? 0 : observableMillis) + (shows ? millis : 0);
     calmMillis = shows ? 0 : calmMillis + millis;
     downMillis =
         shows && !up.isEmpty() && harmed.containsAll(up) && !victim.isInTrouble
