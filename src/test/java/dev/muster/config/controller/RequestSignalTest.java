@@ -260,6 +260,18 @@ class RequestSignalTest {
     assertEquals(Bake.Outcome.PASSED, fleet.bake("cart.yml").outcome());
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 4})
+  void peersAreAControlWheneverTheirCountsArrive(int offsetSeconds) {
+    for (int i = 0; i < 3; i++) {
+      deploy(1);
+      run(2 * SECOND);
+    }
+    run(offsetSeconds * SECOND);
+    commit(Effect.ERRORS);
+    assertOutcome(40 * SECOND, "halted");
+  }
+
   @Test
   void aToleranceDoesNotCoverTheOnlyCanary() {
     deploy(3);

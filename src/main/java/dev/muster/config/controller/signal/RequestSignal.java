@@ -177,7 +177,9 @@ final class RequestSignal implements Signal {
         continue;
       }
       long ageMillis =
-          process.hasChange() ? process.member().exposure().millis() : past.ageMillis();
+          process.hasChange()
+              ? process.member().exposure().millis()
+              : coveringAgeMillis(all, past.ageMillis());
       if (retest != null && (round.isRetested(process) || process.hasChange())) {
         ageMillis = Math.min(ageMillis, clock.ageMillis(retest.sinceMillis()));
       }
@@ -193,6 +195,15 @@ final class RequestSignal implements Signal {
           process.client(), isCurrent ? last : Comparison.of(clock, all, ageMillis, before, last));
     }
     return next;
+  }
+
+  /** A process without the change has no split, so its interval around that moment counts whole. */
+  private long coveringAgeMillis(List<Interval> all, long ageMillis) {
+    return all.stream()
+        .mapToLong(each -> clock.ageMillis(each.fromMillis()))
+        .filter(age -> age >= ageMillis)
+        .min()
+        .orElse(ageMillis);
   }
 
   /**

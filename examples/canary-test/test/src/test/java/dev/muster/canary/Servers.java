@@ -188,7 +188,7 @@ final class Servers implements AutoCloseable {
     await(what)
         .dontCatchUncaughtExceptions()
         .pollInterval(Duration.ofMillis(250))
-        .atMost(Duration.ofMinutes(3))
+        .atMost(Duration.ofMinutes(5))
         .until(condition);
   }
 
