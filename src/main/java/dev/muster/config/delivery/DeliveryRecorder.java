@@ -292,18 +292,16 @@ public final class DeliveryRecorder implements AutoCloseable {
 
   private CompletableFuture<WriteResult> enqueueReport(Item item, DeliveryRecord report) {
     CompletableFuture<WriteResult> reply = new CompletableFuture<>();
-    boolean isFailure = report.result() == Result.FAILED;
-    // A typing error can turn a secret value into part of a key.
     boolean mustRedact =
-        (isFailure || !report.keys().equals(UnusedKeys.NONE))
+        report.result() == Result.FAILED
             && Deliveries.mayQuoteSecret(store.local(), item.namespace, item.name);
     DeliveryRecord record =
         new DeliveryRecord(
             report.client(),
             report.revision(),
             report.result(),
-            mustRedact && isFailure ? REDACTED_REASON : report.failure(),
-            mustRedact ? UnusedKeys.of(null, null, report.isOverridden()) : report.keys(),
+            mustRedact ? REDACTED_REASON : report.failure(),
+            new KeyDisclosure(store.local(), item.namespace, item.name).filter(report.keys()),
             clock.millis());
     var pending = new PendingRecord(record, reply);
     if (offer(item, pending, Heap.scaled(ConfigLimits.PENDING_DELIVERIES_MAX))) {

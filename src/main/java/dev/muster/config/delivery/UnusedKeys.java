@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,18 @@ public record UnusedKeys(List<String> restart, List<String> overridden, boolean 
       }
     }
     return kept;
+  }
+
+  /** Keeps the matching keys. A list that loses any ends like one that was cut. */
+  UnusedKeys retain(Predicate<String> matches) {
+    return new UnusedKeys(retain(restart, matches), retain(overridden, matches), overridesChange);
+  }
+
+  private static List<String> retain(List<String> keys, Predicate<String> matches) {
+    List<String> kept = keys.stream().filter(matches).toList();
+    return kept.equals(keys)
+        ? keys
+        : Stream.concat(kept.stream(), Stream.of(MORE)).distinct().toList();
   }
 
   String encode() {

@@ -12,11 +12,14 @@ import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.item.Content;
+import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.config.secret.Secrets;
+import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Bytes;
@@ -63,6 +66,29 @@ class DeliveryRecorderTest extends DeliveryFixture {
     assertEquals(
         List.of(UnusedKeys.NONE, new UnusedKeys(List.of(), List.of("a, b ü", "…"), true)),
         Deliveries.of(store.local(), "n", "a/x", 7).stream().map(each -> each.keys()).toList());
+  }
+
+  @Test
+  void besideASecretStoresOnlyKeysThatTheItemShows() {
+    store.submit(new Command.EnableFeature(Feature.RETESTS)).join();
+    new ItemWriter(store, new Secrets(TestMasterKeys.of("a")))
+        .put(
+            "n",
+            "mail",
+            new Content("text/plain", Bytes.utf8("mail.password=Hunter2"), false),
+            new MetadataChange(null, null, null, true),
+            Publication.ANONYMOUS,
+            NONE)
+        .join();
+    put("a/x", "removed: 1");
+    long revision = put("a/x", "mail: {hosts: [a]}");
+    List<String> reported = List.of("mail.hosts[0]", "mail.passwordHunter2", "removed");
+    one.recordValid("n", "a/x", "cart", revision, false, new UnusedKeys(reported, reported, true));
+    runScheduled();
+    List<String> stored = List.of("mail.hosts[0]", "removed", "…");
+    assertEquals(
+        new UnusedKeys(stored, stored, true),
+        Deliveries.of(store.local(), "n", "a/x", revision).get(0).keys());
   }
 
   @Test

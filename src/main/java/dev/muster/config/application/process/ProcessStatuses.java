@@ -6,6 +6,7 @@ import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Recipient;
 import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.delivery.KeyDisclosure;
 import dev.muster.config.delivery.UnusedKeys;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.Layers;
@@ -40,6 +41,7 @@ public final class ProcessStatuses {
   private final Processes processes;
   private final EffectiveConfigs configs;
   private final Map<String, Map<String, Recipient>> recipients = new HashMap<>();
+  private final Map<String, KeyDisclosure> disclosures = new HashMap<>();
 
   /** The items of each effective configuration; empty if it cannot be computed. */
   private final Map<String, Optional<Set<String>>> layers = new HashMap<>();
@@ -264,7 +266,7 @@ public final class ProcessStatuses {
                 .mapToLong(DeliveryRecord::revision)
                 .findFirst()
                 .orElse(0);
-    UnusedKeys keys = last == null ? UnusedKeys.NONE : last.keys();
+    UnusedKeys keys = last == null ? UnusedKeys.NONE : disclosure(item).filter(last.keys());
     return new ItemStatus(item, revision, inUse, published, failure, keys, status);
   }
 
@@ -289,6 +291,10 @@ public final class ProcessStatuses {
         first ->
             Deliveries.recipients(state, namespace, item).stream()
                 .collect(Collectors.toMap(Recipient::client, Function.identity())));
+  }
+
+  private KeyDisclosure disclosure(String item) {
+    return disclosures.computeIfAbsent(item, first -> new KeyDisclosure(state, namespace, item));
   }
 
   private Optional<Set<String>> expected(Reading reading) {

@@ -6,6 +6,7 @@ import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Recipient;
 import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.delivery.DeliveryRecorder;
+import dev.muster.config.delivery.KeyDisclosure;
 import dev.muster.config.delivery.UnusedKeys;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollout;
@@ -277,11 +278,12 @@ public class ReportService {
         last -> last.revision() != current && last.revision() != canary;
     List<DeliveryRecord> latest = recipients.stream().map(Recipient::last).toList();
     Rollout rollout = Rollouts.find(state, key.namespace(), key.name());
+    KeyDisclosure disclosure = new KeyDisclosure(state, key.namespace(), key.name());
     return cursor.<Recipient, ClientReport, ReportPage>page(
         byClient,
         (client, each) ->
             filter.matches(each, isBehind.test(each.last()))
-                ? describe(each, isBehind.test(each.last()))
+                ? describe(each, disclosure.filter(each.last().keys()), isBehind.test(each.last()))
                 : null,
         (page, next) ->
             new ReportPage(
@@ -297,15 +299,15 @@ public class ReportService {
                 version));
   }
 
-  private static ClientReport describe(Recipient recipient, boolean isBehind) {
+  private static ClientReport describe(Recipient recipient, UnusedKeys keys, boolean isBehind) {
     DeliveryStatus last = DeliveryStatus.of(recipient.last());
     return new ClientReport(
         recipient.client(),
         last.revision,
         last.result,
         last.failure,
-        recipient.last().keys().restart(),
-        recipient.last().keys().overridden(),
+        keys.restart(),
+        keys.overridden(),
         last.reported,
         isBehind,
         recipient.records().stream().skip(1).map(DeliveryStatus::of).toList());
