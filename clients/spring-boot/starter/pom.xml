@@ -50,6 +50,16 @@
       <artifactId>jakarta.servlet-api</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-webflux</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.openfeign</groupId>
+      <artifactId>feign-core</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Actuator is optional. Its health API is in one artifact in Boot 3, and in another in Boot 4. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.client.Await;
+import dev.muster.client.DyingProvider;
 import dev.muster.client.FakeProvider;
 import dev.muster.client.FakeProvider.Behavior;
 import dev.muster.client.Instance;
@@ -34,6 +35,7 @@ import jakarta.ws.rs.ProcessingException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +50,9 @@ class CallsIT {
   public interface Echo {
     @POST
     String echo(String text);
+
+    @POST
+    String post();
   }
 
   /** Makes Quarkus start its gRPC server, which also has the health service. */
@@ -153,6 +158,19 @@ class CallsIT {
       assertEquals(failures, bad.requests());
       assertEquals(10 - failures, good.requests());
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void noPostRunsTwiceWhereverItsProviderDies(boolean hasBody) throws Exception {
+    String service = "body-" + hasBody;
+    DyingProvider.assertNoCallRunsTwice(
+        service,
+        instances -> {
+          Stream.of(instances).forEach(instance -> muster().register(service, instance));
+          Echo client = client(service, 30);
+          return hasBody ? () -> client.echo("tea") : client::post;
+        });
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.muster.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.client.DyingProvider;
 import dev.muster.client.FakeProvider;
 import dev.muster.client.Muster;
 import dev.muster.shop.Fixture;
@@ -13,6 +14,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
@@ -118,7 +120,7 @@ class SystemIT extends Fixture {
   }
 
   @Test
-  void gatewayMovesACallPastDeadInstances() throws Exception {
+  void gatewayMovesOnlyUnsentCallsPastDeadInstances() throws Exception {
     operator.put(
         "gateway.properties", "spring.cloud.gateway.server.webflux.discovery.locator.enabled=true");
     try (FakeProvider live = new FakeProvider(FakeProvider.Behavior.ECHO);
@@ -136,6 +138,21 @@ class SystemIT extends Fixture {
             .isEqualTo("tea");
       }
       assertThat(live.requests()).isEqualTo(10);
+
+      for (String body : List.of("", "tea")) {
+        String service = "dying" + body;
+        DyingProvider.assertNoCallRunsTwice(
+            service,
+            instances -> {
+              List.of(instances).forEach(instance -> providers.register(service, instance));
+              eventually(
+                  () ->
+                      assertThat(routes.getRoutes().toIterable())
+                          .anyMatch(route -> route.getId().endsWith(service)));
+              return () ->
+                  gateway.post().uri("/" + service + "/").body(body).retrieve().body(String.class);
+            });
+      }
     }
   }
 

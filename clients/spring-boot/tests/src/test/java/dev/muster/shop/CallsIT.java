@@ -2,6 +2,7 @@ package dev.muster.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.client.DyingProvider;
 import dev.muster.client.FakeProvider;
 import dev.muster.client.FakeProvider.Behavior;
 import dev.muster.client.Instance;
@@ -9,7 +10,10 @@ import dev.muster.client.Muster;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.http.HttpClient;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -19,8 +23,16 @@ import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.openfeign.FeignClientBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.http.HttpEntity;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.client.ClientHttpRequestFactory;
+import org.springframework.http.client.HttpComponentsClientHttpRequestFactory;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.http.client.reactive.ClientHttpConnector;
+import org.springframework.http.client.reactive.JdkClientHttpConnector;
+import org.springframework.http.client.reactive.ReactorClientHttpConnector;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.client.RestClient;
@@ -30,19 +42,60 @@ import org.springframework.web.reactive.function.client.WebClient;
 /** Calls services by name with each of Spring's HTTP clients. */
 @SuppressWarnings("removal") // Applications still use RestTemplate, which Boot 4.2 deprecates.
 class CallsIT extends Fixture {
+  private static final HttpClient REDIRECTING =
+      HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build();
+
   private ConfigurableApplicationContext context;
   private int services;
 
+  /**
+   * The ways of calling, and whether each can prove that a POST with or without a body is unsent.
+   */
   enum Kind {
-    REST_CLIENT,
-    REST_TEMPLATE,
-    WEB_CLIENT,
-    FEIGN
+    REST_TEMPLATE(true, true),
+    REST_CLIENT(true, true),
+    REST_CLIENT_WITH_REDIRECTS(false, false),
+    REST_CLIENT_APACHE(false, false),
+    WEB_CLIENT_JDK(true, false),
+    WEB_CLIENT_NETTY(true, true),
+    FEIGN(true, false);
+
+    final boolean movesWithBody;
+    final boolean movesWithoutBody;
+
+    Kind(boolean movesWithBody, boolean movesWithoutBody) {
+      this.movesWithBody = movesWithBody;
+      this.movesWithoutBody = movesWithoutBody;
+    }
   }
 
   interface Echo {
     @PostMapping("/")
     String echo(@RequestBody String text);
+
+    @PostMapping("/")
+    String post();
+
+    @GetMapping("/")
+    String get();
+  }
+
+  /** Implements the calls with a function of the method and the body, which may be null. */
+  record Calls(BiFunction<HttpMethod, String, String> send) implements Echo {
+    @Override
+    public String echo(String text) {
+      return send.apply(HttpMethod.POST, text);
+    }
+
+    @Override
+    public String post() {
+      return send.apply(HttpMethod.POST, null);
+    }
+
+    @Override
+    public String get() {
+      return send.apply(HttpMethod.GET, null);
+    }
   }
 
   @EnableAutoConfiguration
@@ -50,10 +103,7 @@ class CallsIT extends Fixture {
     @Bean
     @LoadBalanced
     RestClient.Builder restClient() {
-      return RestClient.builder()
-          .requestFactory(
-              new JdkClientHttpRequestFactory(
-                  HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build()));
+      return RestClient.builder();
     }
 
     @Bean
@@ -79,52 +129,100 @@ class CallsIT extends Fixture {
     String service = "stock" + ++services;
     String url = "http://" + service;
     for (Instance instance : instances) {
-      context.getBean(Muster.class).register(service, instance);
+      context.getBean(Muster.class).register(service, instance.withTtl(Duration.ofMinutes(5)));
     }
     return switch (kind) {
-      case REST_CLIENT ->
-          text ->
-              context
-                  .getBean("restClient", RestClient.Builder.class)
-                  .build()
-                  .post()
-                  .uri(url)
-                  .body(text)
-                  .retrieve()
-                  .body(String.class);
       case REST_TEMPLATE ->
-          text -> context.getBean(RestTemplate.class).postForObject(url, text, String.class);
-      case WEB_CLIENT ->
-          text ->
-              context
-                  .getBean("webClient", WebClient.Builder.class)
-                  .build()
-                  .post()
-                  .uri(url)
-                  .bodyValue(text)
-                  .retrieve()
-                  .bodyToMono(String.class)
-                  .block();
-      case FEIGN -> new FeignClientBuilder(context).forType(Echo.class, service).build();
+          new Calls(
+              (method, body) ->
+                  context
+                      .getBean(RestTemplate.class)
+                      .exchange(url, method, new HttpEntity<>(body), String.class)
+                      .getBody());
+      case REST_CLIENT -> restClient(url, new JdkClientHttpRequestFactory());
+      case REST_CLIENT_WITH_REDIRECTS ->
+          restClient(url, new JdkClientHttpRequestFactory(REDIRECTING));
+      case REST_CLIENT_APACHE -> restClient(url, new HttpComponentsClientHttpRequestFactory());
+      case WEB_CLIENT_JDK -> webClient(url, new JdkClientHttpConnector(REDIRECTING));
+      case WEB_CLIENT_NETTY ->
+          webClient(
+              url,
+              new ReactorClientHttpConnector(
+                  reactor.netty.http.client.HttpClient.create().followRedirect(true)));
+      case FEIGN ->
+          new FeignClientBuilder(context).forType(Echo.class, service).contextId("stock").build();
     };
   }
 
+  private Echo restClient(String url, ClientHttpRequestFactory factory) {
+    RestClient client =
+        context
+            .getBean("restClient", RestClient.Builder.class)
+            .clone()
+            .requestFactory(factory)
+            .build();
+    return new Calls(
+        (method, body) -> {
+          var request = client.method(method).uri(url);
+          return (body == null ? request : request.body(body)).retrieve().body(String.class);
+        });
+  }
+
+  private Echo webClient(String url, ClientHttpConnector connector) {
+    WebClient client =
+        context
+            .getBean("webClient", WebClient.Builder.class)
+            .clone()
+            .clientConnector(connector)
+            .build();
+    return new Calls(
+        (method, body) -> {
+          var request = client.method(method).uri(url);
+          return (body == null ? request : request.bodyValue(body))
+              .retrieve()
+              .bodyToMono(String.class)
+              .block();
+        });
+  }
+
   @Test
-  void movesACallPastDeadInstances() throws IOException {
+  void movesACallPastDeadInstancesWhereThatIsSafe() throws IOException {
     startCaller();
     for (Kind kind : Kind.values()) {
-      try (FakeProvider live = new FakeProvider(Behavior.ECHO)) {
-        Echo client =
-            client(kind, FakeProvider.DEAD.get(0), FakeProvider.DEAD.get(1), live.instance("live"));
-        for (int i = 0; i < 10; i++) {
-          assertThat(client.echo("tea")).isEqualTo("tea");
-        }
-        assertThat(live.requests()).isEqualTo(10);
-      }
+      assertMoves(kind, true, Echo::get);
+      assertMoves(
+          kind, kind.movesWithBody, client -> assertThat(client.echo("tea")).isEqualTo("tea"));
+      assertMoves(kind, kind.movesWithoutBody, Echo::post);
       Echo hopeless = client(kind, FakeProvider.DEAD.get(0), FakeProvider.DEAD.get(1));
       assertThat(FakeProvider.failuresOfTen(() -> hopeless.echo("tea"))).isEqualTo(10);
     }
     assertThat(context.getBean(DiscoveryClient.class).getInstances("stock1")).hasSize(3);
+  }
+
+  /** A call that does not move fails once for each dead instance. */
+  private void assertMoves(Kind kind, boolean moves, Consumer<Echo> call) throws IOException {
+    try (FakeProvider live = new FakeProvider(Behavior.ECHO)) {
+      Echo client =
+          client(kind, FakeProvider.DEAD.get(0), FakeProvider.DEAD.get(1), live.instance("live"));
+      assertThat(List.of(FakeProvider.failuresOfTen(() -> call.accept(client)), live.requests()))
+          .as("%s", kind)
+          .isEqualTo(moves ? List.of(0, 10) : List.of(2, 8));
+    }
+  }
+
+  @Test
+  void noPostRunsTwiceWhereverItsProviderDies() throws IOException {
+    startCaller();
+    for (Kind kind : Kind.values()) {
+      DyingProvider.assertNoCallRunsTwice(
+          kind + " without a body", instances -> client(kind, instances)::post);
+      DyingProvider.assertNoCallRunsTwice(
+          kind + " with a body",
+          instances -> {
+            Echo client = client(kind, instances);
+            return () -> client.echo("tea");
+          });
+    }
   }
 
   @Test
@@ -134,7 +232,7 @@ class CallsIT extends Fixture {
       assertFailures(kind, Behavior.DISCONNECT, 1);
       assertFailures(kind, Behavior.ERROR, 5);
     }
-    assertFailures(Kind.REST_CLIENT, Behavior.REDIRECT_TO_DEAD, 5);
+    assertFailures(Kind.REST_CLIENT_WITH_REDIRECTS, Behavior.REDIRECT_TO_DEAD, 5);
     assertFailures(Kind.REST_TEMPLATE, Behavior.HANG, 3);
   }
 

@@ -75,13 +75,13 @@ final class CallOutcomes implements LoadBalancerLifecycle<Object, Object, Servic
   }
 
   /**
-   * Returns the instance that a failed call could not reach, or null if it may have got the
-   * request.
+   * Returns the instance of a call that failed to connect, or null if that instance is up. It may
+   * have executed the request before it went down.
    *
-   * <p>A redirect to a dead address causes the same exception after the instance has executed the
-   * request. This method therefore tries to connect too, which blocks.
+   * <p>A working instance causes the same exception with a redirect to a dead address, and must not
+   * be avoided for it. This method therefore tries to connect too, which blocks.
    */
-  @Nullable ServiceInstance unreachedBy(Throwable failure) {
+  @Nullable ServiceInstance deadInstanceOf(Throwable failure) {
     ServiceInstance instance = unconnected.remove(failure);
     if (instance == null) {
       return null;

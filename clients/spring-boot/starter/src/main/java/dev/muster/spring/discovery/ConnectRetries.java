@@ -5,11 +5,12 @@ import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.URI;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
@@ -19,12 +20,12 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.core.NativeDetector;
-import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Repeats a load-balanced call that got no connection, so that it goes to another instance.
+ * Repeats a load-balanced call that got no connection, so that it goes to another instance. Unless
+ * the call only reads, that takes {@linkplain SendEvidence proof} that it was not sent.
  *
  * <p>Spring Cloud's own retries decide by the HTTP method, so they repeat a GET that was sent, and
  * give up on a POST that was not. They also need Spring Retry, whose presence changes other
@@ -34,16 +35,8 @@ final class ConnectRetries implements BeanPostProcessor {
   private static final int ATTEMPTS_MAX = 10;
   private static final String CLOUD = "org.springframework.cloud.";
 
-  /** The method to repeat, by the name of its class, most of which are optional. */
-  private static final Map<String, String> METHODS =
-      Map.of(
-          CLOUD + "client.loadbalancer.LoadBalancerInterceptor", "intercept",
-          CLOUD + "client.loadbalancer.RetryLoadBalancerInterceptor", "intercept",
-          CLOUD + "client.loadbalancer.reactive.ReactorLoadBalancerExchangeFilterFunction",
-              "filter",
-          CLOUD + "openfeign.loadbalancer.FeignBlockingLoadBalancerClient", "execute",
-          CLOUD + "openfeign.loadbalancer.RetryableFeignBlockingLoadBalancerClient", "execute",
-          CLOUD + "gateway.filter.ReactiveLoadBalancerClientFilter", "filter");
+  /** The names of the methods that choose an instance and call it. */
+  private static final Set<String> METHODS = Set.of("intercept", "filter", "execute");
 
   private final ObjectProvider<CallOutcomes> outcomes;
 
@@ -53,15 +46,15 @@ final class ConnectRetries implements BeanPostProcessor {
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    String method = METHODS.get(bean.getClass().getName());
-    if (method == null || NativeDetector.inNativeImage()) {
+    Function<List<Object>, BalancedCall> observer = observerOf(bean);
+    if (observer == null || NativeDetector.inNativeImage()) {
       return bean;
     }
     MethodInterceptor advice =
         invocation -> {
           var call = (ProxyMethodInvocation) invocation;
-          if (call.getMethod().getName().equals(method)) {
-            return new Attempts(call).run();
+          if (METHODS.contains(call.getMethod().getName())) {
+            return new Attempts(call, observer).run();
           }
           return call.getMethod().isDefault() ? runDefaultMethod(call) : call.proceed();
         };
@@ -69,6 +62,22 @@ final class ConnectRetries implements BeanPostProcessor {
     proxy.setProxyTargetClass(true);
     proxy.addAdvice(advice);
     return proxy.getProxy(bean.getClass().getClassLoader());
+  }
+
+  /** Recognizes the beans by name, because their libraries are optional. */
+  private static @Nullable Function<List<Object>, BalancedCall> observerOf(Object bean) {
+    return switch (bean.getClass().getName()) {
+      case CLOUD + "client.loadbalancer.LoadBalancerInterceptor",
+          CLOUD + "client.loadbalancer.RetryLoadBalancerInterceptor" ->
+          BalancedCall::ofRestClient;
+      case CLOUD + "client.loadbalancer.reactive.ReactorLoadBalancerExchangeFilterFunction" ->
+          BalancedCall::ofWebClient;
+      case CLOUD + "openfeign.loadbalancer.FeignBlockingLoadBalancerClient",
+          CLOUD + "openfeign.loadbalancer.RetryableFeignBlockingLoadBalancerClient" ->
+          BalancedCall::ofFeign;
+      case CLOUD + "gateway.filter.ReactiveLoadBalancerClientFilter" -> BalancedCall::ofGateway;
+      default -> null;
+    };
   }
 
   /**
@@ -89,10 +98,12 @@ final class ConnectRetries implements BeanPostProcessor {
   /** The attempts of one call, which end when an instance fails for the second time. */
   private final class Attempts {
     private final ProxyMethodInvocation call;
+    private final Function<List<Object>, BalancedCall> observer;
     private final Set<URI> tried = ConcurrentHashMap.newKeySet();
 
-    Attempts(ProxyMethodInvocation call) {
+    Attempts(ProxyMethodInvocation call, Function<List<Object>, BalancedCall> observer) {
       this.call = call;
+      this.observer = observer;
     }
 
     @Nullable Object run() throws Throwable {
@@ -100,10 +111,11 @@ final class ConnectRetries implements BeanPostProcessor {
         return Mono.defer(this::runReactive);
       }
       while (true) {
+        BalancedCall attempt = observer.apply(Arrays.asList(call.getArguments()));
         try {
-          return call.invocableClone().proceed();
+          return proceed(attempt);
         } catch (IOException failure) {
-          if (!mayRetry(failure)) {
+          if (!mayRetry(attempt, failure)) {
             throw failure;
           }
         }
@@ -111,39 +123,40 @@ final class ConnectRetries implements BeanPostProcessor {
     }
 
     private Mono<Object> runReactive() {
-      // A gateway notes in the attributes that it has routed the request, and where to.
-      Map<String, Object> attributes =
-          call.getArguments()[0] instanceof ServerWebExchange exchange
-              ? exchange.getAttributes()
-              : new HashMap<>();
-      Map<String, Object> before = new HashMap<>(attributes);
-      return attempt()
+      BalancedCall attempt = observer.apply(Arrays.asList(call.getArguments()));
+      return proceedReactive(attempt)
           .onErrorResume(
               InstanceSelector::isConnectFailure,
               failure ->
                   Mono.defer(
                           () -> {
-                            if (!mayRetry(failure)) {
+                            if (!mayRetry(attempt, failure)) {
                               return Mono.error(failure);
                             }
-                            attributes.keySet().retainAll(before.keySet());
-                            attributes.putAll(before);
+                            attempt.reset().run();
                             return runReactive();
                           })
                       .subscribeOn(Schedulers.boundedElastic()));
     }
 
-    private Mono<Object> attempt() {
+    private @Nullable Object proceed(BalancedCall attempt) throws Throwable {
+      return call.invocableClone(attempt.arguments().toArray()).proceed();
+    }
+
+    private Mono<Object> proceedReactive(BalancedCall attempt) {
       try {
-        return Mono.from((Mono<?>) Objects.requireNonNull(call.invocableClone().proceed()));
+        return Mono.from((Mono<?>) Objects.requireNonNull(proceed(attempt)));
       } catch (Throwable failure) {
         return Mono.error(failure);
       }
     }
 
-    private boolean mayRetry(Throwable failure) {
-      ServiceInstance instance = outcomes.getObject().unreachedBy(failure);
-      return instance != null && tried.add(instance.getUri()) && tried.size() < ATTEMPTS_MAX;
+    private boolean mayRetry(BalancedCall attempt, Throwable failure) {
+      ServiceInstance instance = outcomes.getObject().deadInstanceOf(failure);
+      return instance != null
+          && attempt.isSafeToRepeat(failure)
+          && tried.add(instance.getUri())
+          && tried.size() < ATTEMPTS_MAX;
     }
   }
 }
