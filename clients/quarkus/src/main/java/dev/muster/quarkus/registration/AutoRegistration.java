@@ -1,5 +1,6 @@
 package dev.muster.quarkus.registration;
 
+import dev.muster.client.internal.framework.ManagedInstance;
 import dev.muster.quarkus.Classpath;
 import dev.muster.quarkus.Connection;
 import dev.muster.quarkus.internal.ApplicationStart;
@@ -14,10 +15,12 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
+import org.jboss.logging.Logger;
 
 /** Ties the registration to the Quarkus lifecycle if {@code muster.registration.enabled} is set. */
 @Singleton
 final class AutoRegistration {
+  private static final Logger LOG = Logger.getLogger(AutoRegistration.class);
 
   private volatile Runnable stop = () -> {};
 
@@ -43,7 +46,9 @@ final class AutoRegistration {
             () ->
                 settings
                     .localInstance(connection.servers(), BoundPorts.of(bound, config))
-                    .withMetadata("muster.client", connection.client().clientName()));
+                    .withMetadata("muster.client", connection.client().clientName()),
+            LOG::info,
+            LOG::warn);
 
     Thread monitor =
         new Thread(

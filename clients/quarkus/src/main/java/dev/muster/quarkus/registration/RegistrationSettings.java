@@ -3,15 +3,21 @@ package dev.muster.quarkus.registration;
 import dev.muster.client.Instance;
 import dev.muster.client.Limits;
 import dev.muster.client.Port;
+import dev.muster.client.internal.framework.LocalAddress;
 import dev.muster.quarkus.internal.DevServicesSettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
+import org.jboss.logging.Logger;
 
 /** The {@code muster.registration.*} settings, with defaults from the Quarkus configuration. */
 final class RegistrationSettings extends InstanceSettings {
+  private static final Logger LOG = Logger.getLogger(RegistrationSettings.class);
   private static final String PREFIX = "muster.registration";
   static final String ENABLED = PREFIX + ".enabled";
 
@@ -54,11 +60,8 @@ final class RegistrationSettings extends InstanceSettings {
 
   /** Describes this process. Call it after startup, when Quarkus reports the port it has bound. */
   Instance localInstance(List<URI> servers, List<Port> boundPorts) {
-    String address =
-        get("address")
-            .orElseGet(() -> LocalAddress.find(quarkus("http.host").orElse("0.0.0.0"), servers));
     Instance instance =
-        instance(address, port())
+        instance(address(servers), port())
             .withVersion(get("version").or(() -> quarkus("application.version")).orElse(""));
     for (Port bound : boundPorts) {
       if (instance.port(bound.name()).isEmpty()) {
@@ -71,6 +74,29 @@ final class RegistrationSettings extends InstanceSettings {
     return isSecure && !instance.metadata().containsKey("secure")
         ? instance.withMetadata("secure", "true")
         : instance;
+  }
+
+  /** The default is the bind address or, for a wildcard, that of the interface facing Muster. */
+  private String address(List<URI> servers) {
+    try {
+      InetAddress bound = InetAddress.getByName(quarkus("http.host").orElse("0.0.0.0"));
+      Optional<String> configured = get("address");
+      if (!bound.isAnyLocalAddress()) {
+        return configured.orElse(LocalAddress.text(bound));
+      }
+      String address = configured.isPresent() ? configured.get() : addressFacing(servers);
+      LocalAddress.loopbackWarning(address).ifPresent(LOG::warn);
+      return address;
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "Cannot determine this host's address. Set muster.registration.address", e);
+    }
+  }
+
+  private static String addressFacing(List<URI> servers) throws IOException {
+    InetAddress facing =
+        LocalAddress.facing(servers).orElseThrow(() -> new IOException("No route to " + servers));
+    return LocalAddress.text(LocalAddress.isExternal(facing) ? facing : LocalAddress.ofHost());
   }
 
   private boolean servesPlainHttp() {

@@ -9,9 +9,6 @@ import dev.muster.client.Port;
 import dev.muster.quarkus.DeclaredSettings;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.SmallRyeConfigBuilder;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -110,15 +107,6 @@ class RegistrationSettingsTest {
         settings(Map.of("quarkus.http.insecure-requests", "disabled"))
             .localInstance(List.of(), List.of())
             .port());
-  }
-
-  @Test
-  void wildcardHostWithLocalServerUsesTheHostAddress() throws IOException {
-    assertEquals(
-        InetAddress.getLocalHost().getHostAddress(),
-        settings(Map.of("quarkus.http.host", "0.0.0.0"))
-            .localInstance(List.of(URI.create("http://127.0.0.1")), List.of())
-            .address());
   }
 
   @ParameterizedTest

@@ -2,16 +2,19 @@ package dev.muster.spring;
 
 import dev.muster.client.Muster;
 import dev.muster.client.MusterBuilder;
+import dev.muster.client.internal.framework.HostName;
 import dev.muster.spring.config.StartupException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.apache.commons.logging.Log;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /** Builds the Java client from the settings. */
 final class Clients {
@@ -39,7 +42,11 @@ final class Clients {
     String id = settings.instanceId();
     if (id == null || id.isBlank()) {
       id =
-          sanitize(environment.getProperty("HOSTNAME", "java"), 40)
+          sanitize(
+                  Optional.ofNullable(environment.getProperty("HOSTNAME"))
+                      .filter(StringUtils::hasText)
+                      .orElseGet(HostName::find),
+                  40)
               + "-"
               + UUID.randomUUID().toString().substring(24);
     } else if (!id.matches("[\\w.:-]{1,64}")) {

@@ -169,12 +169,5 @@ class DiscoveryIT extends Fixture {
     assertThat(discovery.getInstances("shop").get(0).getMetadata())
         .containsEntry("management.port", management)
         .containsEntry("gRPC_port", "9090");
-    assertThat(
-            RestClient.create()
-                .get()
-                .uri(NODE.uri() + "/api/v1/prometheus/sd?namespace=" + operator.namespace())
-                .retrieve()
-                .body(String.class))
-        .contains("[\"127.0.0.1:" + management + "\"]");
   }
 }

@@ -1,12 +1,10 @@
 package dev.muster.spring.discovery;
 
-import dev.muster.client.Health;
 import dev.muster.client.Instance;
 import dev.muster.client.Muster;
-import dev.muster.client.MusterException;
 import dev.muster.client.Registration;
+import dev.muster.client.internal.framework.ManagedInstance;
 import dev.muster.spring.MusterProperties;
-import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.ContextClosedEvent;
@@ -38,12 +35,6 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 public final class SelfRegistration {
   private static final Log LOG = LogFactory.getLog(SelfRegistration.class);
 
-  /**
-   * The time for calls to arrive whose caller chose this instance just before it confirmed the
-   * drain.
-   */
-  private static final long IN_FLIGHT_MILLIS = 500;
-
   private static final Set<String> GRPC_STARTED_EVENTS =
       Set.of(
           "org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent",
@@ -58,11 +49,8 @@ public final class SelfRegistration {
   private final ScheduledExecutorService updates =
       Executors.newSingleThreadScheduledExecutor(threads("muster-registration-"));
   private final AtomicBoolean isStarted = new AtomicBoolean();
-  private volatile @Nullable Registration registration;
+  private volatile @Nullable ManagedInstance managed;
   private volatile int grpcPort;
-  private boolean isAnnounced;
-  private boolean isStopped;
-  private String lastWarning = "";
 
   public SelfRegistration(
       Muster client,
@@ -110,10 +98,16 @@ public final class SelfRegistration {
     } else if (service == null) {
       LOG.warn("Not registering, because spring.application.name is not set");
     } else {
-      Instance instance = instance(environment, port);
+      RegisteredAddress address = new RegisteredAddress(environment, settings.address());
+      Instance described = instance(environment, address.value(), port);
+      ManagedInstance instance =
+          new ManagedInstance(client, service, () -> described, LOG::info, LOG::warn);
+      managed = instance;
+      // The check resolves Muster's name, which must not delay the start.
+      updates.execute(() -> address.warning().ifPresent(LOG::warn));
       var unused =
           updates.scheduleWithFixedDelay(
-              () -> update(service, instance),
+              () -> update(instance),
               0,
               settings.healthInterval().toMillis(),
               TimeUnit.MILLISECONDS);
@@ -123,10 +117,10 @@ public final class SelfRegistration {
   /**
    * The id is the end of the client's name, by which a rollout's health gate finds its canaries.
    */
-  private Instance instance(Environment environment, int port) {
+  private Instance instance(Environment environment, String address, int port) {
     String id = client.clientName().substring(client.clientName().indexOf('@') + 1);
     Instance instance =
-        Instance.of(id, address(environment), port)
+        Instance.of(id, address, port)
             .withZone(settings.zone())
             .withRegion(settings.region())
             .withVersion(
@@ -162,56 +156,16 @@ public final class SelfRegistration {
     return environment.getProperty(prefix + "enabled", Boolean.class, hasKey || inherited);
   }
 
-  private String address(Environment environment) {
-    if (settings.address() != null) {
-      return settings.address();
-    }
-    InetAddress bound =
-        Binder.get(environment).bind("server.address", InetAddress.class).orElse(null);
-    return bound == null || bound.isAnyLocalAddress()
-        ? environment.getRequiredProperty("spring.cloud.client.ip-address")
-        : bound.getHostAddress();
-  }
-
   /**
    * Registers the instance if it is ready, and reports its health. The next run retries a failure.
    */
-  private void update(String service, Instance instance) {
+  private void update(ManagedInstance instance) {
     try {
-      report(service, instance, readiness.problem(checks));
+      instance.update(readiness.problem(checks));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      warnOnce(service, String.valueOf(e.getMessage()));
-    }
-  }
-
-  private synchronized void report(String service, Instance instance, Optional<String> problem) {
-    if (isStopped) {
-      return;
-    }
-    Registration current = registration;
-    if (current == null) {
-      if (problem.isPresent()) {
-        warnOnce(service, problem.get());
-        return;
-      }
-      current = client.register(service, instance);
-      registration = current;
-    }
-    current.report(problem.isEmpty() ? Health.PASSING : Health.CRITICAL, problem.orElse("Ready"));
-    if (!isAnnounced && current.state() == Registration.State.REGISTERED) {
-      // An earlier process that was killed while draining leaves its id marked as draining.
-      client.undrain(service, instance.id());
-      isAnnounced = true;
-      LOG.info("Registered " + current + " at " + instance.address() + ":" + instance.port());
-    }
-  }
-
-  private synchronized void warnOnce(String service, String reason) {
-    if (!isStopped && !reason.equals(lastWarning)) {
-      lastWarning = reason;
-      LOG.warn("Waiting to register " + service + ": " + reason);
+      instance.warnOnce(String.valueOf(e.getMessage()));
     }
   }
 
@@ -220,34 +174,18 @@ public final class SelfRegistration {
    */
   @EventListener
   @Order(Ordered.HIGHEST_PRECEDENCE + 100)
-  synchronized void onClose(ContextClosedEvent event) {
+  void onClose(ContextClosedEvent event) {
     if (event.getApplicationContext() != context) {
       return;
     }
-    isStopped = true;
+    updates.shutdown();
+    Optional.ofNullable(managed).ifPresent(instance -> instance.stop(settings.drainTimeout()));
     updates.shutdownNow();
     checks.shutdownNow();
-    try (Registration leaving = registration) {
-      // In any other state, Muster is unreachable or the id belongs to another process.
-      if (leaving != null
-          && leaving.state() == Registration.State.REGISTERED
-          && !settings.drainTimeout().isZero()) {
-        if (client.drain(leaving.service(), leaving.instance().id(), settings.drainTimeout())) {
-          LOG.info("Drained " + leaving);
-          Thread.sleep(IN_FLIGHT_MILLIS);
-        } else {
-          LOG.warn("Not all callers confirmed the drain of " + leaving + " in time");
-        }
-      }
-    } catch (MusterException e) {
-      LOG.warn("Cannot drain this instance: " + e.getMessage());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   /** Returns the state of the registration, or empty before the first attempt. */
   public Optional<Registration.State> state() {
-    return Optional.ofNullable(registration).map(Registration::state);
+    return Optional.ofNullable(managed).flatMap(ManagedInstance::state);
   }
 }

@@ -1,4 +1,4 @@
-package dev.muster.quarkus.registration;
+package dev.muster.client.internal.framework;
 
 import dev.muster.client.Health;
 import dev.muster.client.Instance;
@@ -7,33 +7,42 @@ import dev.muster.client.MusterException;
 import dev.muster.client.Registration;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** Registers this application once it is ready, reports its health and drains it on shutdown. */
-final class ManagedInstance {
-  private static final Logger LOG = Logger.getLogger(ManagedInstance.class);
-
+public final class ManagedInstance {
   /** The time for calls to arrive whose caller chose this instance just before the drain. */
   private static final long IN_FLIGHT_MILLIS = 500;
 
   private final Muster client;
   private final String service;
   private final Supplier<Instance> instance;
-  private @Nullable Registration registration;
+  private final Consumer<String> info;
+  private final Consumer<String> warn;
+  private volatile @Nullable Registration registration;
+  private @Nullable Instance described;
   private boolean announced;
   private boolean stopped;
   private String lastWarning = "";
 
-  ManagedInstance(Muster client, String service, Supplier<Instance> instance) {
+  /** Takes the framework's log, because the JDK's own closes when the shutdown begins. */
+  public ManagedInstance(
+      Muster client,
+      String service,
+      Supplier<Instance> instance,
+      Consumer<String> info,
+      Consumer<String> warn) {
     this.client = client;
     this.service = service;
     this.instance = instance;
+    this.info = info;
+    this.warn = warn;
   }
 
   /** Registers once ready, then reports health. After a failure, the next call tries again. */
-  synchronized void update(Optional<String> readinessFailure) {
+  public synchronized void update(Optional<String> readinessFailure) {
     if (stopped) {
       return;
     }
@@ -43,7 +52,8 @@ final class ManagedInstance {
     }
     try {
       if (registration == null) {
-        registration = client.register(service, instance.get());
+        described = described == null ? instance.get() : described;
+        registration = client.register(service, described);
       }
       registration.report(
           readinessFailure.isEmpty() ? Health.PASSING : Health.CRITICAL,
@@ -53,46 +63,54 @@ final class ManagedInstance {
         // An earlier process killed while draining leaves this id marked as draining.
         client.undrain(service, registered.id());
         announced = true;
-        LOG.infof("Registered %s at %s:%d", service, registered.address(), registered.port());
+        info.accept(
+            "Registered " + registration + " at " + registered.address() + ":" + registered.port());
       }
     } catch (RuntimeException e) {
       warnOnce(String.valueOf(e.getMessage()));
     }
   }
 
-  /** Drains and deregisters the instance. Later calls do nothing. */
-  synchronized void stop(Duration drainTimeout) {
-    stopped = true;
-    if (registration == null) {
+  /** Drains the instance unless the timeout is zero, and deregisters it. Later calls do nothing. */
+  public synchronized void stop(Duration drainTimeout) {
+    if (stopped) {
       return;
     }
+    stopped = true;
     try (Registration leaving = registration) {
-      if (leaving.state() != Registration.State.REGISTERED) {
-        return; // Muster is unreachable, or the id now belongs to another process.
+      // In any other state, Muster is unreachable or the id belongs to another process.
+      if (leaving == null
+          || leaving.state() != Registration.State.REGISTERED
+          || drainTimeout.isZero()) {
+        return;
       }
       if (client.drain(service, leaving.instance().id(), drainTimeout)) {
-        LOG.infof("Drained %s", leaving);
+        info.accept("Drained " + leaving);
         Thread.sleep(Math.min(IN_FLIGHT_MILLIS, drainTimeout.toMillis()));
       } else {
-        LOG.warnf("Not all subscribers confirmed the drain of %s in time", leaving);
+        warn.accept("Not all callers confirmed the drain of " + leaving + " in time");
       }
     } catch (MusterException e) {
-      LOG.warnf("Could not drain %s: %s", service, e.getMessage());
+      warn.accept("Cannot drain " + service + ": " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } finally {
-      registration = null;
     }
   }
 
-  synchronized boolean isStopped() {
+  /** Returns the state of the registration, or empty before the first attempt. */
+  public Optional<Registration.State> state() {
+    return Optional.ofNullable(registration).map(Registration::state);
+  }
+
+  public synchronized boolean isStopped() {
     return stopped;
   }
 
-  private void warnOnce(String reason) {
-    if (!reason.equals(lastWarning)) {
+  /** Logs why the instance cannot register, unless that was the last warning. */
+  public synchronized void warnOnce(String reason) {
+    if (!stopped && !reason.equals(lastWarning)) {
       lastWarning = reason;
-      LOG.warnf("Waiting to register %s: %s", service, reason);
+      warn.accept("Waiting to register " + service + ": " + reason);
     }
   }
 }

@@ -1,4 +1,4 @@
-package dev.muster.quarkus.registration;
+package dev.muster.client.internal.framework;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -37,7 +37,9 @@ class ManagedInstanceTest {
         Muster.builder()
             .server(URI.create("http://127.0.0.1:" + server.getAddress().getPort()))
             .build();
-    instance = new ManagedInstance(client, "cart", () -> Instance.of("c1", "127.0.0.1", 80));
+    instance =
+        new ManagedInstance(
+            client, "cart", () -> Instance.of("c1", "127.0.0.1", 80), info -> {}, warning -> {});
   }
 
   @AfterEach
@@ -89,9 +91,9 @@ class ManagedInstanceTest {
     instance.update(READY);
     requests.clear();
     rejected = "PUT c1/drain";
-    instance.stop(Duration.ZERO);
+    instance.stop(Duration.ofSeconds(1));
     instance.update(READY);
-    instance.stop(Duration.ZERO);
+    instance.stop(Duration.ofSeconds(1));
     assertEquals(List.of("PUT c1/drain", "DELETE c1"), requests);
   }
 }
