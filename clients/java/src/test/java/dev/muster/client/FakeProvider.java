@@ -23,6 +23,11 @@ public final class FakeProvider implements AutoCloseable {
     REDIRECT_TO_DEAD
   }
 
+  static {
+    // Otherwise every response with a body waits 40 ms for a delayed acknowledgement.
+    System.setProperty("sun.net.httpserver.nodelay", "true");
+  }
+
   private final HttpServer server;
   private final AtomicInteger requests = new AtomicInteger();
 

@@ -205,8 +205,9 @@ class NetworksIT {
       assertEquals(
           "404", host.run("curl", "-gsS", "-m30", "-obody", "-w%{http_code}", url + "/unknown"));
 
-      String confirmation =
-          "{\"revision\":" + api(service + "/instances").getLong("revision") + "}";
+      long revision =
+          api(service + "/instances", "-obody", "-w[%header{Muster-Revision}]").getLong("[0]");
+      String confirmation = "{\"revision\":" + revision + "}";
       api(
           service + "/subscribers/slow",
           "-XPUT",

@@ -128,8 +128,9 @@ class CallsIT extends Fixture {
   private Echo client(Kind kind, Instance... instances) {
     String service = "stock" + ++services;
     String url = "http://" + service;
+    Muster muster = context.getBean(Muster.class);
     for (Instance instance : instances) {
-      context.getBean(Muster.class).register(service, instance.withTtl(Duration.ofMinutes(5)));
+      muster.register(service, instance.withTtl(Duration.ofMinutes(5)));
     }
     return switch (kind) {
       case REST_TEMPLATE ->
