@@ -51,7 +51,7 @@ final class UsedServices {
     names.clear();
     try {
       CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
-          .get(timeoutMillis, TimeUnit.MILLISECONDS);
+          .get(context.closeTimeoutMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       LOG.log(Level.DEBUG, "Could not unsubscribe; the subscriptions will expire", e);
     } catch (InterruptedException e) {

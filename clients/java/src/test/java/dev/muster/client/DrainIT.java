@@ -78,9 +78,9 @@ class DrainIT {
     Muster provider = client(node.uri());
     provider.createNamespace();
     provider.register("web", Instance.of("a", "127.0.0.1", 1));
-    Muster reader = client(node.uri());
+    Muster reader = clientWithoutTimers();
     reader.instances("web");
-    Muster watcher = client(node.uri());
+    Muster watcher = clientWithoutTimers();
     watcher.watch("web");
     Operator operator = new Operator(node.uri(), provider.namespace());
     Await.until(
@@ -96,8 +96,7 @@ class DrainIT {
     watcher.close();
     assertFalse(provider.drain("web", "a", Duration.ZERO), "the reader may still call");
     reader.close();
-    // A closing client waits only a second for the server to unsubscribe it. Without that request,
-    // the drain would take 65 seconds.
+    // Unless a closing client unsubscribes, the drain would take 65 seconds.
     assertTrue(provider.drain("web", "a", Duration.ofSeconds(15)));
   }
 
@@ -158,6 +157,20 @@ class DrainIT {
 
   private Muster client(URI server) {
     Muster client = Muster.builder().server(server).namespace("shop").build();
+    toClose.add(client);
+    return client;
+  }
+
+  /** A real timer would abandon the request to unsubscribe if the machine paused for a second. */
+  private Muster clientWithoutTimers() {
+    Muster client =
+        Muster.builder()
+            .server(node.uri())
+            .namespace("shop")
+            .connectTimeout(Duration.ofMinutes(1))
+            .closeTimeout(Duration.ofMinutes(1))
+            .with(new ManualTimer(), new FixedRandom(0.5))
+            .build();
     toClose.add(client);
     return client;
   }
