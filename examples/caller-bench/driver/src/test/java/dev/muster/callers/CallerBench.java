@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * Counts the calls that fail when providers crash, freeze or are replaced. The arguments name the
- * faults, by default all. See docs/reference/performance.md.
+ * faults, by default all, and the pattern in {@code -Dbench.stacks} selects the stacks. See
+ * docs/reference/performance.md.
  */
 public final class CallerBench {
   private CallerBench() {}
@@ -35,6 +36,7 @@ public final class CallerBench {
     List<Trial> trials =
         inParallel(
                 Stack.NAMES.stream()
+                    .filter(name -> name.matches(System.getProperty("bench.stacks", ".*")))
                     .<Callable<List<Trial>>>map(name -> () -> prepare(name, faults)))
             .stream()
             .flatMap(List::stream)
