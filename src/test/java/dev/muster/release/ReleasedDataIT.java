@@ -46,7 +46,9 @@ class ReleasedDataIT {
     "10a878dc, log.zip, true",
     "10a878dc, snapshot.zip, false",
     "b50f479b, log.zip, true",
-    "b50f479b, snapshot.zip, false"
+    "b50f479b, snapshot.zip, false",
+    "80e90e46, log.zip, true",
+    "80e90e46, snapshot.zip, false"
   })
   void servesWhatTheReleaseServed(
       String release, String fixture, boolean replaysWholeLog, @TempDir Path directory)
