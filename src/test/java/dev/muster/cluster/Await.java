@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.pollinterval.PollInterval;
 
 /** Configures Awaitility for all tests. */
 public final class Await {
@@ -15,7 +16,7 @@ public final class Await {
   private Await() {}
 
   /**
-   * Starts a wait that polls at once, then every 5 ms, for up to two minutes.
+   * Starts a wait that polls at once, then at most every 5 ms, for up to two minutes.
    *
    * <p>The condition runs on the caller's thread, so it may use objects that are not thread-safe.
    * An exception from the condition ends the wait, but one on another thread does not.
@@ -24,7 +25,7 @@ public final class Await {
     return Awaitility.await(description)
         .atMost(Duration.ofMinutes(2))
         .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(5))
+        .pollInterval(new Backoff())
         .pollInSameThread()
         .dontCatchUncaughtExceptions();
   }
@@ -51,6 +52,30 @@ public final class Await {
           .until(condition);
     } catch (ConditionTimeoutException timedOut) {
       throw new AssertionError("not within " + timeout + ": " + description.get(), timedOut);
+    }
+  }
+
+  /**
+   * Polls an expensive condition, such as a request, less often once a wait has lasted a second.
+   * Otherwise the polls could take a whole core from the server that the test waits for.
+   */
+  private static final class Backoff implements PollInterval {
+    private static final long EAGER_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long INTERVAL_NANOS_MIN = Duration.ofMillis(5).toNanos();
+    private static final long INTERVAL_NANOS_MAX = Duration.ofMillis(100).toNanos();
+    private static final int INTERVAL_PER_COST = 5;
+
+    private final long startNanos = System.nanoTime();
+    private long polledNanos = startNanos;
+
+    @Override
+    public Duration next(int polls, Duration previous) {
+      long nowNanos = System.nanoTime();
+      long costNanos = nowNanos - startNanos < EAGER_NANOS ? 0 : nowNanos - polledNanos;
+      long intervalNanos =
+          Math.max(INTERVAL_NANOS_MIN, Math.min(INTERVAL_PER_COST * costNanos, INTERVAL_NANOS_MAX));
+      polledNanos = nowNanos + intervalNanos;
+      return Duration.ofNanos(intervalNanos);
     }
   }
 

@@ -74,7 +74,7 @@ class ClusterIT {
   private void run(FaultSchedule schedule) throws Exception {
     try (MusterCluster cluster = new MusterCluster(3, data, logs)) {
       // A low threshold makes every node take many snapshots and restart from them.
-      cluster.nodes().forEach(node -> node.set("muster.data.snapshot-log-bytes", "200000"));
+      cluster.nodes().forEach(node -> node.set("muster.data.snapshot-log-bytes", "100000"));
       cluster.start();
       Workload workload = new Workload(cluster.uris(), seed);
       workload.start();

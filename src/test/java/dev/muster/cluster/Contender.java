@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Contender implements Runnable {
   static final long TTL_SECONDS = 3;
+  private static final int REST_MILLIS_MAX = 6_000;
   private static final int WAIT_SECONDS = 10;
   private static final Duration EXPIRY_TIMEOUT = Duration.ofSeconds(90);
   private static final String SECRET = "Muster-Session-Secret";
@@ -68,6 +69,7 @@ final class Contender implements Runnable {
         openSession();
       } else {
         contend(randomTarget());
+        contention.pace.rest(random.nextInt(REST_MILLIS_MAX));
       }
     }
     if (renewedSession != null) {
@@ -157,7 +159,7 @@ final class Contender implements Runnable {
             contention.acquisitions.add(
                 new ContentionChecker.Acquisition(
                     resource, renewedSession.id, token, requestedNanos, grantedNanos)));
-    contention.recordGrant();
+    contention.pace.countAcknowledged();
     int writes = 1 + random.nextInt(3);
     for (int i = 0; i < writes; i++) {
       tokens.forEach(this::write);

@@ -14,7 +14,6 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A workload of {@link Contender}s that compete for locks, elections and semaphores, with watches
@@ -34,6 +33,7 @@ final class Contention implements FaultWorkload, AutoCloseable {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(90);
   private static final int LOCK_DELAY_SECONDS = 1;
 
+  final Pace pace = new Pace();
   final History history = new History();
   final Queue<ContentionChecker.Acquisition> acquisitions = new ConcurrentLinkedQueue<>();
   final Queue<ContentionChecker.Crash> crashes = new ConcurrentLinkedQueue<>();
@@ -43,7 +43,6 @@ final class Contention implements FaultWorkload, AutoCloseable {
   final List<URI> nodes;
 
   private final Queue<ContentionChecker.FaultWindow> outages = new ConcurrentLinkedQueue<>();
-  private final AtomicLong grants = new AtomicLong();
   private final Map<String, Integer> capacities = new LinkedHashMap<>();
   private final List<GrantLog> logs = new ArrayList<>();
   private final List<Thread> contenders = new ArrayList<>();
@@ -109,14 +108,6 @@ final class Contention implements FaultWorkload, AutoCloseable {
     return capacities.keySet().stream().filter(name -> name.startsWith(kind)).toList();
   }
 
-  void recordGrant() {
-    grants.incrementAndGet();
-  }
-
-  long grants() {
-    return grants.get();
-  }
-
   @Override
   public void nextPhase() {}
 
@@ -127,9 +118,7 @@ final class Contention implements FaultWorkload, AutoCloseable {
 
   @Override
   public void awaitProgress(int more, Duration within) {
-    long target = grants() + more;
-    Await.until(
-        within, () -> "more grants: " + grants() + " of " + target, () -> grants() >= target);
+    pace.awaitProgress(more, within);
   }
 
   /** Stops the contenders and waits until the watches have received the last event. */

@@ -112,7 +112,7 @@ class ContentionIT {
 
   private void run(FaultSchedule schedule) throws Exception {
     try (MusterCluster cluster = new MusterCluster(3, data, logs)) {
-      cluster.nodes().forEach(node -> node.set("muster.data.snapshot-log-bytes", "1000000"));
+      cluster.nodes().forEach(node -> node.set("muster.data.snapshot-log-bytes", "400000"));
       cluster.start();
       try (Contention contention = new Contention(cluster.uris());
           LateRenewals renewals = new LateRenewals(cluster.uris(), seed)) {

@@ -33,6 +33,7 @@ final class Workload implements FaultWorkload {
   private static final int READERS = 3;
   private static final int KEYS_PER_PHASE = 3;
   private static final int PAUSE_MILLIS_MAX = 20;
+  private static final int REST_MILLIS_MAX = 1_000;
   private static final int THROTTLED_PAUSE_MILLIS_MAX = 500;
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
@@ -45,7 +46,7 @@ final class Workload implements FaultWorkload {
 
   private final List<URI> nodes;
   private final MusterClient client = new MusterClient(REQUEST_TIMEOUT);
-  private final AtomicLong acknowledged = new AtomicLong();
+  private final Pace pace = new Pace();
   private final AtomicLong values = new AtomicLong();
   private final List<Thread> workers = new ArrayList<>();
   private final List<Thread> listeners = new ArrayList<>();
@@ -115,17 +116,9 @@ final class Workload implements FaultWorkload {
     }
   }
 
-  long acknowledged() {
-    return acknowledged.get();
-  }
-
   @Override
   public void awaitProgress(int writes, Duration within) {
-    long target = acknowledged() + writes;
-    Await.until(
-        within,
-        () -> "writes are acknowledged again: " + acknowledged() + " of " + target,
-        () -> acknowledged() >= target);
+    pace.awaitProgress(writes, within);
   }
 
   /**
@@ -208,7 +201,7 @@ final class Workload implements FaultWorkload {
 
   private void countIfAcknowledged(OperationResult outcome) {
     if (outcome instanceof Done) {
-      acknowledged.incrementAndGet();
+      pace.countAcknowledged();
     }
   }
 
@@ -245,6 +238,7 @@ final class Workload implements FaultWorkload {
             () -> {
               while (working) {
                 step.run(own);
+                pace.rest(own.nextInt(REST_MILLIS_MAX));
                 LockSupport.parkNanos(
                     Duration.ofMillis(
                             own.nextInt(throttled ? THROTTLED_PAUSE_MILLIS_MAX : PAUSE_MILLIS_MAX))
