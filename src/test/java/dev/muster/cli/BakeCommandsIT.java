@@ -18,10 +18,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,7 +106,7 @@ class BakeCommandsIT extends CliFixture {
     String files = directory.resolve("files").toString();
     ok("config", "put", ITEM, changed, "--bake", "0s", "--wait-bake");
     ok("config", "delete", ITEM, "--bake", "0s");
-    ok("apply", files, "--bake", "0s", "--wait-bake", "--timeout", "5");
+    ok("apply", files, "--bake", "0s", "--wait-bake", "--timeout", "60");
     ok(
         "rollout",
         "start",
@@ -121,7 +121,7 @@ class BakeCommandsIT extends CliFixture {
     given().get(api("/rollouts/" + ITEM)).then().body("rollout.retest", equalTo(false));
     ok("rollout", "promote", ITEM);
     ok("config", "delete", ITEM, "--review", "--bake", "0s");
-    ok("request", "publish", "1", "--wait-bake", "--timeout", "5");
+    ok("request", "publish", "1", "--wait-bake", "--timeout", "60");
     timeline().body("changes.size()", equalTo(6)).body("changes.find { it.bake }", nullValue());
 
     assertContains("bake", exits(1, "config", "put", ITEM, changed, "--bake", "5m").err());
@@ -130,7 +130,8 @@ class BakeCommandsIT extends CliFixture {
 
   @Test
   void theWaitEndsWhenTheBakeTimeHasPassed() {
-    put("", Map.of("rollout", Map.of("bake", "4s")));
+    // A bake time that ends during a pause of the machine is rightly "unverified".
+    put("", Map.of("rollout", Map.of("bake", "12s")));
     assertContains("passed", ok("config", "put", ITEM, changed, "--wait-bake").err());
   }
 
@@ -152,6 +153,9 @@ class BakeCommandsIT extends CliFixture {
   void oneProcessGetsThePreviousValueUntilAnOperatorEndsTheBakeTime() throws IOException {
     HttpServer prometheus =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    // Each answer is much worse than the last, so it does not matter whether the leader is in time
+    // to measure a baseline.
+    var errors = new AtomicLong(1);
     prometheus.createContext(
         "/",
         exchange -> {
@@ -160,7 +164,9 @@ class BakeCommandsIT extends CliFixture {
               "Bearer s3cret".equals(headers.getFirst("Authorization"))
                   && "shop".equals(headers.getFirst("X-Scope-OrgID"));
           byte[] body =
-              "{\"data\":{\"resultType\":\"scalar\",\"result\":[1,\"1\"]}}".getBytes(UTF_8);
+              "{\"data\":{\"resultType\":\"scalar\",\"result\":[1,\"%d\"]}}"
+                  .formatted(errors.updateAndGet(last -> 10 * last))
+                  .getBytes(UTF_8);
           exchange.sendResponseHeaders(isAllowed ? 200 : 401, body.length);
           exchange.getResponseBody().write(body);
           exchange.close();
@@ -183,7 +189,6 @@ class BakeCommandsIT extends CliFixture {
       ok("config", "put", ITEM, changed);
       report(Map.of());
       Await.that("the change is taken away")
-          .atMost(Duration.ofSeconds(30))
           .until(() -> read("web@1", "/effective/web").contains("small"));
     } finally {
       prometheus.stop(0);

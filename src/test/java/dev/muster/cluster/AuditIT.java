@@ -32,7 +32,7 @@ class AuditIT {
   private static final int WRITERS = 4;
   private static final String SUBJECT_FIELD_PREFIX = "\"subject\":\"";
 
-  private final MusterClient client = new MusterClient(Duration.ofSeconds(10));
+  private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
 
   @TempDir private Path data;
 

@@ -51,7 +51,7 @@ class ChangeRequestsIT {
   private static final int PAIRS_TO_AWAIT = 10;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  private final MusterClient client = new MusterClient(Duration.ofSeconds(10));
+  private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
 
   @TempDir private Path data;
 

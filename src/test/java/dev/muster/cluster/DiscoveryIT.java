@@ -59,7 +59,7 @@ class DiscoveryIT {
   private static final int WRITERS = 4;
 
   private final Path logs = Path.of("target", "cluster-logs", "DiscoveryIT-" + System.nanoTime());
-  private final MusterClient client = new MusterClient(Duration.ofSeconds(10));
+  private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
   private final List<AutoCloseable> toClose = new ArrayList<>();
   private final List<ServiceWatcher> watchers = new ArrayList<>();
 

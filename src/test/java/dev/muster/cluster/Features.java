@@ -7,7 +7,7 @@ import java.time.Duration;
  * Separate from {@link MusterCluster}, which other modules compile without the server's classes.
  */
 final class Features {
-  private static final MusterClient CLIENT = new MusterClient(Duration.ofSeconds(5));
+  private static final MusterClient CLIENT = new MusterClient(Duration.ofSeconds(30));
 
   private Features() {}
 

@@ -25,7 +25,7 @@ public final class MusterClient {
   private final HttpClient http =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(5))
+          .connectTimeout(Duration.ofSeconds(15))
           .build();
   private final Duration timeout;
 

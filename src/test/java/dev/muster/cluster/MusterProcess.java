@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class MusterProcess implements AutoCloseable {
   /** The startup timeout, which allows for a busy machine. */
-  public static final Duration READY_WITHIN = Duration.ofSeconds(60);
+  public static final Duration READY_WITHIN = Duration.ofMinutes(2);
 
   private static final Duration EXIT_WITHIN = Duration.ofSeconds(60);
   private static final int TAIL_LINES = 40;

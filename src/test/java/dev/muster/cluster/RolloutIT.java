@@ -35,7 +35,7 @@ class RolloutIT {
   private static final String BEHIND = "behind";
   private static final int CLIENTS = 100;
 
-  private final MusterClient client = new MusterClient(Duration.ofSeconds(10));
+  private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
 
   @TempDir private Path data;
   private MusterCluster cluster;

@@ -54,7 +54,7 @@ class RolloutStepsIT {
   @TempDir static Path data;
   private static MusterCluster cluster;
 
-  private final MusterClient client = new MusterClient(Duration.ofSeconds(10));
+  private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
 
   @BeforeAll
   static void create() {

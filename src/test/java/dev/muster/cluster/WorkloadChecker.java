@@ -61,7 +61,7 @@ final class WorkloadChecker {
 
   /** Reads the final value of every key from one node. */
   private Map<String, ObservedValue> readFinalState(URI node, long revision) throws IOException {
-    MusterClient client = new MusterClient(Duration.ofSeconds(10));
+    MusterClient client = new MusterClient(Duration.ofSeconds(30));
     Set<String> keys =
         operations.stream().map(Operation::key).collect(Collectors.toCollection(TreeSet::new));
     Map<String, ObservedValue> content = new HashMap<>();

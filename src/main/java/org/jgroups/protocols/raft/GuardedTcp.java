@@ -38,9 +38,15 @@ public class GuardedTcp extends TCP {
   /** The connections, by peer, that have received nothing since the last check. */
   private final Map<Address, Connection> silent = new ConcurrentHashMap<>();
 
+  private final Duration silence;
   private @Nullable Scheduler silenceCheck;
 
   public GuardedTcp() {
+    this(SILENCE);
+  }
+
+  GuardedTcp(Duration silence) {
+    this.silence = silence;
     setId(ClassConfigurator.getProtocolId(TCP.class)); // JGroups assigns ids by exact class.
   }
 
@@ -48,7 +54,7 @@ public class GuardedTcp extends TCP {
   public void start() throws Exception {
     super.start();
     silenceCheck = new Scheduler("muster-connections");
-    silenceCheck.repeat(SILENCE, this::closeSilentConnections);
+    silenceCheck.repeat(silence, this::closeSilentConnections);
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -81,8 +82,8 @@ class GuardedTcpTest {
   @Test
   void hearsMemberAgainThatLostTrackOfItsConnection() throws Exception {
     BlockingQueue<Object> received = new LinkedBlockingQueue<>();
-    try (JChannel first = channel();
-        JChannel second = channel()) {
+    try (JChannel first = channel(new InspectableTcp(Duration.ofSeconds(1)), LONG_MILLIS);
+        JChannel second = channel(new InspectableTcp(Duration.ofSeconds(1)), LONG_MILLIS)) {
       // The member with the higher address keeps an existing connection and refuses a new one.
       JChannel receiver = address(first).compareTo(address(second)) > 0 ? first : second;
       JChannel sender = receiver == first ? second : first;
@@ -131,6 +132,10 @@ class GuardedTcpTest {
   }
 
   private static final class InspectableTcp extends GuardedTcp {
+    InspectableTcp(Duration silence) {
+      super(silence);
+    }
+
     TcpServer server() {
       return srv;
     }
@@ -150,8 +155,9 @@ class GuardedTcpTest {
         });
   }
 
+  /** Returns a channel that closes silent connections only when the test asks it to. */
   private static JChannel channel() throws Exception {
-    return channel(new InspectableTcp(), LONG_MILLIS);
+    return channel(new InspectableTcp(Duration.ofDays(1)), LONG_MILLIS);
   }
 
   private static JChannel channel(TCP transport, int connectMillis) throws Exception {
