@@ -56,6 +56,7 @@
     <tests.excluded>extended | upgrade | native | staged | release | soak</tests.excluded>
     <tests.soak>false</tests.soak>
     <tests.it-forks>3</tests.it-forks>
+    <tests.summary>${project.build.directory}/failsafe-reports/failsafe-summary.xml</tests.summary>
     <tests.timeout-seconds>2100</tests.timeout-seconds>
     <!-- The tag of tests that start the server in their own JVM. -->
     <tests.of-application>io.quarkus.test.junit.QuarkusTest</tests.of-application>
@@ -488,6 +489,7 @@
           <groups>${tests.included}</groups>
           <excludedGroups>${tests.excluded}</excludedGroups>
           <forkCount>${tests.it-forks}</forkCount>
+          <summaryFile>${tests.summary}</summaryFile>
           <runOrder>alphabetical</runOrder>
           <forkedProcessTimeoutInSeconds>${tests.timeout-seconds}</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>

@@ -1,16 +1,21 @@
-# Runs named stages and reports their durations. Sourced by ./verify, .ci/extended and .ci/release from the repository root.
+# Runs named stages and reports their durations. Sourced by ./verify and the scripts in .ci, from the repository root. Works with Bash 3.2.
 # The stage "a-b" is the function stage_a_b. A failed stage fails the script, but the other stages still run.
 
-# These JVMs exit before the optimizing compiler pays off.
-export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms2g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${MAVEN_OPTS:-}"
+source .ci/jvm.sh
+# The report reads the logs.
+export NO_COLOR=1
 
 logs=target/stages
 mkdir -p $logs
-summary=$(mktemp)
+# A script that exports CALLERS_RESULTS collects and reports the results of the scripts that it calls.
+results=${CALLERS_RESULTS:-$(mktemp -d)}
+is_outermost=true
+[ -z "${CALLERS_RESULTS:-}" ] || is_outermost=false
+summary=$results/summary
 # Tests that lack a program add a line to this file. With CI=true they fail instead.
-SKIPPED_TESTS=$(mktemp)
-export SKIPPED_TESTS
-trap 'rm -f "$summary" "$SKIPPED_TESTS"' EXIT
+export SKIPPED_TESTS=$results/skipped
+touch "$summary" "$SKIPPED_TESTS"
+trap '! $is_outermost || rm -rf "$results"' EXIT
 trap 'trap - INT; kill_descendants $$; exit 130' INT TERM
 
 # Background jobs of a script ignore Ctrl-C.
@@ -34,30 +39,46 @@ fail() {
   exit 1
 }
 
+# Each stage has its own temporary files and summary, so that several can run at once.
 # shellcheck disable=SC2120 # the arguments are optional
 failsafe() {
-  rm -f target/failsafe-reports/failsafe-summary.xml
-  ./mvnw -B -ntp failsafe:integration-test failsafe:verify "$@"
+  local verdict=$PWD/$logs/$stage.xml
+  rm -f "$verdict"
+  ./mvnw -B -ntp failsafe:integration-test failsafe:verify -DtempDir="failsafe-$stage" -Dtests.summary="$verdict" "$@"
 }
+
+# Runs the @QuarkusTest classes that have a @TestProfile ("includes"), or the others ("excludes"). A tag could not
+# select them, because Quarkus builds the server for the profile of every class that JUnit loads.
+application_tests() {
+  grep -rl '^@TestProfile' src/test/java | cut -d/ -f4- >"$results/profiles"
+  ./mvnw -B -ntp quarkus:generate-code-tests surefire:test@application-test "-Dsurefire.${1}File=$results/profiles"
+}
+
+run_logged() (
+  set -e
+  stage=$1
+  "stage_${stage//-/_}" >"$logs/$stage.log" 2>&1
+)
 
 # Runs stages in order. Do not call it in a condition, where bash ignores "set -e".
 run() {
-  local name started result
+  local name result wall user system TIMEFORMAT='%0R %0U %0S'
   for name; do
     if ! declare -F "stage_${name//-/_}" >/dev/null; then
       echo "Unknown stage '$name'. Stages: $(compgen -A function stage_ | cut -c7- | tr _ - | xargs)" >&2
       exit 2
     fi
     echo "==> $name (log: $logs/$name.log)"
-    started=$SECONDS
     set +e
-    (set -e; "stage_${name//-/_}") >"$logs/$name.log" 2>&1
+    # In a subshell, "time" does not count background stages that end meanwhile.
+    (time run_logged "$name") 2>"$results/$name.time"
     case $? in
       0) result=passed; grep -aE 'Tests run: .*Skipped: [0-9]+$|Tests .* passed' "$logs/$name.log" ;;
       *) result=FAILED; tail -n 150 "$logs/$name.log" ;;
     esac
     set -e
-    printf '%-20s %-8s %s\n' "$name" $result "$(duration $((SECONDS - started)))" | tee -a "$summary"
+    read -r wall user system <<<"$(tail -n 1 "$results/$name.time")"
+    row "$name" $result "$(duration "$wall")" "$(duration $((user + system)))" | tee -a "$summary"
   done
 }
 
@@ -67,27 +88,67 @@ run_or_stop() {
   for name; do
     run "$name" &
   done
-  while passing && [ -n "$(jobs -rp)" ]; do
-    wait -n || true
+  while passing && [ "$(running_jobs)" -gt 0 ]; do
+    sleep 0.5
   done
-  passing || {
-    kill_descendants $$
-    finish
-  }
+  passing || abort
 }
 
-duration() {
-  printf '%3d:%02d' $(($1 / 60)) $(($1 % 60))
+await_jobs_at_most() {
+  while [ "$(running_jobs)" -gt "$1" ]; do
+    sleep 1
+  done
+}
+
+running_jobs() {
+  jobs -rp | awk 'END { print NR }'
 }
 
 passing() {
   ! grep -q FAILED "$summary"
 }
 
+# Stops the running stages and fails the script.
+abort() {
+  kill_descendants $$
+  finish 1
+}
+
+# Waits for all stages, and exits with 1 if one has failed, or else with the given status or 0.
 finish() {
   wait
-  printf '\n%s\n%-29s %s\n' "$(cat "$summary")" total "$(duration $SECONDS)"
-  sort -u "$SKIPPED_TESTS" | sed 's/^/SKIPPED: /'
+  ! $is_outermost || report
   passing || exit 1
-  exit 0
+  exit "${1:-0}"
+}
+
+report() {
+  class_durations | sort -rn | awk 'NR == 1 { print "\nThe slowest test classes:" } NR <= 20 { printf "%6.1f s  %-14s %s\n", $1, $2, $3 }'
+  echo
+  row stage result wall CPU
+  cat "$summary"
+  row total '' "$(duration $SECONDS)" "$(duration "$(awk -F '[ :]+' '{ sum += 60 * $5 + $6 } END { print sum + 0 }' "$summary")")"
+  sort -u "$SKIPPED_TESTS" | sed 's/^/SKIPPED: /'
+  awk '$2 == "FAILED" { print $1 }' "$summary" | while read -r name; do
+    echo "FAILED: see $logs/$name.log"
+    grep -aE -m6 '^(\[ERROR\]| FAIL) +[A-Za-z]' "$logs/$name.log" | cut -c1-600 || true
+  done
+}
+
+# Prints the seconds, the stage and the name of each class that Maven has run, and of each file that Vitest has run.
+class_durations() {
+  local name
+  while read -r name _; do
+    LC_ALL=C awk -v stage="$name" '
+      /Tests run: .* -- in / { class = $NF; sub(/.*Time elapsed: /, ""); print $1, stage, class }
+      $2 ~ /\.tsx?$/ && $NF ~ /^[0-9]+ms$/ { print $NF / 1000, stage, $2 }' "$logs/$name.log"
+  done <"$summary"
+}
+
+row() {
+  printf '%-20s %-8s %6s %7s\n' "$@"
+}
+
+duration() {
+  printf '%d:%02d' $(($1 / 60)) $(($1 % 60))
 }

@@ -29,9 +29,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the index and the analysis with a full recomputation, after random edits. */
+@Tag("extended")
 class ApplicationIndexSeedsTest {
   private static final String NS = "shop";
   private static final int SEEDS = Integer.getInteger("muster.differential.seeds", 60);

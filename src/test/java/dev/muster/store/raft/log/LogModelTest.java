@@ -13,11 +13,13 @@ import org.jgroups.Address;
 import org.jgroups.protocols.raft.LogEntries;
 import org.jgroups.protocols.raft.LogEntry;
 import org.jgroups.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applies random operations to the log and an in-memory model, and compares them after each. */
+@Tag("extended")
 class LogModelTest {
   private static final int STEPS = 120;
 
