@@ -14,7 +14,7 @@ import java.util.List;
  * buffer is full, older intervals are merged and the oldest are dropped. Not thread-safe.
  */
 final class IntervalBuffer {
-  private static final int CAPACITY_BYTES = 1_280;
+  private static final int CAPACITY_BYTES = 1_200;
   private static final int TIMES = 4;
   private static final int ROW_BYTES_MAX = 9 * (TIMES + RequestCounts.SIZE);
 
