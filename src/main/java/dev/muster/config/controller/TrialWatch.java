@@ -32,6 +32,9 @@ import java.util.stream.Collectors;
  * leader or a quorum never counts. Not thread-safe.
  */
 final class TrialWatch {
+  /** The name of the baseline that tells a later leader that a cohort's processes register. */
+  private static final String REGISTERS = "instances";
+
   private final SortedMap<Cohort, ProcessWatch> cohorts = new TreeMap<>();
   private final Map<Cohort, SignalWatch> signalWatches = new HashMap<>();
   private final Set<Cohort> passed = new HashSet<>();
@@ -111,6 +114,9 @@ final class TrialWatch {
               markIfPassed(verdict, watch);
             }
           }
+          if (trial.isBake() && memory.registers(trial.namespace(), cohort)) {
+            baselines.put(new Roster.BaselineKey(cohort, REGISTERS), "");
+          }
           signalWatch
               .baselines()
               .forEach(
@@ -140,7 +146,8 @@ final class TrialWatch {
     Set<Cohort> known = new TreeSet<>(members.keySet());
     known.addAll(trial.roster().retests().keySet());
     for (Cohort cohort : known) {
-      if (members.getOrDefault(cohort, List.of()).stream().anyMatch(Member::isRegistered)) {
+      if (members.getOrDefault(cohort, List.of()).stream().anyMatch(Member::isRegistered)
+          || trial.roster().baselines().containsKey(new Roster.BaselineKey(cohort, REGISTERS))) {
         memory.noteRegistration(namespace, cohort);
       }
       if (!cohorts.containsKey(cohort)) {

@@ -128,8 +128,11 @@ record Verdict(
 
   private Retest withdraw(Trend trend) {
     String from = policy.othersKeepChange() ? "one process, or the next to start" : "the canaries";
+    boolean isAlone =
+        cohort.processes().size() == 1 && cohort.count(Observed::isWell) == 1 && cohort.hasCanary();
+    String outlook = isAlone ? " It tries again after two minutes without a failure." : "";
     return accuse(trend)
-        .then(Phase.WITHDRAWN, nowMillis, "Muster took the change from " + from + ".");
+        .then(Phase.WITHDRAWN, nowMillis, "Muster took the change from " + from + "." + outlook);
   }
 
   // Rule 2: blame.

@@ -12,12 +12,14 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
  * Scores the trial. Each seed has 100 good changes; {@code -Dmuster.trial.seeds=100} runs 10,000.
  */
+@Tag("extended")
 class TrialSimulationTest {
   private static final long FIRST_SEED = Long.getLong("muster.seed", 1);
   private static final int SEEDS = Integer.getInteger("muster.trial.seeds", 3);

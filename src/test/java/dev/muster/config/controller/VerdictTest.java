@@ -212,6 +212,21 @@ class VerdictTest {
   }
 
   @Test
+  void aNewLeaderDoesNotTakeAFailedStartForAProcessThatNeverRegisters() {
+    Pod pod = deploy(Style.WATCHER, 1).get(0);
+    bake(null);
+    fleet.run(8 * MINUTE);
+    fleet.stop(pod);
+    fleet.run(10 * SECOND);
+    fleet.electLeader();
+    Pod broken = fleet.create("cart", Style.WATCHER);
+    broken.isBadBuild = true;
+    fleet.start(broken);
+    fleet.run(18 * MINUTE);
+    assertBake(Bake.Outcome.FAILED);
+  }
+
+  @Test
   void aDeploymentOfWorkersDoesNotClearAChangeThatEndsThem() {
     deploy(Style.JOB, 2);
     fleet.commit(

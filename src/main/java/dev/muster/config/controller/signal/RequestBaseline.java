@@ -2,12 +2,14 @@ package dev.muster.config.controller.signal;
 
 import dev.muster.config.controller.evidence.Member;
 import dev.muster.config.traffic.Interval;
+import dev.muster.config.traffic.Regression;
 import dev.muster.config.traffic.RequestCounts;
 import dev.muster.config.traffic.Stretch;
 import dev.muster.store.replicated.ClusterClock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,6 +68,14 @@ final class RequestBaseline {
   RequestCounts of(String client, List<Interval> history, RequestCounts usual) {
     RequestCounts own = byClient.computeIfAbsent(client, first -> past(history));
     return Stretch.differ(own, total) ? own : usual;
+  }
+
+  /** Returns a regression with the process's own numbers, if they are enough to show it. */
+  Regression ownView(String client, Regression found) {
+    RequestCounts own = byClient.getOrDefault(client, RequestCounts.NONE);
+    return own.all() == 0
+        ? found
+        : Objects.requireNonNullElse(Regression.find(own, found.after()), found);
   }
 
   private RequestCounts past(List<Interval> history) {

@@ -88,9 +88,11 @@ final class RequestSignal implements Signal {
     Map<String, String> sentences = new HashMap<>();
     for (Observed process : round.cohort().processes()) {
       Comparison own = comparisons.get(process.client());
-      if (own != null && own.regression() != null) {
+      if (own != null && own.regression() != null && baseline != null) {
         samples.add(Sample.failing(process, true));
-        sentences.put(process.client(), own.regression().describe(process.member().name()));
+        sentences.put(
+            process.client(),
+            baseline.ownView(process.client(), own.regression()).describe(process.member().name()));
       } else if (own != null && common != null && process.runsChange()) {
         samples.add(Sample.failing(process, true));
         sentences.put(process.client(), common.describe(ofCanaries.size() + " processes"));
@@ -256,7 +258,10 @@ final class RequestSignal implements Signal {
   private @Nullable Objection objection(Round round, List<Comparison> ofCanaries) {
     if (!round.isDue() || baseline == null) {
       dueMillis = null;
-      return null;
+      // The part of a change that needs no restart may already fail. A restart would spread that.
+      return baseline != null && !isBaselineFinal && round.cohort().has(Standing.NEEDS_RESTART)
+          ? Objection.Kind.PENDING.because("The first counts of " + round.name() + " are due.")
+          : null;
     }
     dueMillis = dueMillis == null ? clock.millis() : dueMillis;
     long waitedMillis = clock.ageMillis(dueMillis);
