@@ -234,7 +234,7 @@ test("processes show their software version and configuration status", async () 
   await api("PUT", "fleet/configs/application.yaml", "timeout: 6\n");
   await report("billing-1", "application.yaml");
   await report("batch-job", item);
-  const unused = { restart: true, restartKeys: ["pool"], overriddenKeys: ["region"] };
+  const unused = { restart: true, restartKeys: ["pool"], overriddenKeys: ["url"] };
   await api(
     "POST",
     "fleet/reports",
@@ -258,7 +258,7 @@ test("processes show their software version and configuration status", async () 
     await page.getByRole("row", { name }).waitFor();
   }
   await page.getByRole("list", { name: "need a restart" }).getByText("pool in cart-2").waitFor();
-  await page.getByRole("list", { name: "overrides" }).getByText("region in cart-2").waitFor();
+  await page.getByRole("list", { name: "overrides" }).getByText("url in cart-2").waitFor();
   expect(await page.getByText("billing-1").count()).toBe(0);
   await browser.checkAccessibility("application-instances");
   browser.expectNoErrors();

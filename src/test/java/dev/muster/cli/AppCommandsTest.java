@@ -7,7 +7,6 @@ import dev.muster.cluster.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
@@ -88,13 +87,6 @@ class AppCommandsTest extends CliFixture {
     assertContains(
         "cart@one needs a restart for pool, zone\ncart@one overrides host",
         awaitStatus("needs-restart").out());
-
-    // The stored key "zone" is not in cart.yaml, so it could come from a secret.
-    ok("config", "put", "mail.yaml", file("mail.yaml", "password: x"), "--secret");
-    assertContains("needs a restart for pool, …\n", awaitStatus("needs-restart").out());
-    assertEquals(
-        List.of("pool", "…"),
-        given().get(api("/reports/cart.yaml")).path("reports[0].restartKeys"));
 
     report("cart.yaml?revision=" + own);
     assertContains("cart@one overrides host", awaitStatus("current").out());

@@ -65,6 +65,39 @@ class ApplicationStatusTest extends AccessFixture {
   }
 
   @Test
+  void aStoredKeyThatMayComeFromASecretIsNotShown() {
+    long revision = write("/configs/" + IMPORTED, "pool: 2");
+    register("till", client("host-1"));
+    load("host-1", "");
+    awaitStatus("till", "current", "host-1 i1 current");
+    List<String> keys = List.of("pool", "mail.passwordHunter2");
+    Map<String, Object> report =
+        Map.of("name", IMPORTED, "revision", revision, "restart", true, "restartKeys", keys);
+    client("host-1")
+        .contentType(ContentType.JSON)
+        .body(Map.of("reports", List.of(report)))
+        .post(base + "/reports")
+        .then()
+        .statusCode(200);
+    awaitStatus("till", "needs-restart", "host-1 i1 needs-restart");
+    assertRestartKeys(keys);
+
+    write("/configs/mail.yml?secret=true", "mail.password: Hunter2");
+    assertRestartKeys(List.of("pool", "…"));
+  }
+
+  private void assertRestartKeys(List<String> keys) {
+    as(admin)
+        .get(base + "/reports/" + IMPORTED)
+        .then()
+        .body("reports[0].restartKeys", equalTo(keys));
+    as(admin)
+        .get(base + "/applications/till")
+        .then()
+        .body("processes[0].restartKeys", equalTo(keys));
+  }
+
+  @Test
   void anOverriddenKeyIsNamedUnlessItsItemIsSecret() {
     for (boolean isSecret : List.of(false, true)) {
       String item = isSecret + ".yaml";
