@@ -124,7 +124,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- For "./bench CallerBench". -->
+      <!-- For "./bench CallerBench" and "./bench CountingBench". -->
       <id>caller-bench</id>
       <modules>
         <module>caller-bench/quarkus</module>

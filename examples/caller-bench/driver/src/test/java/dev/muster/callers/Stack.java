@@ -5,6 +5,7 @@ import dev.muster.client.TestCa;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A registry's server, and the settings that connect applications to it. No timing is changed. */
@@ -89,7 +90,8 @@ record Stack(String name, ProcessHandle server, String settings, Path directory)
     return new Stack("eureka", server.process().toHandle(), settings, directory);
   }
 
-  Program startApplication(String service) throws IOException {
+  /** The JVM options take precedence over those of a small JVM. */
+  Program startApplication(String service, String... jvmOptions) throws IOException {
     int port = Program.newPort();
     String all =
         settings
@@ -105,14 +107,15 @@ record Stack(String name, ProcessHandle server, String settings, Path directory)
             """
                 .formatted(service, port, directory);
     String spring = MODULES + "spring/target/";
-    List<String> command =
+    List<String> arguments = new ArrayList<>(List.of(jvmOptions));
+    arguments.addAll(
         name.equals("quarkus")
-            ? Program.java(all, "-jar", MODULES + "quarkus/target/quarkus-app/quarkus-run.jar")
-            : Program.java(
-                all,
+            ? List.of("-jar", MODULES + "quarkus/target/quarkus-app/quarkus-run.jar")
+            : List.of(
                 "-cp",
                 spring + "classes:" + Files.readString(Path.of(spring, name + ".classpath")),
-                "dev.muster.callers.spring.Stock");
+                "dev.muster.callers.spring.Stock"));
+    List<String> command = Program.java(all, arguments.toArray(String[]::new));
     return Program.start(command, port, directory.resolve(service + "-" + port + ".log"));
   }
 }
