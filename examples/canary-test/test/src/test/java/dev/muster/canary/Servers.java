@@ -178,7 +178,11 @@ final class Servers implements AutoCloseable {
     if (!token.isEmpty()) {
       request.header("Authorization", "Bearer " + token);
     }
-    return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+    return send(HTTP, request);
+  }
+
+  static Response send(HttpClient http, HttpRequest.Builder request) {
+    return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
         .thenApply(response -> new Response(response.statusCode(), response.body()))
         .exceptionally(failure -> new Response(0, ""))
         .join();
