@@ -94,8 +94,10 @@ export function useProposeChange({ namespace, name }: ItemId) {
     const number = await create({ item: name, ...change }, message);
     notify(`Opened change request ${number} in ${namespace}`);
     if (startsCanary) {
-      await advance(number, { action: "publish", version: 1 }).catch((problem: Error) =>
-        notify("Could not start its canary", "danger", [problem.message]),
+      await advance(number, { action: "publish", version: 1 }).catch((problem: unknown) =>
+        notify("Could not start its canary", "danger", [
+          problem instanceof Error ? problem.message : String(problem),
+        ]),
       );
     }
     await navigate(requestAddress(namespace, number));

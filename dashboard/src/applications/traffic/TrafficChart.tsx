@@ -1,3 +1,4 @@
+import AbortIcon from "@patternfly/react-icons/dist/esm/icons/ban-icon";
 import ChangeIcon from "@patternfly/react-icons/dist/esm/icons/pencil-alt-icon";
 import RollbackIcon from "@patternfly/react-icons/dist/esm/icons/undo-icon";
 import { useCallback, useState } from "react";
@@ -47,8 +48,8 @@ export default function TrafficChart({
   const changes = recent.filter((change) => positionOf(change, span) >= 0);
   const marks = marksOf(changes, span, MARK_PIXELS / (width - MARGIN.left - MARGIN.right));
   const pointed = cursor === undefined ? undefined : points[cursor];
-  const latest = points.slice(-CURRENT_POINTS).filter(({ total }) => total);
-  const current = latest.findLast(({ total }) => total?.perSecond !== undefined) ?? latest.at(-1);
+  const current = (measure: Measure) =>
+    points.slice(-CURRENT_POINTS).findLast(({ total }) => total && measure.of(total) !== undefined);
 
   return (
     <section className="traffic" aria-label="Requests and changes">
@@ -68,7 +69,7 @@ export default function TrafficChart({
       <div className="traffic-rows">
         {[FAILED, RATE, LATENCY].map((measure) => (
           <div key={measure.name} className="traffic-row">
-            <Readout measure={measure} point={pointed ?? current} />
+            <Readout measure={measure} point={pointed ?? current(measure)} />
             {width > 0 && (
               <Plot
                 {...{ measure, points, stepMillis, span, width }}
@@ -91,7 +92,7 @@ export default function TrafficChart({
                 title={describe(newest, count)}
                 aria-label={describe(newest, count)}
               >
-                {newest.rollback ? <RollbackIcon /> : <ChangeIcon />}
+                <MarkIcon change={newest} />
               </Link>
             ))}
           </div>
@@ -99,6 +100,12 @@ export default function TrafficChart({
       </div>
     </section>
   );
+}
+
+/** The timeline dates an unpublished change by the end of its canary, and so does its mark. */
+function MarkIcon({ change: { outcome, rollback } }: { change: Change }) {
+  if (outcome === "aborted") return <AbortIcon />;
+  return rollback ? <RollbackIcon /> : <ChangeIcon />;
 }
 
 function Readout({ measure, point }: { measure: Measure; point: Point | undefined }) {

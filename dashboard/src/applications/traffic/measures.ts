@@ -50,12 +50,17 @@ export function textOf(measure: Measure, figures: Figures | undefined): string {
   return value === undefined ? "–" : measure.format(value);
 }
 
-/** Returns the values of each line. During a trial, its two lines take over from the total. */
+/**
+ * Returns the values of each line. A trial's two lines branch off the total and join it again, so
+ * that a canary which fails within one step is a spike instead of a dot.
+ */
 export function linesOf(measure: Measure, points: readonly Point[]): (number | null)[][] {
+  const valueOf = (figures: Figures | undefined) => (figures && measure.of(figures)) ?? null;
   return LINES.map(({ key }) =>
-    points.map((point) => {
-      const figures = key === "total" && isTrial(point) ? undefined : point[key];
-      return (figures && measure.of(figures)) ?? null;
+    points.map((point, index) => {
+      if (isTrial(point)) return key === "total" ? null : valueOf(point[key]);
+      const neighbor = points[index - 1]?.[key] ?? points[index + 1]?.[key];
+      return key === "total" || neighbor ? valueOf(point.total) : null;
     }),
   );
 }

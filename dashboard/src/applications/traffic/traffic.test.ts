@@ -17,14 +17,19 @@ test("missing data is a gap, and an idle application has a rate but no failed sh
   expect(linesOf(FAILED, points)[0]).toEqual([null, null, 50]);
 });
 
-test("a trial has two lines instead of the total", () => {
+test("a trial has two lines, which branch off the total but bridge no gap", () => {
   const point = {
     ...at(0),
     total: figures(9, 3),
     withChange: figures(3, 3),
     withoutChange: figures(6),
   };
-  expect(linesOf(FAILED, [point])).toEqual([[null], [0], [100]]);
+  const calm = { ...at(0), total: figures(10, 1) };
+  expect(linesOf(FAILED, [calm, calm, point, at(0)])).toEqual([
+    [10, 10, null, null],
+    [null, 10, 0, null],
+    [null, 10, 100, null],
+  ]);
 });
 
 test("the axis starts at the hour's first count or change", () => {

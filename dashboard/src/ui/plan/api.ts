@@ -110,7 +110,8 @@ export function transferOperation(base: PlanRequest): Operation {
       const expected = request.revision === undefined ? tag : `"${request.revision}"`;
       const { data } = await send(request, { author: AUTHOR.get(), message }, expected);
       if (data.request !== undefined) return { request: { number: data.request, version: 1 } };
-      showWarnings(data);
+      // The user has just confirmed the warnings of the plan.
+      showWarnings({ warnings: data.warnings.filter((each) => !transfer.warnings.includes(each)) });
       return {};
     };
     return { transfer, apply };
