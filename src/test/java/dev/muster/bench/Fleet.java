@@ -55,6 +55,9 @@ final class Fleet implements AutoCloseable {
   /** Retries and heartbeats wait for this, so that they take no CPU time from a starting server. */
   volatile CompletableFuture<?> serverUp = CompletableFuture.completedFuture(null);
 
+  /** Whether the heartbeats of Java clients carry request counts. */
+  volatile boolean sendsCounts;
+
   volatile @Nullable Throwable failure;
   private final Map<Integer, CountDownLatch> deliveries = new ConcurrentHashMap<>();
 
@@ -90,8 +93,16 @@ final class Fleet implements AutoCloseable {
 
   /** Registers all processes, and then lets them read and watch. */
   void start() {
+    register();
+    load();
+  }
+
+  void register() {
     roll(SimulatedProcess::register);
     await("all are registered", process -> process.renewedMillis != 0);
+  }
+
+  void load() {
     roll(SimulatedProcess::load);
     await("all watch", SimulatedProcess::isSettled);
   }

@@ -1,18 +1,15 @@
 package dev.muster.bench;
 
 import dev.muster.bench.FleetServer.Subject;
-import dev.muster.store.raft.tls.TestAuthority;
 import io.netty.util.ResourceLeakDetector;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
@@ -44,12 +41,7 @@ public final class FleetBench {
   public static void main(String[] arguments) throws Exception {
     int size = arguments.length == 0 ? 5_000 : Integer.parseInt(arguments[0]);
     Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "bench-");
-    var authority = new TestAuthority("bench");
-    var tls =
-        authority.issue(
-            directory,
-            new TestAuthority.CertificateSpec("localhost", Duration.ofDays(1), "EC", List.of()));
-    SSLContext.setDefault(authority.trusted());
+    var tls = FleetServer.trustedCertificate(directory);
     ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
     List<Subject> subjects = new ArrayList<>(List.of(Subject.values()));
     String selected = System.getProperty("bench.subjects");

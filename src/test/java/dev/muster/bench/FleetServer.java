@@ -7,6 +7,7 @@ import dev.muster.cluster.MusterProcess;
 import dev.muster.cluster.Ports;
 import dev.muster.format.json.Json;
 import dev.muster.store.raft.tls.MemberTlsFiles;
+import dev.muster.store.raft.tls.TestAuthority;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
 
 /**
  * One durable server of Muster or Consul, with TLS, and with a file and a token per application.
@@ -67,8 +69,15 @@ final class FleetServer implements AutoCloseable {
   private final Subject subject;
 
   FleetServer(Subject subject, Path directory, MemberTlsFiles tls) {
+    this(
+        subject,
+        new MusterProcess("node", directory.resolve("data"), directory.resolve("logs")),
+        tls);
+  }
+
+  FleetServer(Subject subject, MusterProcess node, MemberTlsFiles tls) {
     this.subject = subject;
-    node = new MusterProcess("node", directory.resolve("data"), directory.resolve("logs"));
+    this.node = node;
     if (subject == Subject.CONSUL) {
       String settings =
           CONSUL_SETTINGS.formatted(
@@ -93,9 +102,24 @@ final class FleetServer implements AutoCloseable {
     }
   }
 
+  /** Issues a certificate for the servers, and makes this JVM trust it. */
+  static MemberTlsFiles trustedCertificate(Path directory) throws Exception {
+    var authority = new TestAuthority("bench");
+    var tls =
+        authority.issue(
+            directory,
+            new TestAuthority.CertificateSpec("localhost", Duration.ofDays(1), "EC", List.of()));
+    SSLContext.setDefault(authority.trusted());
+    return tls;
+  }
+
   /** Starts the server, and waits until it accepts a write. */
   void start() {
     node.start();
+    awaitWrites();
+  }
+
+  void awaitWrites() {
     Await.that("the server accepts a write")
         .atMost(Duration.ofMinutes(3))
         .pollInterval(Duration.ofMillis(100))

@@ -6,9 +6,12 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,7 @@ final class JavaClientProcess extends SimulatedProcess {
   private static final String WAIT = "Prefer: wait=30\r\n";
   private static final long PATIENCE_MILLIS = 1_000;
   private static final long GATHER_MILLIS = 200;
+  private static final long HOUR_MILLIS = 3_600_000;
   private static final Pattern RESULT =
       Pattern.compile("\\{\"status\":(200|304)(?:,\"revision\":\\d+)?,\"etag\":(\\d+)");
   private static final Pattern LAYER =
@@ -33,6 +37,7 @@ final class JavaClientProcess extends SimulatedProcess {
   private final String instance =
       "PUT " + FleetServer.NAMESPACE + "/services/" + application + "/instances/" + name;
   private final String named = "Muster-Client: " + name + "\r\n";
+  private final long createdMillis = nowMillis();
   private final Map<String, String> layers = new HashMap<>();
   private final Map<String, String> unreported = new LinkedHashMap<>();
   private final Deque<Runnable> turns = new ArrayDeque<>();
@@ -71,7 +76,22 @@ final class JavaClientProcess extends SimulatedProcess {
 
   @Override
   void renew(Consumer<Response> then) {
-    call(instance + "/lease", "", "", 0, then);
+    call(instance + "/lease", fleet.sendsCounts ? named + counts() : "", "", 0, then);
+  }
+
+  /** Returns the longest kind of header: that of a process that has applied four changes. */
+  private String counts() {
+    var header = new StringJoiner(" ", "Muster-Requests: default 9f3c01ab77e2d410 ", "\r\n");
+    long uptimeMillis = 5 * HOUR_MILLIS + nowMillis() - createdMillis;
+    for (int i = 1; i <= 5; i++) {
+      long millis = i < 5 ? i * HOUR_MILLIS : uptimeMillis;
+      long all = millis / 50;
+      header.add(
+          LongStream.of(millis, all, all / 200, all / 50, all / 3, all / 20, all / 100, 9, 2, 0)
+              .mapToObj(Long::toString)
+              .collect(Collectors.joining(",")));
+    }
+    return header.toString();
   }
 
   /** The configuration waits alone until the service joins it, which costs a connection. */
@@ -255,6 +275,9 @@ final class JavaClientProcess extends SimulatedProcess {
         body,
         timeoutMillis,
         response -> {
+          if (response.headers().contains("Muster-Requests-Ignored")) {
+            throw new IllegalStateException(target + " got " + response);
+          }
           cluster = "Muster-Cluster: " + response.headers().get("Muster-Cluster") + "\r\n";
           revision = Math.max(revision, response.number("Muster-Revision"));
           if (reportFromMillis <= nowMillis()) {
