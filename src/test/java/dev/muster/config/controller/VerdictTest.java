@@ -181,16 +181,21 @@ class VerdictTest {
     assertOutcome("halted");
   }
 
-  @Test
-  void aValueThatEndsEveryProcessLateIsNotTakenForADeployment() {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 7})
+  void aValueThatEndsEveryProcessLateIsNotTakenForADeployment(int electionMinute) {
     deploy(Style.OWN, 3);
     fleet.configure(
         ChangeRule.Update.NONE,
         RolloutPlan.NONE.withChecks(new RolloutChecks(false, null, 5 * MINUTE)));
     fleet.publish("cart.yml", Effect.EXITS);
+    long electionMillis = fleet.now() + electionMinute * MINUTE;
     fleet.run(
         20 * MINUTE,
         pod -> {
+          if (fleet.now() == electionMillis) {
+            fleet.electLeader();
+          }
           if (pod.effects.contains(Effect.EXITS)
               && fleet.now() - pod.affectedMillis >= 3 * MINUTE) {
             fleet.redeploy(pod);

@@ -67,6 +67,10 @@ public final class ProcessWatch {
   private static final class Life {
     Member last;
     final boolean isNew;
+
+    /** Whether it started during the trial, even if an earlier leader saw that. */
+    final boolean isYoung;
+
     final boolean startedWithChange;
     Standing standing = Standing.OTHER;
     boolean isUp;
@@ -90,6 +94,7 @@ public final class ProcessWatch {
       this.isNew = isNew;
       this.startedWithChange =
           first.isCanary() && (isRestart || first.exposure().startMillis() != null);
+      this.isYoung = isNew || (startedWithChange && !first.traits().ranBefore());
       this.isUp =
           !startedWithChange
               && first.exposure().startMillis() == null
@@ -97,7 +102,7 @@ public final class ProcessWatch {
     }
 
     Observed as(Standing current) {
-      return new Observed(last, current, wellMillis, onsetMillis, isNew, isUnreachable);
+      return new Observed(last, current, wellMillis, onsetMillis, isYoung, isUnreachable);
     }
   }
 
@@ -298,7 +303,7 @@ public final class ProcessWatch {
       if (life.standing == Standing.FAILED
           || (life.standing != Standing.LEAVING && (leftInstance || last.isLeaseExpired()))) {
         turnover.lost(Cause.DIED, life.as(Standing.LOST));
-      } else if (life.isNew || !trial.isBake()) {
+      } else if (life.isYoung || !trial.isBake()) {
         turnover.lost(Cause.EXITED, life.as(Standing.LOST));
       } else {
         turnover.retired(life.onsetMillis);
@@ -338,7 +343,7 @@ public final class ProcessWatch {
     life.ageMillis += life.isUp && wasSeen ? elapsedMillis : 0;
     if (staysWell) {
       // A new process may have been on its way out since before it was selected.
-      long usedMillis = life.isNew ? life.ageMillis : member.exposure().millis();
+      long usedMillis = life.isYoung ? life.ageMillis : member.exposure().millis();
       // No trial promises to find a failure that takes longer than its plan.
       life.onsetMillis =
           Math.min(usedMillis, Math.max(trial.durationMillis(), 2 * START_MILLIS_MIN));

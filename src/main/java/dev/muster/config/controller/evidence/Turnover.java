@@ -185,12 +185,14 @@ public final class Turnover {
     int failed =
         losses.size()
             + (int) running.stream().filter(each -> each.standing() == Standing.FAILED).count();
-    // An exit that is outlived, and that no start has followed, is only scaling down.
+    // An exit that is outlived, and that no start has followed, is only scaling down, unless the
+    // process was itself a successor.
     List<Loss> shown =
         losses.stream()
             .filter(
                 loss ->
                     loss.cause != Cause.EXITED
+                        || retiredMillis > 0
                         || lastStartMillis >= loss.atMillis
                         || !isOutlived.test(loss))
             .toList();
