@@ -98,7 +98,11 @@ public record Operator(URI uri, String namespace) {
 
   /** Starts a rollout that is published once its canary has tried it for a second. */
   public Operator trial(String item, String content) {
-    return send("PUT", "/rollouts/" + item + "?steps=50:1s,100", content);
+    return trial(item, content, "50:1s,100");
+  }
+
+  public Operator trial(String item, String content, String steps) {
+    return send("PUT", "/rollouts/" + item + "?steps=" + steps, content);
   }
 
   public Map<?, ?> rollout(String item) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.web.client.RestClient;
@@ -26,6 +29,7 @@ class CanaryIT extends Fixture {
   private final Set<String> responses = ConcurrentHashMap.newKeySet();
   private final Queue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
   private final ScheduledExecutorService calls = Executors.newScheduledThreadPool(2);
+  private final List<Future<?>> traffic = new ArrayList<>();
 
   @AfterEach
   void stopProcesses() {
@@ -34,7 +38,7 @@ class CanaryIT extends Fixture {
   }
 
   @Test
-  void anInvalidCanaryHaltsAndItsCorrectionReachesAllWithoutAFailedCall() throws Exception {
+  void badCanariesHaltAndACorrectionReachesAllWithoutAFailedCall() throws Exception {
     operator.put("shop.yml", "shop.pool-size: 1");
     for (int i = 1; i <= 3; i++) {
       launch("shop-" + i);
@@ -47,7 +51,8 @@ class CanaryIT extends Fixture {
     eventually(
         () -> assertThat(instances("health")).containsExactly("passing", "passing", "passing"));
     for (int i = 0; i < 2; i++) {
-      calls.scheduleWithFixedDelay(() -> call(shop), 0, 10, TimeUnit.MILLISECONDS);
+      traffic.add(
+          calls.scheduleWithFixedDelay(() -> call(shop, "/"), 0, 10, TimeUnit.MILLISECONDS));
     }
     awaitBatches(100);
 
@@ -70,6 +75,22 @@ class CanaryIT extends Fixture {
     assertThat(instances("id")).containsExactly("shop-2", "shop-3");
     awaitBatches(25);
     assertThat(failures).isEmpty();
+
+    assertAWrongUrlHalts(shop);
+  }
+
+  private void assertAWrongUrlHalts(RestClient shop) {
+    traffic.forEach(each -> each.cancel(false));
+    calls.scheduleWithFixedDelay(() -> call(shop, "/checkout"), 0, 100, TimeUnit.MILLISECONDS);
+    String wrong = "{shop.pool-size: 4, payments.url: '%s/api/v1/pya'}".formatted(NODE.uri());
+    operator.trial("shop.yml", wrong, "10:2m,100");
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(4))
+        .pollInterval(Duration.ofMillis(500))
+        .until(() -> operator.rollout("shop.yml").get("state"), "halted"::equals);
+    assertThat((String) operator.rollout("shop.yml").get("why"))
+        .containsPattern(
+            "shop-[23] failed \\d+ of \\d+ requests with the change, and 0 of \\d+ without it");
   }
 
   /** Returns the clients that report the published revision as applied. */
@@ -106,9 +127,9 @@ class CanaryIT extends Fixture {
             .start());
   }
 
-  private void call(RestClient shop) {
+  private void call(RestClient shop, String path) {
     try {
-      responses.add(shop.get().uri("/").retrieve().body(String.class));
+      responses.add(shop.get().uri(path).retrieve().body(String.class));
     } catch (RuntimeException e) {
       failures.add(e);
     }
