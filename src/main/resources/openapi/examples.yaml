@@ -21,6 +21,7 @@ getNamespace:
       bytesMax: 104857600
       approvals: 0
       freezes: []
+      requireCanary: false
       appNamedLayers: true
 
 putConfig:
