@@ -344,9 +344,13 @@ public final class ProcessWatch {
     if (staysWell) {
       // A new process may have been on its way out since before it was selected.
       long usedMillis = life.isYoung ? life.ageMillis : member.exposure().millis();
-      // No trial promises to find a failure that takes longer than its plan.
+      // No trial promises to find a failure that takes longer than its plan. A canary that has
+      // outlasted the plan only waits for other applications, and its retest must not hold them up.
+      boolean isOnlyWaiting = !trial.isBake() && hasPassed && usedMillis > trial.durationMillis();
       life.onsetMillis =
-          Math.min(usedMillis, Math.max(trial.durationMillis(), 2 * START_MILLIS_MIN));
+          Math.min(
+              usedMillis,
+              Math.max(isOnlyWaiting ? 0 : trial.durationMillis(), 2 * START_MILLIS_MIN));
     }
   }
 
