@@ -185,8 +185,13 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
             objections.add(
                 Objection.Kind.MISSING.because(
                     "All processes of " + name + " have ended, and none has returned.")));
-    // A new leader has yet to see the leases expire that ran out before its term.
-    if (findings.stepMillis() < Math.min(2 * Verdict.WORSE_MILLIS, trial.durationMillis() / 2)) {
+    // A new leader has yet to see the leases expire that ran out before its term. After a
+    // retest, it also does not know how recently processes have failed.
+    long watchMillis =
+        findings.retests().isEmpty()
+            ? Math.min(2 * Verdict.WORSE_MILLIS, trial.durationMillis() / 2)
+            : Verdict.LASTING_MILLIS;
+    if (findings.stepMillis() < watchMillis) {
       objections.add(
           Objection.Kind.PENDING.because("No leader has watched the change for long enough."));
     }

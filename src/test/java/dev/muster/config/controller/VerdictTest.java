@@ -232,6 +232,20 @@ class VerdictTest {
   }
 
   @Test
+  void aNewLeaderDoesNotPassAChangeBetweenTwoFailures() {
+    deploy(Style.OWN, 2);
+    bake(null);
+    fleet.run(9 * MINUTE);
+    fleet.run(40 * SECOND, pod -> fleet.setUnready(pod, true));
+    fleet.run(10 * SECOND, pod -> fleet.setUnready(pod, false));
+    fleet.electLeader();
+    fleet.run(100 * SECOND);
+    assertBake(Bake.Outcome.BAKING);
+    fleet.run(MINUTE);
+    assertBake(Bake.Outcome.PASSED);
+  }
+
+  @Test
   void aDeploymentOfWorkersDoesNotClearAChangeThatEndsThem() {
     deploy(Style.JOB, 2);
     fleet.commit(
