@@ -82,6 +82,15 @@ class TrialSimulationTest {
     assertTrue(count(Fate.BAD_HALTED) >= 0.95 * count(Fate.values()), score::toString);
   }
 
+  /** In this seed, a bake time's end finds its only failing process missing from the query. */
+  @Test
+  void aMetricPassesNothingWithoutItsSuspects() {
+    try (var simulation = new TrialSimulation(3021, TrialSimulation.PLAN, this::record)) {
+      simulation.run();
+    }
+    assertNoWrongVerdict();
+  }
+
   @Test
   void controlActingOnTheFirstFailureHarmsGoodChanges() {
     RolloutChecks checks = TrialSimulation.PLAN.checks();

@@ -213,7 +213,7 @@ final class MetricSignal implements Signal {
 
   private @Nullable Objection objection(Round round, @Nullable Answer answer, boolean isOlder) {
     String subject = "The metric query for " + round.name();
-    if (answer == null || !answer.isFinal()) {
+    if (answer == null || !answer.isFinal() || omitsSuspect(round, answer)) {
       return Objection.Kind.PENDING.because(subject + " has no result yet.");
     } else if (!isOlder && !Double.isNaN(answer.value())) {
       return null;
@@ -228,6 +228,16 @@ final class MetricSignal implements Signal {
     }
     return new Objection(
         isEmpty ? Objection.Kind.UNTRIED : Objection.Kind.MISSING, problem.getValue());
+  }
+
+  /** A process that has just got a published change back is measured only a window later. */
+  private boolean omitsSuspect(Round round, Answer answer) {
+    List<String> suspects =
+        retest == null || !round.trial().isBake() ? List.of() : retest.clients();
+    return round.openRetest() == null
+        && subjects(round).stream()
+            .map(Observed::client)
+            .anyMatch(client -> suspects.contains(client) && !answer.clients().contains(client));
   }
 
   private static String number(double value) {
