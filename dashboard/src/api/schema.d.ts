@@ -10576,6 +10576,7 @@ export interface operations {
                      *       "bytesMax": 104857600,
                      *       "approvals": 0,
                      *       "freezes": [],
+                     *       "requireCanary": false,
                      *       "appNamedLayers": true
                      *     }
                      */
