@@ -1,12 +1,11 @@
 package dev.muster.config.traffic;
 
 import java.util.List;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The moment at which an application's processes took up a change, and began to fail requests. The
- * methods take one history for each process, and are pure.
+ * The moment at which an application's processes took up a change, and may have begun to fail
+ * requests. The methods take one history for each process, and are pure.
  *
  * @param before how the application was doing until then
  */
@@ -23,24 +22,28 @@ public record Onset(long millis, RequestCounts before) {
   private static final RequestCounts FLAWLESS =
       new RequestCounts(1_000_000, 0, 0, RequestCounts.NONE.slower());
 
-  /**
-   * Returns the onset of failures that still last, or null. They can begin with the change itself,
-   * or with the first start after it, because some values act only then.
-   *
-   * @param nextChangeMillis the time from which a new configuration belongs to a later change
-   */
-  public static @Nullable Onset find(
-      List<List<Interval>> histories, long changeMillis, long nextChangeMillis) {
-    OptionalLong firstStart =
-        histories.stream()
-            .flatMap(List::stream)
-            .mapToLong(Interval::startedMillis)
-            .filter(started -> started > changeMillis)
-            .min();
-    Onset direct = at(histories, changeMillis, nextChangeMillis);
-    return direct == null && firstStart.isPresent()
-        ? at(histories, firstStart.getAsLong(), nextChangeMillis)
-        : direct;
+  /** Returns the onset at a moment, or null if no process was running shortly before it. */
+  public static @Nullable Onset at(List<List<Interval>> histories, long millis) {
+    return histories.stream()
+        .map(history -> history.stream().filter(each -> each.fromMillis() < millis).toList())
+        .filter(
+            past ->
+                !past.isEmpty()
+                    && past.get(past.size() - 1).toMillis() > millis - PREDECESSOR_MILLIS)
+        .map(Stretch::baseline)
+        .reduce(RequestCounts::plus)
+        .map(before -> new Onset(millis, before))
+        .orElse(null);
+  }
+
+  /** Returns how many requests have succeeded with the configurations applied since a moment. */
+  public static long successesSince(List<List<Interval>> histories, long millis) {
+    return histories.stream()
+        .flatMap(List::stream)
+        .filter(each -> each.appliedMillis() >= millis)
+        .map(Interval::counts)
+        .mapToLong(each -> each.all() - each.serverErrors() - each.clientErrors())
+        .sum();
   }
 
   /** Returns how the latest requests of some processes are worse than before, or null. */
@@ -49,7 +52,12 @@ public record Onset(long millis, RequestCounts before) {
     return Regression.find(before, Stretch.sum(latest.toList()));
   }
 
-  private static @Nullable Onset at(
+  /**
+   * Returns the onset of failures that began soon after a moment and still last, or null.
+   *
+   * @param nextChangeMillis the time from which a new configuration belongs to a later change
+   */
+  public static @Nullable Onset find(
       List<List<Interval>> histories, long millis, long nextChangeMillis) {
     List<Interval> lasting =
         histories.stream()
@@ -64,17 +72,8 @@ public record Onset(long millis, RequestCounts before) {
     if (Regression.find(FLAWLESS, after) == null) {
       return null; // Saves the work of a baseline, in the usual case.
     }
-    return histories.stream()
-        .map(history -> history.stream().filter(each -> each.fromMillis() < millis).toList())
-        .filter(
-            past ->
-                !past.isEmpty()
-                    && past.get(past.size() - 1).toMillis() > millis - PREDECESSOR_MILLIS)
-        .map(Stretch::baseline)
-        .reduce(RequestCounts::plus)
-        .filter(before -> Regression.find(before, after) != null)
-        .map(before -> new Onset(millis, before))
-        .orElse(null);
+    Onset onset = at(histories, millis);
+    return onset != null && Regression.find(onset.before, after) != null ? onset : null;
   }
 
   /** Returns the steady end of a history, among the configurations applied since a moment. */

@@ -2,30 +2,21 @@ package dev.muster.service.problem;
 
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.Processes;
-import dev.muster.config.change.PlanReaders;
-import dev.muster.config.history.RecentChanges;
 import dev.muster.config.history.RecentChanges.Change;
-import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
-import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.traffic.Interval;
 import dev.muster.config.traffic.Onset;
 import dev.muster.config.traffic.Regression;
 import dev.muster.config.traffic.Traffic;
+import dev.muster.config.traffic.TrafficLimits;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterClock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -44,48 +35,59 @@ final class RequestProblems {
 
   private static final long SEARCH_PAUSE_MILLIS = 3_000;
 
-  /** The leader dates a change, and another node may date the moment when a process applied it. */
-  private static final long CLOCK_ERROR_MILLIS = 250;
+  /** How long a change waits for the first requests of a quiet application. */
+  private static final long UNTRIED_MILLIS_MAX = Duration.ofDays(1).toMillis();
 
-  private static final int RELEASES_MAX = 2_000;
-  private static final int CHANGES_PER_APPLICATION_MAX = 3;
+  /** After this many successful requests, later failures have probably another cause. */
+  private static final int SUCCESSES_MIN = 10;
+
+  private static final long UNTRIED_PAUSE_MILLIS = 30_000;
 
   private final Traffic traffic;
   private final ClusterClock clock;
   private final Map<Traffic.Key, Suspect> suspects = new HashMap<>();
+  private final Map<Traffic.Key, Untried> untried = new HashMap<>();
+  private final Uptakes uptakes;
+  private long nextUntriedMillis = Long.MIN_VALUE;
   private long nextSearchMillis = Long.MIN_VALUE;
 
   /**
    * A change after which an application failed.
    *
    * @param parts the change's releases that the application reads
+   * @param sinceMillis when the failures began
    * @param failingMillis when a scan last found the application failing
    */
-  private record Suspect(List<Change> parts, Onset onset, long failingMillis) {
+  private record Suspect(List<Change> parts, Onset onset, long sinceMillis, long failingMillis) {
     Release release() {
       return parts.get(0).release();
     }
   }
 
-  /**
-   * A namespace's releases of the last hour, newest first.
-   *
-   * @param deleted the items that each application has lost, which its processes no longer list
-   */
-  private record Recent(List<Change> changes, Map<String, Set<String>> deleted) {}
+  /** An application's latest change, with which it has served hardly any request so far. */
+  private record Untried(List<Change> parts, Onset onset) {}
 
   RequestProblems(Traffic traffic, ClusterClock clock) {
     this.traffic = traffic;
     this.clock = clock;
+    this.uptakes = new Uptakes(clock);
   }
 
   List<Finding> find(State state) {
     if (clock.monotonicMillis() >= nextSearchMillis) {
-      Map<String, Recent> recent = new HashMap<>();
+      uptakes.expire(state);
+      Map<String, Uptakes.Recent> recent = new HashMap<>();
       for (Traffic.Key key : traffic.reconfiguredWithin(EXAMINED_MILLIS)) {
-        search(state, key, recent.computeIfAbsent(key.namespace(), name -> recent(state, name)));
+        search(
+            state,
+            key,
+            recent.computeIfAbsent(key.namespace(), name -> uptakes.recent(state, name)));
       }
       nextSearchMillis = clock.monotonicMillis() + SEARCH_PAUSE_MILLIS;
+    }
+    if (clock.monotonicMillis() >= nextUntriedMillis) {
+      untried.entrySet().removeIf(each -> settle(state, each.getKey(), each.getValue()));
+      nextUntriedMillis = clock.monotonicMillis() + UNTRIED_PAUSE_MILLIS;
     }
     suspects.values().removeIf(suspect -> isOver(state, suspect));
     List<Finding> found = new ArrayList<>();
@@ -95,7 +97,8 @@ final class RequestProblems {
       var running = histories(key, judged(state, key)).filter(traffic::isCurrent).toList();
       Regression regression = suspect.onset.current(running);
       if (regression != null) {
-        entry.setValue(new Suspect(suspect.parts, suspect.onset, clock.millis()));
+        entry.setValue(
+            new Suspect(suspect.parts, suspect.onset, suspect.sinceMillis, clock.millis()));
         String detail =
             "(revision "
                 + suspect.release().revision()
@@ -109,81 +112,57 @@ final class RequestProblems {
     return found;
   }
 
-  private Recent recent(State state, String namespace) {
-    var latest = new RecentChanges.Selection(namespace, "", null, null, RELEASES_MAX, RELEASES_MAX);
-    List<Change> changes =
-        RecentChanges.page(state, latest).changes().stream()
-            .takeWhile(change -> clock.ageMillis(change.release().millis()) < LISTED_MILLIS)
-            .toList();
-    List<String> deleted =
-        changes.stream()
-            .filter(each -> each.release().isDeletion())
-            .map(Change::item)
-            .distinct()
-            .toList();
-    return new Recent(
-        changes,
-        deleted.isEmpty()
-            ? Map.of()
-            : PlanReaders.byApplication(PlanReaders.of(state, namespace, deleted)));
-  }
-
-  /** Suspects the newest of an application's changes with which failures began, if there is one. */
-  private void search(State state, Traffic.Key key, Recent recent) {
-    if (recent.changes.isEmpty()) {
-      return;
-    }
+  /**
+   * Suspects the change with which an application's failures began, or else notes an untried one.
+   */
+  private void search(State state, Traffic.Key key, Uptakes.Recent recent) {
     List<ClientProcess> processes = judged(state, key);
-    Set<String> items = new HashSet<>(recent.deleted.getOrDefault(key.application(), Set.of()));
-    processes.stream().flatMap(ClientProcess::items).forEach(items::add);
-    SortedMap<Long, List<Change>> newestFirst = new TreeMap<>(Comparator.reverseOrder());
-    for (Change change : recent.changes) {
-      if (items.contains(change.item())) {
-        newestFirst
-            .computeIfAbsent(change.release().revision(), first -> new ArrayList<>())
-            .add(change);
-      }
-    }
-    var histories = histories(key, newestFirst.isEmpty() ? List.of() : processes).toList();
-    long nextMillis = Long.MAX_VALUE;
-    for (List<Change> parts :
-        newestFirst.values().stream().limit(CHANGES_PER_APPLICATION_MAX).toList()) {
-      long millis = parts.get(0).release().millis() - CLOCK_ERROR_MILLIS;
-      Onset onset =
-          Onset.find(
-              histories, millis, Math.min(nextMillis, nextCanaryMillis(state, key, items, millis)));
+    List<Uptakes.Uptake> all =
+        uptakes.of(state, key, recent, processes, () -> histories(key, processes).toList());
+    var histories = histories(key, all.isEmpty() ? List.of() : processes).toList();
+    untried.remove(key);
+    for (Uptakes.Uptake each : all) {
+      Onset onset = Onset.find(histories, each.millis(), each.untilMillis());
       if (onset != null) {
-        suspects.put(key, new Suspect(parts, onset, clock.millis()));
+        suspects.put(key, new Suspect(each.parts(), onset, onset.millis(), clock.millis()));
         return;
       }
-      nextMillis = millis;
+    }
+    for (Uptakes.Uptake each : all) {
+      boolean isUntried =
+          each.isLatest() && Onset.successesSince(histories, each.millis()) < SUCCESSES_MIN;
+      Onset onset = isUntried ? Onset.at(histories, each.millis()) : null;
+      if (onset != null) {
+        untried.putIfAbsent(key, new Untried(each.parts(), onset));
+      }
     }
   }
 
   /**
-   * Returns when the first canary after a moment began. Its failures are not a published change's.
+   * Suspects an untried change if its first requests fail. Returns false if it is still untried.
    */
-  private static long nextCanaryMillis(
-      State state, Traffic.Key key, Set<String> items, long afterMillis) {
-    return items.stream()
-        .map(item -> Rollouts.find(state, key.namespace(), item))
-        .filter(Objects::nonNull)
-        .mapToLong(rollout -> rollout.node().stat().createdMillis() - CLOCK_ERROR_MILLIS)
-        .filter(millis -> millis > afterMillis)
-        .reduce(Long.MAX_VALUE, Math::min);
+  private boolean settle(State state, Traffic.Key key, Untried change) {
+    var histories = histories(key, judged(state, key)).toList();
+    Onset onset = change.onset;
+    Regression regression = onset.current(histories);
+    // Sooner or later, a scanner finds an application that nobody else calls.
+    if (regression != null
+        && (regression.kind() != Regression.Kind.CLIENT_ERRORS
+            || onset.before().all() >= SUCCESSES_MIN)) {
+      suspects.putIfAbsent(key, new Suspect(change.parts, onset, clock.millis(), clock.millis()));
+      return true;
+    }
+    long ageMillis = clock.ageMillis(onset.millis());
+    // The histories are too short to add up rare successes, so in the end one is enough.
+    int successesMin = ageMillis < TrafficLimits.HISTORY_MILLIS ? SUCCESSES_MIN : 1;
+    return ageMillis > UNTRIED_MILLIS_MAX
+        || Onset.successesSince(histories, onset.millis()) >= successesMin;
   }
 
   private boolean isOver(State state, Suspect suspect) {
-    return clock.ageMillis(suspect.release().millis()) >= LISTED_MILLIS
+    return clock.ageMillis(suspect.sinceMillis) >= LISTED_MILLIS
         || clock.ageMillis(suspect.failingMillis) > RELAPSE_MILLIS
-        || suspect.parts.stream().allMatch(part -> isRolledBack(state, part));
-  }
-
-  private static boolean isRolledBack(State state, Change part) {
-    long number = part.release().number();
-    return Releases.newestFirst(state, part.namespace(), part.item())
-        .takeWhile(later -> later.number() > number)
-        .anyMatch(later -> later.isRollback() && (later.isDeletion() || later.origin() < number));
+        || Uptakes.isRolledBack(state, suspect.parts);
   }
 
   /** As in a trial, an unregistered reader counts only if its application has no registrar. */

@@ -7,6 +7,8 @@ import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.application.process.Reading;
 import dev.muster.config.change.ItemWriter;
+import dev.muster.config.delivery.DeliveryRecorder;
+import dev.muster.config.delivery.UnusedKeys;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.traffic.CountingProcess;
@@ -143,6 +145,63 @@ class RequestProblemsTest {
     assertEquals(Set.of(OWN), everBlamed);
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, cart-1", "true, cart-2", "false, cart-2"})
+  void blamesAMuchLaterStartOnlyIfTheChangeNeededIt(boolean needsRestart, String successor) {
+    report(change(OWN), needsRestart);
+    run(120 * MINUTE, 0);
+    running.clear();
+    start(successor, true);
+    run(30 * MINUTE, 10);
+    assertEquals(needsRestart ? Set.of(OWN) : Set.of(), everBlamed);
+    assertEquals(needsRestart ? 1 : 0, found.size());
+  }
+
+  @Test
+  void aLiveChangeDoesNotTakeTheBlameForARestart() {
+    report(change(OWN), true);
+    run(10 * MINUTE, 0);
+    change(SHARED);
+    run(10 * MINUTE, 0);
+    running.clear();
+    start("cart-2", true);
+    run(MINUTE, 10);
+    assertEquals(Set.of(OWN), everBlamed);
+  }
+
+  @Test
+  void isQuietIfAnEarlierRestartWentWell() {
+    report(change(OWN), true);
+    for (int failed : List.of(0, 10)) {
+      run(70 * MINUTE, 0);
+      running.clear();
+      start("cart-new-" + failed, true);
+      run(20 * MINUTE, failed);
+    }
+    assertEquals(Set.of(), everBlamed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 2, 1", "10, 2, 1", "180, 0, 1", "10, 20, 0", "180, 2, 0"})
+  void blamesTheFirstRequestsOfAQuietApplication(int minutes, int successes, int problems) {
+    change(OWN);
+    idle(minutes * MINUTE);
+    running.get(0).serve(successes, 0);
+    idle(MINUTE);
+    run(MINUTE, 10);
+    assertEquals(problems, found.size());
+  }
+
+  @Test
+  void ignoresAScannerThatFindsAnIdleApplication() {
+    idle(30 * MINUTE);
+    change(OWN);
+    idle(30 * MINUTE);
+    running.get(0).serve(new RequestCounts(500, 0, 500, RequestCounts.NONE.slower()));
+    idle(MINUTE);
+    assertEquals(Set.of(), everBlamed);
+  }
+
   @Test
   void ignoresASlowStartAndALaptop() {
     change(OWN);
@@ -169,18 +228,38 @@ class RequestProblemsTest {
     return store.local().revision();
   }
 
+  private void report(long revision, boolean needsRestart) {
+    new DeliveryRecorder(
+            store,
+            "here",
+            () -> now,
+            (task, delay) -> task.run(),
+            () -> {},
+            DeliveryRecorder.FailureHandler.NONE)
+        .recordValid("shop", OWN, "cart-1", revision, needsRestart, UnusedKeys.NONE)
+        .join();
+  }
+
   private void write(String item) {
     items
         .put("shop", item, "text/plain", Bytes.utf8("a: " + now), Publication.ANONYMOUS, ANY)
         .join();
   }
 
-  /** Every five seconds, lets each process fail some of ten requests, and scans for problems. */
+  private void idle(long millis) {
+    run(millis, 0, 0);
+  }
+
   private void run(long millis, int failed) {
+    run(millis, 10, failed);
+  }
+
+  /** Every five seconds, lets each process serve some requests, and scans for problems. */
+  private void run(long millis, int all, int failed) {
     for (long end = now + millis; now < end; ) {
       now += 5_000;
       for (CountingProcess each : running) {
-        each.serve(10, failed);
+        each.serve(all, failed);
         traffic.record(each.report());
       }
       found = problems.find(store.local());
