@@ -18,10 +18,10 @@ public record Regression(Kind kind, int bucket, RequestCounts before, RequestCou
   public static final int FIRST_SLOW_BUCKET = RequestCounts.BOUNDS_MILLIS.indexOf(250);
 
   /**
-   * A past without server errors counts as at least this many requests. A process that was idle
-   * before is then suspected if it fails more than half of its requests.
+   * A past without errors counts as at least this many requests. A process that was idle before is
+   * then suspected if it fails more than half of its requests.
    */
-  private static final int PRESUMED_REQUESTS = 10;
+  public static final int PRESUMED_REQUESTS = 10;
 
   /** What counts as a failed request. */
   public enum Kind {
@@ -85,7 +85,7 @@ public record Regression(Kind kind, int bucket, RequestCounts before, RequestCou
   }
 
   private double logRatio() {
-    int presumed = kind == Kind.SERVER_ERRORS && failures(before) == 0 ? PRESUMED_REQUESTS : 0;
+    int presumed = kind != Kind.SLOW && failures(before) == 0 ? PRESUMED_REQUESTS : 0;
     return logRatio(
         failures(before), Math.max(presumed, before.all()), failures(after), after.all());
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.controller.Pod.Effect;
 import dev.muster.config.controller.Pod.Style;
+import dev.muster.config.controller.signal.Wording;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Bake;
@@ -101,6 +102,7 @@ class RequestSignalTest {
                     + sentence
                     + ".*resume cart.yml --requests ignore"),
         fleet.outcome());
+    assertEquals(fleet.outcome(), Wording.withoutRequestTotal(fleet.outcome()));
     assertTrue(exposedSeconds <= 30, exposedSeconds + " s");
 
     fleet.update(
@@ -176,6 +178,7 @@ class RequestSignalTest {
     assertOutcome(130 * SECOND, "published");
     assertTrue(
         basis().matches("Muster watched 1 .* rests on their health and \\d+ requests."), basis());
+    assertTrue(Wording.withoutRequestTotal(basis()).endsWith("their health and their requests."));
   }
 
   @Test
@@ -189,14 +192,36 @@ class RequestSignalTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"GOOD, 0.0001, published", "ERRORS, 5, halted"})
-  void anApplicationMayHaveBeenIdle(Effect effect, double laterRate, String outcome) {
+  @CsvSource({
+    "GOOD, SERVER_ERRORS, 0.0001, published",
+    "ERRORS, SERVER_ERRORS, 5, halted",
+    "ERRORS, CLIENT_ERRORS, 5, halted"
+  })
+  void anApplicationMayHaveBeenIdle(
+      Effect effect, Regression.Kind kind, double laterRate, String outcome) {
+    harm = kind;
     requestsPerSecond = 0.0001;
     deploy(1);
     commit(effect);
     run(10 * SECOND);
     requestsPerSecond = laterRate;
     assertOutcome(3 * MINUTE, outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 2, 20", "1, 2, 90", "1, 2, 999", "1, 0.1, 999", "3, 2, 999"})
+  void aScannerThatFindsAnIdleApplicationOnlyDelaysACanary(
+      int processes, double rate, int seconds) {
+    harm = Regression.Kind.CLIENT_ERRORS;
+    isHarmed = any -> true;
+    requestsPerSecond = 0.0001;
+    deploy(processes);
+    commit(Effect.GOOD);
+    run(10 * SECOND);
+    requestsPerSecond = rate;
+    run(seconds * SECOND);
+    isHarmed = any -> false;
+    assertOutcome((1_000 - seconds) * SECOND, "published");
   }
 
   @ParameterizedTest

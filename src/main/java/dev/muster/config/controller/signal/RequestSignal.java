@@ -111,7 +111,7 @@ final class RequestSignal implements Signal {
         new Wording(
             sentence,
             sentence,
-            "%d requests",
+            Wording.REQUESTS,
             ofCanaries.stream()
                 .filter(each -> each.before().all() > 0)
                 .mapToLong(Comparison::requests)
@@ -139,8 +139,8 @@ final class RequestSignal implements Signal {
   }
 
   /**
-   * Another change, such as a kill switch, may have set a new normal. That can be measured once no
-   * process has had this change for a while.
+   * Another change, such as a kill switch, may have set a new normal, and so may the first callers
+   * of an idle application. That can be measured once no process has had this change for a while.
    */
   private boolean isObsolete(Round round, RequestBaseline past) {
     return round.retests(this, Phase.WITHDRAWN)
@@ -152,10 +152,20 @@ final class RequestSignal implements Signal {
                         each.hasChange()
                             || (round.isRetested(each) && each.member().exposure().awaitsRestart()))
             == 0
-        && round
-                .cohort()
-                .count(each -> each.member().exposure().publishedAgeMillis() < past.ageMillis())
-            > 0;
+        && (hasNewCallers(past)
+            || round
+                    .cohort()
+                    .count(each -> each.member().exposure().publishedAgeMillis() < past.ageMillis())
+                > 0);
+  }
+
+  /** Returns whether an application that was idle returns 4xx statuses also without the change. */
+  private boolean hasNewCallers(RequestBaseline past) {
+    return past.total().all() < Regression.PRESUMED_REQUESTS
+        && comparisons.values().stream()
+            .anyMatch(
+                each ->
+                    each.isRaised() && each.after().clientErrors() > each.after().serverErrors());
   }
 
   private boolean hasCounts(Round round) {

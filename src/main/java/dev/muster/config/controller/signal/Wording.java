@@ -3,6 +3,7 @@ package dev.muster.config.controller.signal;
 import dev.muster.config.controller.evidence.Observed;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * How a signal tells people what it has measured.
@@ -19,6 +20,19 @@ public record Wording(
     long amount) {
   /** How many items, processes or reasons a message names. */
   public static final int LISTED_MAX = 3;
+
+  /** The basis of a pass that rests on request counts. */
+  static final String REQUESTS = "%d requests";
+
+  /**
+   * Finds the number of that basis. Those of a failure, "41 of 44 requests", are about one cohort.
+   */
+  private static final Pattern REQUEST_TOTAL = Pattern.compile("(?<! of )\\b\\d+(?= requests)");
+
+  /** Returns a stored verdict without the number of requests that all applications have served. */
+  public static String withoutRequestTotal(String verdict) {
+    return REQUEST_TOTAL.matcher(verdict).replaceAll("their");
+  }
 
   /** Returns the wording for a loss of processes, with a verb such as "died". */
   static Wording ofLoss(String verb) {
