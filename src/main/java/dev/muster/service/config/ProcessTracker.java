@@ -17,6 +17,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Permission;
 import dev.muster.service.Policy;
 import dev.muster.service.config.denial.ProcessCredentials;
+import dev.muster.service.config.denial.ProcessOwnership;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -73,7 +74,7 @@ public class ProcessTracker {
   void itemRead(Call call, String namespace, String item, long revision) {
     Identity identity = identify(call, namespace, call.application());
     if (identity != null) {
-      recorder.record(namespace, identity, Reading.ofItem(item, revision), true);
+      record(namespace, identity, Reading.ofItem(item, revision), true);
     }
   }
 
@@ -86,7 +87,7 @@ public class ProcessTracker {
       Call call, ClientSpec client, SortedMap<String, Long> layers, boolean wasSent) {
     Identity identity = identify(call, client.namespace(), client.app());
     if (identity != null) {
-      recorder.record(client.namespace(), identity, Reading.ofEffective(client, layers), wasSent);
+      record(client.namespace(), identity, Reading.ofEffective(client, layers), wasSent);
     }
   }
 
@@ -106,10 +107,9 @@ public class ProcessTracker {
       return; // Another team could be using the process's name.
     }
     if (recorder.isKnown(client.namespace(), identity.client())) {
-      recorder.recordCredential(client.namespace(), identity);
+      recorder.recordCredential(client.namespace(), restrict(client.namespace(), identity, false));
     } else if (isDenied) {
-      recorder.record(
-          client.namespace(), identity, Reading.ofEffective(client, new TreeMap<>()), false);
+      record(client.namespace(), identity, Reading.ofEffective(client, new TreeMap<>()), false);
     }
   }
 
@@ -174,7 +174,7 @@ public class ProcessTracker {
     }
     recorder.markHeard(identity);
     if (recorder.isKnown(namespace, identity.client())) {
-      recorder.recordCredential(namespace, identity);
+      recorder.recordCredential(namespace, restrict(namespace, identity, false));
       return;
     }
     // One more than fit, so that the record shows that it is partial.
@@ -182,7 +182,7 @@ public class ProcessTracker {
       if (targets.revision(i) > 0) {
         Path path = Path.trusted(targets.path(i));
         Reading reading = Reading.ofItem(Configs.name(path), targets.revision(i));
-        recorder.record(path.segment(1), identity, reading, false);
+        record(path.segment(1), identity, reading, false);
       }
     }
   }
@@ -191,8 +191,18 @@ public class ProcessTracker {
   public void reported(Call call, ItemKey key, long revision) {
     Identity identity = identify(call, key.namespace(), null);
     if (identity != null) {
-      recorder.recordReport(key.namespace(), identity, key.name(), revision);
+      recorder.recordReport(
+          key.namespace(), restrict(key.namespace(), identity, false), key.name(), revision);
     }
+  }
+
+  private void record(String namespace, Identity identity, Reading reading, boolean isStart) {
+    recorder.record(namespace, restrict(namespace, identity, isStart), reading, isStart);
+  }
+
+  private Identity restrict(String namespace, Identity claim, boolean isStart) {
+    return ProcessOwnership.restrict(
+        store.local(), namespace, claim, isStart, store.clock().millis());
   }
 
   /** Returns null if the caller is not a process. */

@@ -100,6 +100,16 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
       return new Identity(client, application, address, protocol, kind, labels, mayRegister, next);
     }
 
+    /** Returns a copy that leaves the credential of a record as it is. */
+    public Identity withoutCredential(boolean isRegistrar) {
+      return new Identity(client, application, address, protocol, kind, labels, isRegistrar);
+    }
+
+    /** Returns the identity of the same client's reads that name no application. */
+    public Identity withoutApplication() {
+      return new Identity(client, "", address, protocol, kind, labels, mayRegister, credential);
+    }
+
     /** Returns whether one of its registrations was refused. */
     public boolean triesToRegister() {
       return credential != null && !credential.refusedService().isEmpty();
@@ -128,7 +138,7 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
     return DECODED.get(node);
   }
 
-  static boolean isEnded(Node node) {
+  public static boolean isEnded(Node node) {
     return node.attributes().containsKey(ENDED);
   }
 

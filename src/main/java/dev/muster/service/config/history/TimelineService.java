@@ -7,6 +7,7 @@ import dev.muster.config.change.CanaryDiffs;
 import dev.muster.config.change.ChangeTimeline;
 import dev.muster.config.change.ChangeTimeline.Entry;
 import dev.muster.config.change.PlanReaders;
+import dev.muster.config.controller.signal.Wording;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.ItemDiff;
@@ -43,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -200,6 +202,17 @@ public class TimelineService {
       ChangeRecord record = entry.record();
       ChangeRecord.Canary canary = record.canary();
       boolean seesAll = !visibility.isFiltered() || record.items().size() == entry.size();
+      List<String> affected =
+          listedItems(entry).stream()
+              .flatMap(item -> readers.getOrDefault(item, Set.of()).stream())
+              .filter(name -> !name.equals(LayerName.DEFAULTS))
+              .distinct()
+              .toList();
+      boolean seesTotals =
+          !visibility.isFiltered()
+              || (entry.size() <= ITEMS_MAX && affected.stream().allMatch(applications::includes));
+      UnaryOperator<String> redaction =
+          why -> applications.redact(seesTotals ? why : Wording.withoutRequestTotal(why));
       Origin origin = record.origin();
       return new TimelineChange(
           entry.revision(),
@@ -210,16 +223,13 @@ public class TimelineService {
           canary != null && canary.end() == ChangeRecord.End.UNTRIED,
           canary == null || canary.reason().isEmpty() || !seesAll
               ? null
-              : applications.redact(canary.reason()),
+              : redaction.apply(canary.reason()),
           entry.releases().values().stream()
               .findFirst()
               .map(
                   release ->
                       BakeStatus.of(
-                          state,
-                          namespace,
-                          release,
-                          why -> seesAll ? applications.redact(why) : ""))
+                          state, namespace, release, why -> seesAll ? redaction.apply(why) : ""))
               .orElse(null),
           Stream.concat(
                   origin.commits().stream().map(Origin.GitCommit::author),
@@ -230,14 +240,7 @@ public class TimelineService {
           record.publication().message(),
           origin.commits(),
           record.request() == 0 ? null : record.request(),
-          listedItems(entry).stream()
-              .flatMap(item -> readers.getOrDefault(item, Set.of()).stream())
-              .filter(name -> !name.equals(LayerName.DEFAULTS))
-              .distinct()
-              .filter(applications::includes)
-              .sorted()
-              .limit(ITEMS_MAX)
-              .toList(),
+          affected.stream().filter(applications::includes).sorted().limit(ITEMS_MAX).toList(),
           listedItems(entry).stream().map(item -> describe(entry, item)).toList(),
           visibility.isFiltered() ? record.items().size() : entry.size());
     }

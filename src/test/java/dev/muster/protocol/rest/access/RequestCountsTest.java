@@ -4,6 +4,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests who may send and read request counts, and what they do to heartbeats and polls. */
 @QuarkusTest
@@ -119,6 +123,60 @@ class RequestCountsTest extends AccessFixture {
     traffic(admin).body("processes.figures.requests", contains(100));
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, /effective/till", "false, /effective/till", "true, /configs/till.yml"})
+  void readingUnderTheNameOfARunningProcessDoesNotTakeIt(boolean isRegistrar, String path) {
+    String owner = isRegistrar ? admin : reader;
+    register(base, "till");
+    readAsTill(owner, path);
+    String other = tokenWithGrant("read", "/namespaces/" + namespace + "/configs");
+    readAsTill(other, path);
+    readAsTill(other, "/effective/till");
+    poll(counting(other, SNAPSHOT), null).header(IGNORED, containsString("credential"));
+    traffic(admin).body("processes", empty());
+
+    readAsTill(admin, path);
+    poll(counting(owner, SNAPSHOT), null).header(IGNORED, nullValue());
+    traffic(admin).body("processes.figures.requests", hasItem(100));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aReaderMayRotateItsToken(boolean isRevoked) {
+    start(reader);
+    Response old = as(reader).get(ACCESS + "/me");
+    String next =
+        isRevoked
+            ? tokenWithGrant("read", "/namespaces/" + namespace + "/configs")
+            : tokenWithRole(old.path("roles[0]"));
+    if (isRevoked) {
+      as(admin).delete(ACCESS + "/tokens/" + old.path("name")).then().statusCode(200);
+    }
+    readAsTill(next, "/effective/till");
+    poll(counting(next, SNAPSHOT), null).header(IGNORED, nullValue());
+    traffic(admin).body("processes.figures.requests", contains(100));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"till.yml, 310", "application.yml, their"})
+  void aVerdictHasNoTotalThatIncludesAnotherTeam(String item, String total) {
+    write("/configs/cart.yml", "a: 1");
+    write("/configs/application.yml", "b: 1");
+    String verdict = "The verdict rests on their health and %s requests.";
+    write(
+        "/rollouts/" + item + "?percent=1&state=halted&message=" + verdict.formatted(310), "b: 2");
+    as(admin).delete(base + "/rollouts/" + item).then().statusCode(200);
+    String team = tokenWithGrant("read", "/namespaces/" + namespace + "/configs/" + item);
+    as(team)
+        .get(base + "/changes")
+        .then()
+        .body("changes[0].why", containsString(verdict.formatted(total)));
+    as(admin)
+        .get(base + "/changes")
+        .then()
+        .body("changes[0].why", containsString(verdict.formatted(310)));
+  }
+
   @Test
   @Timeout(50)
   void onlyThePollsOfACanaryEndEarly() {
@@ -206,6 +264,15 @@ class RequestCountsTest extends AccessFixture {
   private void start(String token) {
     client(token).get(base + "/effective/till").then().statusCode(200);
     awaitRecord();
+  }
+
+  /** Records are written in order, so this read is recorded once that of a later client is. */
+  private void readAsTill(String token, String path) {
+    client(token).get(base + path).then().statusCode(200);
+    String later = uniqueName("later");
+    as(admin).header("Muster-Client", later).get(base + "/effective/till").then().statusCode(200);
+    Await.that("the read is recorded")
+        .untilAsserted(() -> application().body("processes.client", hasItem(later)));
   }
 
   private void awaitRecord() {
