@@ -36,7 +36,9 @@ test("the chart shows failing requests, and its mark leads to the diff and the r
   await chart.getByText("Failed 100%").waitFor();
   await page.getByRole("row", { name: /till-1.*100% failed/ }).waitFor();
   await browser.checkAccessibility("application-traffic");
-  await chart.getByRole("img", { name: "Requests over time" }).hover();
+  await chart
+    .getByRole("img", { name: "Requests over time" })
+    .hover({ position: { x: 100, y: 25 } });
   await chart.getByText("Failed –").waitFor();
 
   await chart

@@ -1,6 +1,6 @@
 import type { Point } from "./measures";
 
-const SPAN_MILLIS_MIN = 10 * 60_000;
+const SPAN_MILLIS_MIN = 3 * 60_000;
 
 /** The first and the last time of the chart, in milliseconds. */
 export type Span = readonly [from: number, until: number];
@@ -9,7 +9,7 @@ interface Timed {
   readonly at: string;
 }
 
-/** Returns the last hour without its empty beginning, but at least ten minutes. */
+/** Returns the last hour without its empty beginning, but at least three minutes. */
 export function spanOf(
   points: readonly Point[],
   stepMillis: number,

@@ -38,7 +38,7 @@ test("the axis starts at the hour's first count or change", () => {
       ...at(minute),
       ...(minute === first && { total: figures(1) }),
     }));
-  expect(spanOf(hour(58), MINUTE, [at(-5)])).toEqual([50 * MINUTE, 60 * MINUTE]);
+  expect(spanOf(hour(58), MINUTE, [at(-5)])).toEqual([57 * MINUTE, 60 * MINUTE]);
   expect(spanOf(hour(30), MINUTE, [])[0]).toBe(30 * MINUTE);
   expect(spanOf(hour(30), MINUTE, [at(20)])[0]).toBe(20 * MINUTE);
 });
