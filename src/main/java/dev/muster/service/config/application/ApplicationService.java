@@ -104,7 +104,7 @@ public class ApplicationService {
         (view, version) -> {
           ApplicationDetail found = view.find(name, version);
           return found == null
-              ? Observation.absent(() -> unknown(name))
+              ? Observation.absent(() -> unknown(namespace, name))
               : Observation.of(version, () -> found)
                   .withFingerprint(() -> fingerprint(view.find(name, 0)));
         });
@@ -119,7 +119,7 @@ public class ApplicationService {
           var view = new ApplicationView(call, state, namespace, configs, store.clock().millis());
           ApplicationDetail found = view.find(name, state.revision());
           if (found == null) {
-            throw unknown(name);
+            throw unknown(namespace, name);
           }
           List<String> clients =
               found.processes().stream()
@@ -133,10 +133,10 @@ public class ApplicationService {
         .run(() -> queries.readOnWorker(call, options, reader));
   }
 
-  private static MusterException unknown(String name) {
+  private static MusterException unknown(String namespace, String name) {
     return new MusterException(
         ErrorCode.UNKNOWN_APPLICATION,
-        "No items, processes or instances of an application '%s' were found.".formatted(name));
+        "No application '%s' was found in namespace '%s'.".formatted(name, namespace));
   }
 
   /** Keeps a poll waiting through the many writes that do not concern its applications. */
