@@ -15,7 +15,8 @@ import java.util.Scanner;
 
 /**
  * Runs clients with default settings, and prints what each one sees as "ID KIND TEXT". A line on
- * standard input names a value that makes them unhealthy from then on.
+ * standard input names a value that makes them unhealthy from then on. Between the lines "hold" and
+ * "release", an unhealthy client does not recover.
  *
  * <p>This file is a resource because ReleasedApplication compiles it against the released client.
  */
@@ -24,6 +25,8 @@ public final class Application {
   private final Registration registration;
   private String value = "";
   private String harmfulValue;
+  private boolean holdsFailure;
+  private boolean isFailing;
 
   private Application(Muster muster, String name, String id) {
     this.id = id;
@@ -43,7 +46,7 @@ public final class Application {
       clients.add(new Application(builder.build(), args[1], id));
     }
     new Scanner(System.in, StandardCharsets.UTF_8)
-        .forEachRemaining(value -> clients.forEach(client -> client.failWith(value)));
+        .forEachRemaining(line -> clients.forEach(client -> client.execute(line)));
   }
 
   private void printInstances(ServiceInstances service) {
@@ -59,12 +62,17 @@ public final class Application {
     reportHealth();
   }
 
-  private synchronized void failWith(String newHarmfulValue) {
-    harmfulValue = newHarmfulValue;
+  private synchronized void execute(String line) {
+    switch (line) {
+      case "hold" -> holdsFailure = true;
+      case "release" -> holdsFailure = false;
+      default -> harmfulValue = line;
+    }
     reportHealth();
   }
 
   private void reportHealth() {
-    registration.report(value.equals(harmfulValue) ? Health.CRITICAL : Health.PASSING, "");
+    isFailing = value.equals(harmfulValue) || (isFailing && holdsFailure);
+    registration.report(isFailing ? Health.CRITICAL : Health.PASSING, "");
   }
 }

@@ -56,7 +56,20 @@ final class ReleasedApplication implements AutoCloseable {
 
   /** Makes each client report critical health whenever it runs this value. */
   void failWith(String value) throws IOException {
-    process.getOutputStream().write((value + "\n").getBytes(UTF_8));
+    send(value);
+  }
+
+  /** Keeps an unhealthy client unhealthy after it has lost the harmful value. */
+  void preventRecovery() throws IOException {
+    send("hold");
+  }
+
+  void allowRecovery() throws IOException {
+    send("release");
+  }
+
+  private void send(String line) throws IOException {
+    process.getOutputStream().write((line + "\n").getBytes(UTF_8));
     process.getOutputStream().flush();
   }
 

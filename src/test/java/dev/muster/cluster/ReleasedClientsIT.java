@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Upgrades three nodes of the last release, with access control and that release's Java clients.
- * Meanwhile a change of cart is in a canary step, a change of till is in its bake time, and gate
- * gets a change after each node.
+ * Meanwhile a change of cart is in a canary step, one of desk is in a retest, one of till is in its
+ * bake time, and gate gets a change after each node.
  */
 @Tag("upgrade")
 class ReleasedClientsIT {
@@ -35,6 +35,15 @@ class ReleasedClientsIT {
   /** The values that an application's clients have seen while one of them is the canary. */
   private static final List<List<String>> IN_CANARY =
       List.of(List.of("old"), List.of("old"), List.of("old", "new (canary)"));
+
+  private static final List<List<String>> WITHDRAWN =
+      List.of(List.of("old"), List.of("old"), List.of("old", "new (canary)", "old"));
+
+  private static final List<List<String>> RETESTED =
+      List.of(
+          List.of("old"),
+          List.of("old"),
+          List.of("old", "new (canary)", "old", "new (canary)", "old"));
 
   private static final List<List<String>> PUBLISHED =
       List.of(List.of("old", "new"), List.of("old", "new"), List.of("old", "new (canary)", "new"));
@@ -65,15 +74,17 @@ class ReleasedClientsIT {
   }
 
   @Test
-  void leasesACanaryAndABakeTimeSurviveTheUpgrade() throws IOException {
+  void leasesACanaryARetestAndABakeTimeSurviveTheUpgrade() throws IOException {
     ReleasedApplication cart = start("cart");
     ReleasedApplication till = start("till");
     ReleasedApplication gate = start("gate");
+    ReleasedApplication desk = start("desk");
     List<String> sessions = sessions();
     client.put(api, NS + "/rollouts/cart.yaml?steps=10:1h,100", "value: new").expect(201);
     client.put(api, NS + "/rollouts/till.yaml?steps=10:1s,100&bake=1h", "value: new").expect(201);
     await("cart has a canary", () -> assertEquals(IN_CANARY, cart.values()));
     awaitApplied(till, "new");
+    startRetest(desk);
 
     List<MusterProcess> order = RollingUpgrade.order(cluster);
     for (MusterProcess node : order) {
@@ -84,13 +95,17 @@ class ReleasedClientsIT {
       change(gate, "after-" + node.name());
       assertEquals(IN_CANARY, cart.values());
       assertEquals(PUBLISHED, till.values());
+      assertEquals(WITHDRAWN, desk.values());
+      assertEquals("rolling-out", newestChange(desk).path("outcome").asText());
       assertEquals("rolling-out", newestChange(cart).path("outcome").asText());
       assertEquals("baking", newestChange(till).at("/bake/state").asText());
     }
 
+    desk.allowRecovery();
     assertAlwaysPassing(till);
     assertBakeTimeRollsBack(till);
     assertCanaryFinishes(cart);
+    assertRetestHalts(desk);
     for (ReleasedApplication application : applications) {
       change(application, "later");
     }
@@ -99,6 +114,31 @@ class ReleasedClientsIT {
     assertAlwaysPassing(gate);
     assertEquals(sessions, sessions(), "a client has had to register again");
     assertEquals(1, cluster.digests().size(), "the replicas differ");
+  }
+
+  /** Lets a canary fail and lose its change. The retest then waits ten minutes for a recovery. */
+  private void startRetest(ReleasedApplication application) throws IOException {
+    application.preventRecovery();
+    application.failWith("new");
+    String rollout = NS + "/rollouts/" + application.name() + ".yaml";
+    client.put(api, rollout + "?steps=10:1h,100", "value: new").expect(201);
+    await("the canary loses its change", () -> assertEquals(WITHDRAWN, application.values()));
+  }
+
+  /**
+   * Waits until the recovered canary has failed again. The release did not record that the other
+   * clients were well, so the leader first waits for two calm minutes.
+   */
+  private void assertRetestHalts(ReleasedApplication application) throws IOException {
+    Await.that("the retest ends")
+        .atMost(Duration.ofMinutes(5))
+        .pollInterval(Duration.ofMillis(100))
+        .untilAsserted(() -> assertEquals(RETESTED, application.values()));
+    await(
+        "the rollout halts",
+        () -> assertEquals("halted", newestChange(application).path("outcome").asText()));
+    String why = get("/rollouts/" + application.name() + ".yaml").at("/rollout/why").asText();
+    assertTrue(why.contains("unhealthy both times"), why);
   }
 
   /** Lets the baking value fail. One client retests it, and then all get the old value back. */
