@@ -10,75 +10,133 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Runs the tutorial's commands against its fleet, and checks the output that it shows. */
 class TutorialIT {
   private static final String TUTORIAL = "docs/tutorial/first-steps.md";
-  private static final Pattern BLOCK = Pattern.compile("(?s)```sh\n(.*?)```");
+  private static final String SHELL = System.getProperty("muster.shell", "bash");
+  private static final Pattern BLOCK = Pattern.compile("(?s)```(sh|text)\n(.*?)```");
+  private static final Pattern FAILED_CALLS = Pattern.compile("(\\d+) failed");
+  private static final Duration WITHIN = Duration.ofSeconds(90);
+
+  /** Starts a line that the fleet prints in the first terminal. */
+  private static final String PRICES = "Latest prices:";
 
   /** The commands that a reader would repeat until a change shows. */
-  private static final Pattern OBSERVES = Pattern.compile("tail .*|muster (app|services) .*");
+  private static final Pattern OBSERVES = Pattern.compile("muster (app|services) .*");
 
+  /** A command, and the lines of the text blocks that follow it. */
   private record Step(String command, List<String> output) {}
 
   @Test
   void everyCommandPrintsWhatTheTutorialShows() throws Exception {
-    List<Step> steps = steps(TUTORIAL, "");
+    List<Step> steps = steps(read(TUTORIAL));
     try (Shop fleet = new Shop(steps.get(0).command())) {
       String setUp = steps.get(1).command();
+      int excusedFailures = 0;
       for (Step step : steps.subList(2, steps.size())) {
         if (OBSERVES.matcher(step.command()).matches()) {
-          await().atMost(Duration.ofSeconds(90)).untilAsserted(() -> run(setUp, step));
+          await().atMost(WITHIN).untilAsserted(() -> run(setUp, step));
         } else {
           run(setUp, step);
         }
+        awaitPrices(fleet, step);
+        if (step.command().contains("misspelt-key.yml")) {
+          assertOneProcessGotTheChange(fleet);
+          excusedFailures = failedCalls(fleet);
+        } else if (step.command().startsWith("kill")) {
+          // The calls are sequential, so the killed process was serving at most one.
+          excusedFailures++;
+        }
+        assertTrue(failedCalls(fleet) <= excusedFailures, step + "\n" + fleet.log("traffic"));
       }
-      // The calls are sequential, so the killed process was serving at most one.
-      String traffic = fleet.log("traffic");
-      assertTrue(traffic.lines().allMatch(line -> line.matches(".*, [01] failed.*")), traffic);
       assertEquals(List.of(), fleet.stop());
     }
   }
 
   @Test
   void theReadmeShowsAPartOfTheTutorial() throws IOException {
-    List<Step> shown = steps("README.md", "fleet");
-    assertTrue(shown.size() > 2 && steps(TUTORIAL, "").containsAll(shown), shown::toString);
+    String readme = read("README.md");
+    List<Step> shown = steps(readme.substring(0, readme.indexOf("\n## ")));
+    List<Step> tutorial = steps(read(TUTORIAL));
+    assertTrue(shown.size() > 2, shown::toString);
+    for (Step step : shown) {
+      assertTrue(
+          tutorial.stream()
+              .filter(each -> each.command().equals(step.command()))
+              .anyMatch(each -> each.output().containsAll(step.output())),
+          step::toString);
+    }
   }
 
   private static void run(String setUp, Step step) throws Exception {
     Process shell =
-        new ProcessBuilder("timeout", "300", "bash", "-ec", setUp + "\n" + step.command())
+        new ProcessBuilder("timeout", "300", SHELL, "-ec", setUp + "\n" + step.command())
             .directory(Shop.ROOT.toFile())
             .redirectErrorStream(true)
             .start();
     String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
     String transcript = "$ " + step.command() + "\n" + output;
     System.out.print(transcript);
-    boolean halts = step.command().endsWith("--wait") && !step.output().isEmpty();
+    boolean halts = step.output().stream().anyMatch(line -> line.contains("has halted"));
     assertEquals(halts ? 3 : 0, shell.waitFor(), transcript);
-    assertTrue(step.output().stream().allMatch(output::contains), transcript);
+    for (String line : step.output()) {
+      assertTrue(
+          line.startsWith(PRICES) || generalize(output).contains(generalize(line)),
+          line + " is missing in\n" + transcript);
+    }
   }
 
-  /** Returns the commands in those of a page's code blocks that contain a text. */
-  private static List<Step> steps(String page, String text) throws IOException {
-    List<Step> steps = new ArrayList<>();
-    BLOCK
-        .matcher(Files.readString(Shop.ROOT.resolve(page)))
+  /** Hides what differs between runs: which process is the canary, and how much it has served. */
+  private static String generalize(String text) {
+    return text.replaceAll("catalog-\\d returned", "the canary returned")
+        .replaceAll("[1-9]\\d* of ", "N of ")
+        .replaceAll(" of [1-9]\\d*", " of N");
+  }
+
+  /** Waits until a new line of the first terminal has the prices that the step shows, if any. */
+  private static void awaitPrices(Shop fleet, Step step) throws IOException {
+    for (String line : step.output()) {
+      if (line.startsWith(PRICES)) {
+        int seen = fleet.log("traffic").length();
+        await(line).atMost(WITHIN).until(() -> fleet.log("traffic").indexOf(line, seen) >= 0);
+      }
+    }
+  }
+
+  private static void assertOneProcessGotTheChange(Shop fleet) {
+    long revision = fleet.muster().get("/reports/catalog.yml").jsonPath().getLong("ofRollout");
+    List<String> clients =
+        fleet.muster().get("/reports/catalog.yml?revision=" + revision).path("reports.client");
+    assertEquals(1, clients.size(), clients::toString);
+  }
+
+  private static int failedCalls(Shop fleet) throws IOException {
+    return FAILED_CALLS
+        .matcher(fleet.log("traffic"))
         .results()
-        .map(block -> block.group(1))
-        .filter(code -> code.contains(text))
-        .flatMap(String::lines)
-        .forEach(
-            line -> {
-              if (line.startsWith("# ")) {
-                steps.get(steps.size() - 1).output().add(line.substring(2));
-              } else {
-                steps.add(new Step(line, new ArrayList<>()));
-              }
-            });
+        .mapToInt(count -> Integer.parseInt(count.group(1)))
+        .max()
+        .orElse(0);
+  }
+
+  private static String read(String page) throws IOException {
+    return Files.readString(Shop.ROOT.resolve(page));
+  }
+
+  private static List<Step> steps(String markdown) {
+    List<Step> steps = new ArrayList<>();
+    for (MatchResult block : BLOCK.matcher(markdown).results().toList()) {
+      List<String> lines = block.group(2).lines().toList();
+      if (block.group(1).equals("sh")) {
+        lines.forEach(command -> steps.add(new Step(command, new ArrayList<>())));
+      } else {
+        steps.get(steps.size() - 1).output().addAll(lines);
+      }
+    }
     return steps;
   }
 }
