@@ -11,36 +11,45 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Passes a listener's new connections to the event loops no faster than they serve them.
+ * Admits a listener's new connections no faster than the event loops finish their handshakes.
  *
  * <p>A listener accepts much faster than that. If a reconnecting fleet queued up inside the event
- * loops, it would delay the heartbeats on established connections, and every request would be read
- * only after its client had timed out and connected again. The node would never catch up. So the
- * excess waits here, and the newest connection goes first, because its client is still waiting.
- * This is known as adaptive LIFO.
+ * loops, it would delay the heartbeats on established connections, and every handshake would end
+ * only after its client had timed out and connected again. The node would never catch up. So a
+ * connection needs one of a few slots for its {@link Handshake}, and the excess waits here. The
+ * newest goes first, because its client is still waiting. This is known as adaptive LIFO.
  *
  * <p>Runs on the listener's thread.
  */
 final class AcceptGate extends ChannelInboundHandlerAdapter {
-  /** A connection that has waited this long is closed. Most clients have given up by then. */
-  static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+  /** A connection that has waited this long is closed. Even patient clients have given up. */
+  static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
   /** A connection that waits this long shows that the node is overloaded. */
-  static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+  static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  private static final int SLOTS_PER_PROCESSOR = 16;
+
+  /** A waiting connection takes about 1 KiB of heap. */
+  private static final long WAITING_MAX = Runtime.getRuntime().maxMemory() / (32 << 10);
 
   private static final long PAUSE_CHECK_MILLIS = 5;
 
   private record Waiting(Channel connection, long sinceNanos) {}
 
+  private record LateHello(Runnable resume, long sinceNanos) {}
+
   private final AcceptGates gates;
   private final SocketBudget sockets;
-  private final int startingMax;
   private final LongSupplier clockNanos;
   private final Deque<Waiting> oldestFirst = new ArrayDeque<>();
 
-  /** The connections that were passed on, and that their event loop has not yet tried to read. */
-  private int starting;
+  /**
+   * The handshakes whose peers were silent at first. They go first, as their timeout is running.
+   */
+  private final Deque<LateHello> lateHellos = new ArrayDeque<>();
 
+  private int freeSlots;
   private boolean awaitsResume;
   private long reportedNanos;
 
@@ -48,25 +57,34 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     this(
         AcceptGates.INSTANCE,
         SocketBudget.INSTANCE,
-        32 * Runtime.getRuntime().availableProcessors(),
+        SLOTS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors(),
         System::nanoTime);
   }
 
-  AcceptGate(AcceptGates gates, SocketBudget sockets, int startingMax, LongSupplier clockNanos) {
+  AcceptGate(AcceptGates gates, SocketBudget sockets, int slots, LongSupplier clockNanos) {
     this.gates = gates;
     this.sockets = sockets;
-    this.startingMax = startingMax;
+    this.freeSlots = slots;
     this.clockNanos = clockNanos;
     this.reportedNanos = clockNanos.getAsLong();
   }
 
   @Override
+  public void handlerAdded(ChannelHandlerContext listener) {
+    gates.addListener(listener.channel());
+  }
+
+  @Override
   public void channelRead(ChannelHandlerContext listener, Object accepted) {
-    oldestFirst.add(new Waiting((Channel) accepted, clockNanos.getAsLong()));
-    if (!sockets.countAccepted()) {
+    var connection = (Channel) accepted;
+    oldestFirst.add(new Waiting(connection, clockNanos.getAsLong()));
+    if (!sockets.countAccepted() || oldestFirst.size() > WAITING_MAX) {
       closeOldest();
     }
-    startNewest(listener);
+    if (connection.isOpen() && !gates.isPaused() && gates.takeProbePass(connection)) {
+      passOn(listener, oldestFirst.removeLast().connection);
+    }
+    fillSlots(listener);
   }
 
   @Override
@@ -77,24 +95,35 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     listener.fireChannelInactive();
   }
 
-  private void startNewest(ChannelHandlerContext listener) {
+  private void fillSlots(ChannelHandlerContext listener) {
     long now = clockNanos.getAsLong();
     if (gates.isPaused()) {
       reportedNanos = now; // A pause is no overload.
-    } else if (hasWaited(BACKLOG_NANOS, now) && now - reportedNanos >= BACKLOG_NANOS) {
+      awaitResume(listener);
+      return;
+    }
+    if (hasBacklog(now) && now - reportedNanos >= BACKLOG_NANOS) {
       reportedNanos = now;
       gates.reportBacklog();
     }
     while (hasWaited(WAIT_NANOS_MAX, now)) {
       closeOldest();
     }
-    if (gates.isPaused()) {
-      awaitResume(listener);
-      return;
+    while (freeSlots > 0 && !lateHellos.isEmpty()) {
+      freeSlots--;
+      lateHellos.removeLast().resume.run();
     }
-    while (starting < startingMax && !oldestFirst.isEmpty()) {
-      start(listener, oldestFirst.removeLast().connection);
+    while (freeSlots > 0 && !oldestFirst.isEmpty()) {
+      freeSlots--;
+      Channel connection = oldestFirst.removeLast().connection;
+      connection.pipeline().addFirst(new Handshake(connection, new ListenerSlots(listener)));
+      passOn(listener, connection);
     }
+  }
+
+  private boolean hasBacklog(long now) {
+    return hasWaited(BACKLOG_NANOS, now)
+        || (!lateHellos.isEmpty() && now - lateHellos.getFirst().sinceNanos >= BACKLOG_NANOS);
   }
 
   private boolean hasWaited(long nanos, long now) {
@@ -107,35 +136,53 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
       Runnable check =
           () -> {
             awaitsResume = false;
-            startNewest(listener);
+            fillSlots(listener);
           };
       var unused = listener.executor().schedule(check, PAUSE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
-  private void start(ChannelHandlerContext listener, Channel connection) {
+  private void passOn(ChannelHandlerContext listener, Channel connection) {
     var unused = connection.closeFuture().addListener(closed -> sockets.countClosed());
     listener.fireChannelRead(connection);
-    Runnable onStarted =
-        () -> {
-          starting--;
-          startNewest(listener);
-        };
-    try {
-      // Unlike an ordinary task, a scheduled one runs only after the loop's next round of reads.
-      var unusedTask =
-          connection
-              .eventLoop()
-              .schedule(() -> listener.executor().execute(onStarted), 0, TimeUnit.NANOSECONDS);
-      starting++;
-    } catch (IllegalStateException | RejectedExecutionException stopping) {
-      // No event loop took the connection, so Netty has closed it.
-    }
   }
 
   private void closeOldest() {
     // The ordinary close needs an event loop.
     oldestFirst.removeFirst().connection.unsafe().closeForcibly();
     sockets.countClosed();
+  }
+
+  /** Brings a handshake's calls from its event loop to the listener's thread. */
+  private final class ListenerSlots implements Handshake.Slots {
+    private final ChannelHandlerContext listener;
+
+    ListenerSlots(ChannelHandlerContext listener) {
+      this.listener = listener;
+    }
+
+    @Override
+    public void acquire(Runnable then) {
+      update(() -> lateHellos.add(new LateHello(then, clockNanos.getAsLong())));
+    }
+
+    @Override
+    public void release() {
+      update(() -> freeSlots++);
+    }
+
+    private void update(Runnable change) {
+      try {
+        listener
+            .executor()
+            .execute(
+                () -> {
+                  change.run();
+                  fillSlots(listener);
+                });
+      } catch (RejectedExecutionException stopped) {
+        // The listener's thread has ended, so nothing waits for a slot.
+      }
+    }
   }
 }

@@ -124,6 +124,8 @@ public class RequestGate {
     } else if (isPublic(request, path)) {
       if (path.startsWith(DashboardAssets.PATH)) {
         tagMetrics("/assets");
+      } else if (path.startsWith("/q/health")) {
+        AcceptGates.INSTANCE.recordProbe(HttpCalls.peerAddress(context));
       }
       context.next();
     } else {

@@ -32,7 +32,9 @@ class AcceptGateTest {
   private EmbeddedChannel serveNext() {
     EmbeddedChannel started = listener.readInbound();
     assertNull(listener.readInbound(), "only one connection may be starting");
-    started.runPendingTasks();
+    for (int round = 0; round < 4; round++) {
+      started.runPendingTasks();
+    }
     listener.runPendingTasks();
     return started;
   }
