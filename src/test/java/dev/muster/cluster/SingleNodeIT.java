@@ -189,6 +189,7 @@ class SingleNodeIT {
                           .findValuesAsText("connected")));
       node.stop();
       assertEquals(304, poll.get(60, TimeUnit.SECONDS).status());
+      assertEquals(List.of("close"), poll.join().headers().allValues("Connection"));
       String events = new String(stream.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       assertTrue(events.endsWith("\r\n0\r\n\r\n"), events);
       assertTrue(events.indexOf("event: bookmark") < events.lastIndexOf("event: bookmark"), events);

@@ -1,5 +1,7 @@
 package dev.muster.boot.observe;
 
+import dev.muster.service.cluster.ReplicaStatus;
+import dev.muster.service.watch.WaitingCalls;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterStatus;
@@ -15,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * The readiness probe. It passes if a leader is known, this node has nearly caught up, and a
  * linearizable read succeeds. The read detects a partition that the node has not noticed yet. A new
  * cluster is not ready until its leader has enabled the baseline features.
+ *
+ * <p>An election or a busy leader delays that read on all nodes at once, so a load balancer would
+ * have none left. A node therefore stays ready for a while, unless it knows that it has no quorum.
  */
 @Singleton
 @org.eclipse.microprofile.health.Readiness
@@ -22,10 +27,18 @@ public class ReadinessCheck implements AsyncHealthCheck {
   /** Shorter than the usual timeout of a probe. */
   static final Duration READ_TIMEOUT = Duration.ofMillis(800);
 
-  private final ReplicatedStore store;
+  /** How long a successful read counts. It covers the usual interval of probes and an election. */
+  static final Duration CONFIRMATION = Duration.ofSeconds(10);
 
-  ReadinessCheck(ReplicatedStore store) {
+  private final ReplicatedStore store;
+  private final ReplicaStatus replica;
+  private final WaitingCalls waiting;
+  private volatile long confirmedUntilMillis = Long.MIN_VALUE;
+
+  ReadinessCheck(ReplicatedStore store, ReplicaStatus replica, WaitingCalls waiting) {
     this.store = store;
+    this.replica = replica;
+    this.waiting = waiting;
   }
 
   @Override
@@ -44,10 +57,21 @@ public class ReadinessCheck implements AsyncHealthCheck {
         .map(this::toResponse);
   }
 
+  /** Takes the result of a linearizable read, or null if there is none. */
+  private boolean isReady(@Nullable State state) {
+    long now = store.clock().monotonicMillis();
+    if (state != null && state.settings().has(Feature.BASELINE)) {
+      confirmedUntilMillis = now + CONFIRMATION.toMillis();
+    } else if (replica.isInOutage()) {
+      confirmedUntilMillis = Long.MIN_VALUE;
+    }
+    return now < confirmedUntilMillis && !waiting.isDraining();
+  }
+
   private HealthCheckResponse toResponse(@Nullable State state) {
     ClusterStatus status = store.status();
     return HealthCheckResponse.named("cluster")
-        .status(state != null && state.settings().has(Feature.BASELINE))
+        .status(isReady(state))
         .withData("node", status.node())
         .withData("leader", status.leader() == null ? "none known" : status.leader())
         .withData("term", status.term())

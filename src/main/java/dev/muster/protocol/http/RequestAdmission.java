@@ -30,12 +30,16 @@ final class RequestAdmission extends ChannelDuplexHandler {
 
   private static final long REQUEST_BYTES = 1 << 10;
   private static final long HEADER_BYTES = 140;
+  private static final long NEVER_FITS_BYTES = Runtime.getRuntime().maxMemory();
 
   /** Vert.x buffers this much of a body that no handler reads yet. */
   private static final long READ_AHEAD_BYTES = 128 << 10;
 
   /** The worst-case heap bytes per header byte, reached with the shortest possible headers. */
   private static final long HEAD_EXPANSION_MAX = 40;
+
+  /** Vert.x walks its whole queue for each pipelined request, which blocks the event loop. */
+  private static final int PIPELINED_MAX = 4_096;
 
   /** Delays the close, so that a client that is still sending can read the response. */
   private static final long LINGER_MILLIS = 200;
@@ -53,6 +57,7 @@ final class RequestAdmission extends ChannelDuplexHandler {
 
   private boolean isRejected;
   private boolean isReadingBody;
+  private boolean isLastResponse;
 
   RequestAdmission(ConnectionAdmission.Admission connection, MemoryAccount account) {
     this.connection = connection;
@@ -77,7 +82,7 @@ final class RequestAdmission extends ChannelDuplexHandler {
     }
     if (message instanceof HttpRequest request) {
       connection.requestArrived();
-      long cost = estimateBytes(request);
+      long cost = costs.size() < PIPELINED_MAX ? estimateBytes(request) : NEVER_FITS_BYTES;
       if (!tryResize(cost)) {
         isRejected = true;
         context.fireChannelRead(StrictRequestDecoder.placeholder(request, ErrorCode.UNAVAILABLE));
@@ -115,7 +120,8 @@ final class RequestAdmission extends ChannelDuplexHandler {
     if (message instanceof HttpResponse response) {
       if (response.status().codeClass() == HttpStatusClass.INFORMATIONAL) {
         isLast = false;
-      } else if (connection.isReserve()) {
+      } else if (connection.isReserve() || !AcceptGates.INSTANCE.allowsKeepAlive()) {
+        isLastResponse = true;
         response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
       }
     }
@@ -124,7 +130,7 @@ final class RequestAdmission extends ChannelDuplexHandler {
       requestBytes -= costs.remove();
       tryResize(0);
     }
-    if (isLast && connection.isReserve()) {
+    if (isLast && isLastResponse) {
       written = promise.unvoid().addListener(sent -> closeAfterResponse(context));
     }
     var unused = context.write(message, written);

@@ -8,7 +8,6 @@ import dev.muster.store.memory.ClientMemory;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.memory.MemoryAccount;
 import dev.muster.store.memory.SocketBudget;
-import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -27,15 +26,15 @@ import io.vertx.grpc.common.GrpcError;
 import io.vertx.grpc.server.GrpcServer;
 import io.vertx.grpc.server.GrpcServerOptions;
 import io.vertx.grpc.server.GrpcServerRequest;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Serves Nacos 2 and 3 clients on the gRPC port. */
 @Singleton
@@ -110,10 +109,15 @@ public class NacosServer {
     return Future.all(servers.stream().map(server -> server.updateSSLOptions(options)).toList());
   }
 
-  /** Sends clients to other nodes. Their instances stay registered while they move. */
-  void stop(@Observes ShutdownDelayInitiatedEvent event) {
+  /**
+   * Stops accepting clients.
+   *
+   * @return for each connection, an action that sends its client to another node. Its instances
+   *     stay registered while it moves.
+   */
+  public List<Runnable> beginDrain() {
     stopping = true;
-    forEachConnection(NacosConnection::reset);
+    return listeners.stream().flatMap(Listener::resets).toList();
   }
 
   private boolean acceptsClients() {
@@ -128,7 +132,7 @@ public class NacosServer {
   /** Serves the connections of one event loop. */
   private final class Listener extends AbstractVerticle {
     private final HttpServerOptions options;
-    private final Map<HttpConnection, NacosConnection> connections = new HashMap<>();
+    private final Map<HttpConnection, NacosConnection> connections = new ConcurrentHashMap<>();
 
     Listener(HttpServerOptions options) {
       this.options = options;
@@ -158,6 +162,11 @@ public class NacosServer {
 
     void forEach(Consumer<NacosConnection> action) {
       context.runOnContext(ignored -> List.copyOf(connections.values()).forEach(action));
+    }
+
+    Stream<Runnable> resets() {
+      return connections.values().stream()
+          .map(connection -> () -> context.runOnContext(ignored -> connection.reset()));
     }
 
     private void accept(HttpConnection transport) {

@@ -6,13 +6,14 @@ import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.memory.MemoryAccount;
-import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,7 @@ public class WaitingCalls {
   private final Set<Ticket> tickets = ConcurrentHashMap.newKeySet();
   private final ConcurrentHashMap<String, Integer> byAddress = new ConcurrentHashMap<>();
   private volatile boolean draining;
+  private volatile boolean endsNewWaits;
   private volatile boolean cutOff;
 
   /** The registration of one waiting call. Its callbacks run on any thread. */
@@ -62,7 +64,7 @@ public class WaitingCalls {
      */
     public void whenDraining(Runnable callback) {
       whenDraining = callback;
-      if (draining || (cutOff && call.leavesCutOffNode())) {
+      if (endsNewWaits || (cutOff && call.leavesCutOffNode())) {
         callback.run();
       }
     }
@@ -149,14 +151,32 @@ public class WaitingCalls {
     return (call.isEntry() ? ENTRY_BYTES : CALL_BYTES) + (weight - 1) * WEIGHT_BYTES;
   }
 
-  /** Runs while the HTTP server is still open, so that every waiting call gets a response. */
-  void onShutdown(@Observes ShutdownDelayInitiatedEvent event) {
-    drain(true);
+  /**
+   * Starts to drain without ending a wait yet.
+   *
+   * @return for each connection, an action that ends the waits that it has now
+   */
+  public List<Runnable> beginDrain() {
+    draining = true;
+    return tickets.stream()
+        .collect(
+            Collectors.groupingBy(
+                ticket -> Objects.<Object>requireNonNullElse(ticket.call.memory(), ticket)))
+        .values()
+        .stream()
+        .<Runnable>map(
+            group ->
+                () ->
+                    group.stream()
+                        .filter(tickets::contains)
+                        .forEach(ticket -> ticket.whenDraining.run()))
+        .toList();
   }
 
   /** Ends all waits, including those that start later, until draining is switched off. */
   public void drain(boolean enabled) {
     draining = enabled;
+    endsNewWaits = enabled;
     if (enabled) {
       tickets.forEach(ticket -> ticket.whenDraining.run());
     }

@@ -87,6 +87,8 @@ class UnavailableTest {
         .body("checks.find { it.name == 'cluster' }.data.leader", equalTo("local"));
     store.stall();
     given().get("/api/v1/namespaces/" + namespace).then().statusCode(200);
+    given().get("/q/health/ready").then().statusCode(200); // It may be an election.
+    Await.until("the node is not ready", () -> given().get("/q/health/ready").statusCode() != 200);
     given().get("/q/health/ready").then().statusCode(503).body("status", equalTo("DOWN"));
     given().get("/q/health/live").then().statusCode(200);
     given().get("/q/health/started").then().statusCode(200);
