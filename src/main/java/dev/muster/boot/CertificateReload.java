@@ -4,22 +4,64 @@ import dev.muster.protocol.http.AcceptGates;
 import io.quarkus.tls.CertificateUpdatedEvent;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.net.PemKeyCertOptions;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import java.security.InvalidKeyException;
+import java.security.NoSuchAlgorithmException;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.SignatureException;
+import java.util.Collections;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
+import javax.net.ssl.X509KeyManager;
 import org.jboss.logging.Logger;
 
 /**
  * Holds back new connections while the listeners reload their certificate. Vert.x has no TLS
  * context during that time, and would close them.
+ *
+ * <p>It also cancels a reload that has read the certificate and its key between their replacements.
+ * Every handshake would fail with that pair.
  */
 @Singleton
 final class CertificateReload {
   private static final Logger LOG = Logger.getLogger(CertificateReload.class);
 
-  void before(@Observes @Priority(0) CertificateUpdatedEvent reload, Vertx vertx) {
+  private static final Map<String, String> SIGNATURES =
+      Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA");
+
+  /** Throws to keep the event from the listeners. Quarkus tries again after its reload period. */
+  void before(@Observes @Priority(0) CertificateUpdatedEvent reload, Vertx vertx) throws Exception {
+    if (reload.tlsConfiguration().getKeyStoreOptions() instanceof PemKeyCertOptions pem) {
+      var keys = (X509KeyManager) pem.getKeyManagerFactory(vertx).getKeyManagers()[0];
+      for (String alias : Collections.list(pem.loadKeyStore(vertx).aliases())) {
+        if (!isPair(keys.getPrivateKey(alias), keys.getCertificateChain(alias)[0].getPublicKey())) {
+          String message =
+              "The TLS key does not match its certificate, so the previous pair stays in use";
+          LOG.warn(message);
+          throw new InvalidKeyException(message);
+        }
+      }
+    }
     AcceptGates.INSTANCE.pause(reload, vertx);
+  }
+
+  private static boolean isPair(PrivateKey key, PublicKey certified)
+      throws NoSuchAlgorithmException {
+    var signature =
+        Signature.getInstance(SIGNATURES.getOrDefault(key.getAlgorithm(), key.getAlgorithm()));
+    try {
+      signature.initSign(key);
+      byte[] signed = signature.sign();
+      signature.initVerify(certified);
+      return signature.verify(signed);
+    } catch (InvalidKeyException | SignatureException otherTypeOrSize) {
+      return false;
+    }
   }
 
   void after(@Observes @Priority(Integer.MAX_VALUE) CertificateUpdatedEvent reload) {

@@ -9,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLSocket;
@@ -46,10 +47,16 @@ class TlsEngineIT {
         assertEquals(hasBoringSsl, Files.readString(libraries).contains("libnetty_tcnative"));
       }
 
+      // A reload between the replacements of the two files must keep the previous pair.
+      var unrelated =
+          authority.issue(Files.createDirectory(directory.resolve("other")), spec("EC"));
+      Files.move(unrelated.key(), files.key(), StandardCopyOption.ATOMIC_MOVE);
+      Await.until(
+          "the pair is refused", () -> node.output().contains("does not match its certificate"));
+      assertEquals("EC", servedAlgorithm(authority, port));
+
       for (String algorithm : List.of("RSA", "EC", "RSA")) {
-        node.pause(); // Replaces both files at once, as a volume of Kubernetes does.
         authority.issue(directory, spec(algorithm));
-        node.resume();
         // Connects without a break, so that some connections arrive during the reload.
         Await.that("the new certificate is served")
             .atMost(Duration.ofMinutes(1))
