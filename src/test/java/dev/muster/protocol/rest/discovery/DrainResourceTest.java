@@ -254,7 +254,9 @@ class DrainResourceTest extends LongPollTestBase {
     }
     var again = poll("one", currentRevision());
     HttpResponse<String> response = drained.get(40, TimeUnit.SECONDS);
-    if (ending.equals("deregistered")) {
+    // The drain ends as soon as it is cancelled, which may be before the new registration.
+    boolean endedInTheGap = ending.equals("registered again") && response.statusCode() == 404;
+    if (ending.equals("deregistered") || endedInTheGap) {
       assertEquals(404, response.statusCode());
       assertEquals("unknown-instance", new JsonPath(response.body()).getString("code"));
     } else {
