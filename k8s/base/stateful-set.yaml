@@ -8,6 +8,8 @@ spec:
   replicas: 3
   # The first start of a cluster needs all of its members at once.
   podManagementPolicy: Parallel
+  # Lets the clients of one member reconnect before the next stops.
+  minReadySeconds: 30
   updateStrategy:
     type: RollingUpdate
     # Without this, a pod that is deleted during an update may come back with the old template.
@@ -54,7 +56,7 @@ spec:
                 labelSelector:
                   matchLabels:
                     app.kubernetes.io/name: muster
-      # Covers the shutdown delay, completing long polls and transferring leadership.
+      # Covers sending the clients away, the shutdown delay and transferring leadership.
       terminationGracePeriodSeconds: 30
       containers:
         - name: muster
@@ -125,10 +127,11 @@ spec:
             failureThreshold: 6
           # Shows in the pod's status why the server exited.
           terminationMessagePolicy: FallbackToLogsOnError
-          # The heap is 75% of this and limits the data size: see "Memory" in docs/operations/cluster.md.
+          # A fleet reconnects as fast as the CPU allows: request one core per 1,000 processes of a member.
+          # The heap is 75% of the memory and limits the data size: see "Memory" in docs/operations/cluster.md.
           resources:
             requests:
-              cpu: 500m
+              cpu: "1"
               memory: 4Gi
             limits:
               memory: 4Gi

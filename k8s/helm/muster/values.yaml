@@ -32,10 +32,14 @@ scaleGuard:
   # Requires Kubernetes 1.30, and permission to create a cluster-wide ValidatingAdmissionPolicy.
   enabled: false
 
+# The pause between two members of a rolling restart, in which clients reconnect.
+minReadySeconds: 30
+
+# A fleet reconnects as fast as the CPU allows: request one core per 1,000 processes of a member.
 # The heap is 75% of the memory limit, and limits the data size.
 resources:
   requests:
-    cpu: 500m
+    cpu: "1"
     memory: 4Gi
   limits:
     memory: 4Gi

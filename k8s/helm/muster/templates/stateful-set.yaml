@@ -20,6 +20,7 @@ spec:
   serviceName: {{ $name }}-members
   replicas: {{ .Values.replicas }}
   podManagementPolicy: Parallel
+  minReadySeconds: {{ ternary .Values.minReadySeconds 30 (hasKey .Values "minReadySeconds") }}
   updateStrategy:
     type: RollingUpdate
     rollingUpdate: {partition: 0}

@@ -69,7 +69,7 @@ class ChartOperationsIT {
     kubelet = new Kubelet(apiServer, home, Path.of("target", "cluster-logs", "ChartOperationsIT"));
     helm.run(
         """
-        install %s --create-namespace --set scaleGuard.enabled=true
+        install %s --create-namespace --set scaleGuard.enabled=true,minReadySeconds=0
         --set podSecurityContext.runAsUser=1000680000
         --set extraEnv[0].name=MUSTER_ACCESS_FIRST_TOKEN,extraEnv[0].value=%s
         """
