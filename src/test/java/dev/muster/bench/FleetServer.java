@@ -108,7 +108,8 @@ final class FleetServer implements AutoCloseable {
     var tls =
         authority.issue(
             directory,
-            new TestAuthority.CertificateSpec("localhost", Duration.ofDays(1), "EC", List.of()));
+            new TestAuthority.CertificateSpec("localhost", Duration.ofDays(1), "EC", List.of()),
+            authority);
     SSLContext.setDefault(authority.trusted());
     return tls;
   }
@@ -211,7 +212,7 @@ final class FleetServer implements AutoCloseable {
         .json();
   }
 
-  private MusterClient.Response send(String method, String path, String body) throws IOException {
+  MusterClient.Response send(String method, String path, String body) throws IOException {
     return admin.send(uri, method, path, body, "Authorization", "Bearer " + ADMIN);
   }
 

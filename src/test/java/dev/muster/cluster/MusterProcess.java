@@ -54,6 +54,7 @@ public final class MusterProcess implements AutoCloseable {
   private final List<String> jvmOptions = new ArrayList<>(JVM_OPTIONS);
   private final Map<String, String> properties = new TreeMap<>();
   private final Map<String, String> environment = new TreeMap<>();
+  private List<String> wrapper = List.of();
   private List<String> customCommand = List.of();
   private volatile URI uri;
   private Path jar;
@@ -96,6 +97,12 @@ public final class MusterProcess implements AutoCloseable {
   /** Replaces the command for later starts. The properties and JVM options are then ignored. */
   public MusterProcess command(List<String> command) {
     customCommand = command;
+    return this;
+  }
+
+  /** Sets a program, such as taskset, that executes the command of later starts. */
+  public MusterProcess wrappedIn(String... program) {
+    wrapper = List.of(program);
     return this;
   }
 
@@ -151,7 +158,7 @@ public final class MusterProcess implements AutoCloseable {
 
   /** Returns the command for the current properties and JVM options. */
   List<String> command() {
-    List<String> command = new ArrayList<>();
+    List<String> command = new ArrayList<>(wrapper);
     if (executable != null) {
       command.add(Path.of(executable).toAbsolutePath().toString());
       jvmOptions.stream().filter(option -> !option.startsWith("-XX:")).forEach(command::add);
