@@ -6,6 +6,7 @@ import dev.muster.certificate.Validity;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.SecretException;
 import dev.muster.service.problem.ProblemKind;
+import dev.muster.store.leader.HeartbeatRelay;
 import dev.muster.store.replicated.peer.ClusterNodes;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.ext.web.Router;
@@ -26,8 +27,8 @@ import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out what this node lacks of docs/operations/production.md, and which of its certificates
- * expire.
+ * Finds out what this node lacks of docs/operations/production.md, which of its certificates
+ * expire, and whether it is overloaded.
  */
 @Singleton
 class ProductionCheck {
@@ -39,6 +40,7 @@ class ProductionCheck {
   private final HttpsTls https;
   private final MasterKeys masterKeys;
   private final ScheduledBackups backups;
+  private final HeartbeatRelay heartbeats;
   private volatile @Nullable Long scrapedNanos;
 
   ProductionCheck(
@@ -47,13 +49,15 @@ class ProductionCheck {
       AuthenticationMode authentication,
       HttpsTls https,
       MasterKeys masterKeys,
-      ScheduledBackups backups) {
+      ScheduledBackups backups,
+      StoreProducer.ClusterNode node) {
     this.config = config;
     this.muster = muster;
     this.authentication = authentication;
     this.https = https;
     this.masterKeys = masterKeys;
     this.backups = backups;
+    this.heartbeats = node.heartbeats;
   }
 
   void recordScrapes(@Observes Router router) {
@@ -92,6 +96,9 @@ class ProductionCheck {
         found.keySet().stream().map(kind -> ProblemKind.valueOf(kind).check).distinct().toList();
     if (backups.isFailing()) {
       found.put(ProblemKind.BACKUP_FAILING.name(), "");
+    }
+    if (heartbeats.isOverloaded()) {
+      found.put(ProblemKind.MEMBER_OVERLOADED.name(), "");
     }
     return new ClusterNodes.OwnChecks(gaps, found);
   }

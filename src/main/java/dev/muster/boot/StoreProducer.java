@@ -166,7 +166,8 @@ class StoreProducer {
                   new ProcessReaper(
                       taskStore,
                       new RegisteredInstances(),
-                      () -> Presence.collect(store, raft.peers())),
+                      () -> Presence.collect(store, raft.peers()),
+                      expiry::silenceClockMillis),
                   new RejectionMonitor(taskStore, new RegisteredInstances()),
                   new SourceScheduler(taskStore, new Secrets(masterKeys), git),
                   new BridgeScheduler(taskStore, bridgeConnector, instanceLimits),

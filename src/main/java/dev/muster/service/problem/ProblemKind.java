@@ -11,6 +11,7 @@ public enum ProblemKind {
   NO_REDUNDANCY("redundancy", Severity.ADVICE, Scope.CLUSTER),
   VERSIONS_DIFFER("versions", Severity.ADVICE, Scope.MEMBER),
   MEMBER_LAGGING("replication", Severity.WARNING, Scope.MEMBER),
+  MEMBER_OVERLOADED("members", Severity.WARNING, Scope.MEMBER),
   CLOCK_SKEW("clocks", Severity.WARNING, Scope.MEMBER),
   DISK_FULL("disk", Severity.CRITICAL, Scope.MEMBER),
   DISK_LOW("disk", Severity.WARNING, Scope.MEMBER),

@@ -75,6 +75,7 @@ public final class HeartbeatRelay implements Heartbeats {
   private final Deque<Renewal> queue = new ArrayDeque<>();
 
   private boolean sending;
+  private volatile long overloadedUntilMillis = Long.MIN_VALUE;
   private volatile long leaderlessSinceMillis = Long.MAX_VALUE;
   private volatile @Nullable LeadershipConfirmation confirmation;
 
@@ -130,7 +131,13 @@ public final class HeartbeatRelay implements Heartbeats {
 
   /** Tells the leader, without retries, that heartbeats may not get through to this node. */
   public void reportOverload() {
+    overloadedUntilMillis = clockMillis.getAsLong() + SilenceClock.OVERLOAD_MILLIS;
     enqueue(List.of(new Renewal(OVERLOADED, clockMillis.getAsLong(), new CompletableFuture<>())));
+  }
+
+  /** Returns whether this node's last report of an overload is still in effect. */
+  public boolean isOverloaded() {
+    return clockMillis.getAsLong() < overloadedUntilMillis;
   }
 
   /** Renews without a batch or a thread switch if this node is the recently confirmed leader. */

@@ -27,9 +27,7 @@ import org.pcollections.PSortedMap;
  * elected. So a session is closed only after a quorum has responded since its deadline, and time
  * without a quorum does not count.
  *
- * <p>Nor do heartbeats get through to a node at which clients queue up, as when a fleet reconnects.
- * Expiring their leases would wake all watchers and deepen the overload, so the clock runs slower
- * meanwhile. It does not stop, because the overload may last.
+ * <p>Time in which a member is overloaded counts by the rule of {@link SilenceClock}.
  *
  * <p>A heartbeat does not reorder the deadline queue. When a deadline comes up, it is postponed if
  * the session was renewed meanwhile. A tick's cost thus depends on the deadlines that are due, not
@@ -59,12 +57,6 @@ public final class SessionExpiry implements LeaderTask {
    */
   static final long QUORUM_CHECK_MILLIS_MAX = 1_000;
 
-  /** How much slower the clock runs while a member is overloaded. */
-  static final int OVERLOAD_SLOWDOWN = 25;
-
-  /** How long one report of an overload lasts. It covers a heartbeat's timeout and backoff. */
-  static final long OVERLOAD_MILLIS = 10_000;
-
   private final ReplicatedStore store;
   private final SessionExpiryPolicy policy;
   private final ToLongFunction<Session> granularityMillis;
@@ -84,8 +76,7 @@ public final class SessionExpiry implements LeaderTask {
   private LeaderTerm leaderTerm = new LeaderTerm(0);
   private boolean leading;
   private long nowMillis;
-  private long lastTickMillis;
-  private long overloadLeftMillis;
+  private SilenceClock clock = new SilenceClock();
   private final SessionCloseQueue<TrackedSession> closeQueue = new SessionCloseQueue<>();
   private boolean proposingCloses;
 
@@ -177,8 +168,7 @@ public final class SessionExpiry implements LeaderTask {
     leading = true;
     policy.attach(this);
     nowMillis = 0;
-    lastTickMillis = 0;
-    overloadLeftMillis = 0;
+    clock = new SilenceClock();
     quorumConfirmedMillis = 0;
     checkingQuorum = false;
   }
@@ -203,9 +193,14 @@ public final class SessionExpiry implements LeaderTask {
     return leading ? leaderTerm : null;
   }
 
-  /** Slows down the clock, because a member cannot serve all of its clients. */
+  /** Stops the clock for a while, because a member cannot serve all of its clients. */
   synchronized void recordOverload() {
-    overloadLeftMillis = OVERLOAD_MILLIS;
+    clock.recordOverload();
+  }
+
+  /** Returns the time of this term's {@link SilenceClock} at the last tick. */
+  public synchronized long silenceClockMillis() {
+    return nowMillis;
   }
 
   /** Records heartbeats, and returns the sessions that were not renewed. */
@@ -280,11 +275,7 @@ public final class SessionExpiry implements LeaderTask {
 
   @Override
   public synchronized void tick(long termMillis) {
-    long elapsedMillis = termMillis - lastTickMillis;
-    long slowMillis = Math.min(elapsedMillis, overloadLeftMillis);
-    lastTickMillis = termMillis;
-    overloadLeftMillis -= slowMillis;
-    nowMillis += elapsedMillis - slowMillis + slowMillis / OVERLOAD_SLOWDOWN;
+    nowMillis = clock.advanceTo(termMillis);
     PSortedMap<Long, Session> sessions = store.local().sessions();
     scanSessions(sessions);
     processDeadlines(extendedDeadlines, DEADLINES_PER_TICK_MAX, sessions);

@@ -88,13 +88,18 @@ class HeartbeatRelayTest {
   }
 
   @Test
-  void aFollowersOverloadSlowsDownTheLeadersClockForAWhile() {
+  void aFollowersOverloadStopsTheLeadersClockForAWhile() {
     follower.reportOverload();
     network.deliver();
     expiry.tick(10_000);
-    assertEquals(OptionalLong.of(TTL - 400), leader.millisLeft(1));
+    assertEquals(OptionalLong.of(TTL), leader.millisLeft(1));
     expiry.tick(15_000);
-    assertEquals(OptionalLong.of(TTL - 5_400), leader.millisLeft(1));
+    assertEquals(OptionalLong.of(TTL - 5_000), leader.millisLeft(1));
+    assertEquals(5_000, expiry.silenceClockMillis());
+    assertTrue(follower.isOverloaded());
+    assertFalse(leader.isOverloaded());
+    now += SilenceClock.OVERLOAD_MILLIS;
+    assertFalse(follower.isOverloaded());
     assertTrue(retries.isEmpty());
   }
 

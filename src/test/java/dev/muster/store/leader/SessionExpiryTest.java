@@ -107,11 +107,11 @@ class SessionExpiryTest {
   void aLastingOverloadDelaysAnExpiryButDoesNotPreventIt() {
     store.openSession(1, TTL);
     begin();
-    while (isOpen(1) && now < 50 * TTL) {
+    while (isOpen(1) && now < 2 * SilenceClock.BUDGET_MILLIS) {
       expiry.recordOverload();
       run(STEP);
     }
-    assertEquals(25 * TTL + 2 * STEP, now);
+    assertEquals(SilenceClock.BUDGET_MILLIS + TTL + 2 * STEP, now);
   }
 
   @Test

@@ -23,13 +23,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.pcollections.TreePMap;
 
 /**
  * A leader task that marks the processes that have ended, and later forgets them. A process runs as
  * long as a node is in {@linkplain Presence contact} with it or its instance is registered. Only
- * the time that this leader has observed counts as silence, so a new leader ends nothing early.
+ * the time that this leader has observed counts as silence, so a new leader ends nothing early. An
+ * overload counts as it does for leases.
  *
  * <p>The task also renews the reads of running processes. When a quota runs short, it frees the
  * records of ended processes, so that they never take the place of running ones.
@@ -46,20 +48,23 @@ public final class ProcessReaper implements LeaderTask {
   private final ReplicatedStore store;
   private final RegisteredInstance.Decoder decoder;
   private final Supplier<CompletableFuture<Presence>> presence;
+  private final LongSupplier silenceClockMillis;
   private Term term = new Term(new LeaderTerm(0));
   private CompletableFuture<?> round = CompletableFuture.completedFuture(null);
   private long nextRoundMillis;
 
   /** When this leader last had evidence that a process runs, and whether it had an instance. */
-  private record Evidence(long termMillis, boolean hadInstance) {}
+  private record Evidence(long millis, boolean hadInstance) {}
 
   public ProcessReaper(
       ReplicatedStore store,
       RegisteredInstance.Decoder decoder,
-      Supplier<CompletableFuture<Presence>> presence) {
+      Supplier<CompletableFuture<Presence>> presence,
+      LongSupplier silenceClockMillis) {
     this.store = store;
     this.decoder = decoder;
     this.presence = presence;
+    this.silenceClockMillis = silenceClockMillis;
   }
 
   @Override
@@ -75,12 +80,12 @@ public final class ProcessReaper implements LeaderTask {
   public void tick(long termMillis) {
     if (round.isDone() && termMillis >= nextRoundMillis) {
       nextRoundMillis = termMillis + ROUND_MILLIS;
-      round = runRound(termMillis);
+      round = runRound();
     }
   }
 
   /** Collects the presence and submits its consequences. Rounds must not overlap. */
-  CompletableFuture<?> runRound(long termMillis) {
+  CompletableFuture<?> runRound() {
     State before = store.local();
     if (!before.settings().has(Feature.PROCESSES)
         || (before.tree().find(NamespaceNodes.PROCESSES) == null
@@ -88,9 +93,10 @@ public final class ProcessReaper implements LeaderTask {
       return CompletableFuture.completedFuture(null);
     }
     Term current = term;
+    long nowMillis = silenceClockMillis.getAsLong();
     return presence
         .get()
-        .thenCompose(found -> ParseExecutor.run(true, () -> current.plan(found, termMillis)))
+        .thenCompose(found -> ParseExecutor.run(true, () -> current.plan(found, nowMillis)))
         .thenCompose(
             commands ->
                 CompletableFuture.allOf(
@@ -107,7 +113,7 @@ public final class ProcessReaper implements LeaderTask {
       this.leaderTerm = leaderTerm;
     }
 
-    List<Command> plan(Presence found, long termMillis) {
+    List<Command> plan(Presence found, long nowMillis) {
       State state = store.local();
       Map<Path, Evidence> next = new HashMap<>();
       List<List<Change>> transactions = new ArrayList<>();
@@ -118,15 +124,15 @@ public final class ProcessReaper implements LeaderTask {
         for (ClientProcess process : processes.all()) {
           Path path = ProcessRecord.path(namespace, process.identity());
           Node node = Objects.requireNonNull(state.tree().find(path));
-          Evidence last = evidence.getOrDefault(path, new Evidence(termMillis, false));
+          Evidence last = evidence.getOrDefault(path, new Evidence(nowMillis, false));
           boolean isAlone = processes.ofClient(process.client()).size() == 1;
           boolean hasInstance = !process.instances().isEmpty();
           if (hasInstance
               || found.wasHeard(process.records().get(0))
               || (isAlone && found.isWatching(process.client()))) {
-            next.put(path, new Evidence(termMillis, hasInstance));
+            next.put(path, new Evidence(nowMillis, hasInstance));
           } else if (!process.isEnded()
-              && !hasEnded(process, processes, node, last, found, termMillis)) {
+              && !hasEnded(process, processes, node, last, found, nowMillis)) {
             next.put(path, last);
           } else {
             continue;
@@ -145,7 +151,7 @@ public final class ProcessReaper implements LeaderTask {
         }
       }
       evidence = next;
-      transactions.addAll(forgetDeliveries(state, found, termMillis));
+      transactions.addAll(forgetDeliveries(state, found, nowMillis));
       List<Guard> fence = List.of(leaderTerm.fence());
       return transactions.stream()
           .filter(changes -> !changes.isEmpty())
@@ -154,9 +160,9 @@ public final class ProcessReaper implements LeaderTask {
     }
 
     /** Frees the delivery records of clients that have no process, if their quota runs short. */
-    private List<List<Change>> forgetDeliveries(State state, Presence found, long termMillis) {
+    private List<List<Change>> forgetDeliveries(State state, Presence found, long nowMillis) {
       // Without room for all processes, a client that has no record may still be running.
-      if (termMillis < nextSearchMillis
+      if (nowMillis < nextSearchMillis
           || !DeliveryQuota.isShort(state, store.capacityBytes())
           || Processes.freeBytes(state, store.capacityBytes()) <= 0) {
         return List.of();
@@ -172,7 +178,7 @@ public final class ProcessReaper implements LeaderTask {
                           .findAny()
                           .isEmpty());
       if (transactions.isEmpty()) {
-        nextSearchMillis = termMillis + FRUITLESS_PAUSE_MILLIS;
+        nextSearchMillis = nowMillis + FRUITLESS_PAUSE_MILLIS;
       }
       return transactions;
     }
@@ -185,11 +191,11 @@ public final class ProcessReaper implements LeaderTask {
       Node node,
       Evidence last,
       Presence found,
-      long termMillis) {
+      long nowMillis) {
     if (last.hadInstance && found.isComplete()) {
       return true;
     }
-    long silentMillis = termMillis - last.termMillis;
+    long silentMillis = nowMillis - last.millis;
     Kind kind = process.identity().kind();
     // A watch does not show which of a client's applications it is for, so their polls must.
     if (kind == Kind.OWN

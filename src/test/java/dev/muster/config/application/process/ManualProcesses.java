@@ -14,11 +14,13 @@ import java.util.concurrent.CompletableFuture;
 public final class ManualProcesses {
   private final ProcessRecorder recorder;
   private final ProcessReaper reaper;
+  private long nowMillis;
   private Collection<String> watching = List.of();
 
   public ManualProcesses(ReplicatedStore store) {
     this.recorder = new ProcessRecorder(store);
-    this.reaper = new ProcessReaper(store, new RegisteredInstances(), this::presence);
+    this.reaper =
+        new ProcessReaper(store, new RegisteredInstances(), this::presence, () -> nowMillis);
   }
 
   public void begin(LeaderTerm term) {
@@ -36,7 +38,8 @@ public final class ManualProcesses {
   /** Runs a round of the reaper, in which the given clients have a waiting request. */
   public void reap(long termMillis, Collection<String> connected) {
     watching = connected;
-    reaper.runRound(termMillis).join();
+    nowMillis = termMillis;
+    reaper.runRound().join();
   }
 
   private CompletableFuture<Presence> presence() {

@@ -60,8 +60,9 @@ abstract class ProcessFixture {
 
   boolean allNodesRespond = true;
   LeaderTerm term;
-  private final ProcessReaper reaper = new ProcessReaper(store, DECODER, this::presence);
   private long termStart;
+  private final ProcessReaper reaper =
+      new ProcessReaper(store, DECODER, this::presence, () -> now - termStart);
 
   @BeforeEach
   void start() {
@@ -93,7 +94,7 @@ abstract class ProcessFixture {
 
   void reapAfter(long millis) {
     now += millis;
-    reaper.runRound(now - termStart).join();
+    reaper.runRound().join();
   }
 
   long publish(String namespace, String item, String content) {

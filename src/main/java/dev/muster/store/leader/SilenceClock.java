@@ -1,0 +1,41 @@
+package dev.muster.store.leader;
+
+/**
+ * The clock by which a leader measures how long clients have been silent. Not thread-safe.
+ *
+ * <p>Clients cannot be heard while they queue up at a member, as when a fleet reconnects. Ending
+ * their leases would wake all watchers and deepen the overload, so this clock stops meanwhile. An
+ * overload may last, and crashed clients must still lose their locks. The stopped time therefore
+ * comes out of a budget, which refills only while no member is overloaded.
+ */
+final class SilenceClock {
+  static final long BUDGET_MILLIS = 120_000;
+
+  /** How long one report of an overload lasts. It covers a heartbeat's timeout and backoff. */
+  static final long OVERLOAD_MILLIS = 10_000;
+
+  /** The budget refills at half speed, so that it outlasts a rolling restart. */
+  private static final int REFILL_DIVISOR = 2;
+
+  private long budgetMillis = BUDGET_MILLIS;
+  private long overloadLeftMillis;
+  private long lastTermMillis;
+  private long stoppedMillis;
+
+  void recordOverload() {
+    overloadLeftMillis = OVERLOAD_MILLIS;
+  }
+
+  /** Advances to a time of the leader's term, and returns this clock's time. */
+  long advanceTo(long termMillis) {
+    long elapsed = termMillis - lastTermMillis;
+    long overloaded = Math.min(elapsed, overloadLeftMillis);
+    long stopped = Math.min(overloaded, budgetMillis);
+    lastTermMillis = termMillis;
+    overloadLeftMillis -= overloaded;
+    stoppedMillis += stopped;
+    budgetMillis =
+        Math.min(BUDGET_MILLIS, budgetMillis - stopped + (elapsed - overloaded) / REFILL_DIVISOR);
+    return termMillis - stoppedMillis;
+  }
+}
