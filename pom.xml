@@ -438,7 +438,29 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <proc>none</proc>
+          <testExcludes>
+            <exclude>dev/muster/client/*.java</exclude>
+            <exclude>dev/muster/client/internal/cache/**</exclude>
+            <exclude>dev/muster/client/internal/framework/**</exclude>
+          </testExcludes>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- The benchmarks' simulated clients reconnect with the Java client's own transport package. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>clients/java/src/main/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>

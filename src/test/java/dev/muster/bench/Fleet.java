@@ -8,8 +8,6 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +34,7 @@ final class Fleet implements AutoCloseable {
   private static final int STARTING_MAX = 100;
 
   final EventLoop loop = new NioEventLoopGroup(1).next();
-  final InetSocketAddress server;
+  final List<URI> servers;
   final @Nullable SslContext tls;
   final List<SimulatedProcess> processes = new ArrayList<>();
 
@@ -61,11 +59,15 @@ final class Fleet implements AutoCloseable {
   volatile @Nullable Throwable failure;
   private final Map<Integer, CountDownLatch> deliveries = new ConcurrentHashMap<>();
 
+  Fleet(URI server) throws IOException {
+    this(List.of(server));
+  }
+
   /** Creates an empty fleet. It skips the check of the certificate, which costs only the client. */
-  Fleet(URI uri) throws IOException {
-    server = new InetSocketAddress(InetAddress.getLoopbackAddress(), uri.getPort());
+  Fleet(List<URI> servers) throws IOException {
+    this.servers = servers;
     tls =
-        uri.getScheme().equals("https")
+        servers.get(0).getScheme().equals("https")
             ? SslContextBuilder.forClient()
                 .sslProvider(SslProvider.OPENSSL_REFCNT)
                 .protocols("TLSv1.3")

@@ -12,7 +12,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.CodecException;
-import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -21,18 +20,32 @@ import io.netty.handler.codec.http.HttpResponseDecoder;
 import io.netty.handler.ssl.SslHandler;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
-import org.jspecify.annotations.Nullable;
 
 /** An HTTP/1.1 connection of a simulated process, with at most one request in flight. */
 final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse> {
   /** A response with its decompressed body. */
   record Response(int status, HttpHeaders headers, String text) {
-    static final Response FAILED = new Response(0, EmptyHttpHeaders.INSTANCE, "");
+    boolean isRetryable() {
+      return status == 429 || status >= 500;
+    }
+
+    boolean isCutOff() {
+      return headers.contains("Muster-Cut-Off");
+    }
+
+    boolean closesConnection() {
+      return headers.contains("Connection", "close", true);
+    }
 
     long number(String header) {
       return Long.parseLong(headers.get(header, "0").replace("\"", "").replace("-gzip", ""));
@@ -41,15 +54,17 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
 
   private final Fleet fleet;
   private final ChannelFuture connected;
-  private @Nullable Consumer<Response> waiting;
-  private @Nullable Future<?> timeout;
+  private final Consumer<FleetConnection> onIdle;
+  private CompletableFuture<Response> waiting = CompletableFuture.completedFuture(null);
+  private boolean isHeartbeat;
   private long receivedBytes;
   private boolean isWritten;
 
-  /** Connects. The timeout covers the TLS handshake, as in the JDK's HTTP client. */
-  FleetConnection(Fleet fleet, SimulatedProcess process, int timeoutMillis) {
-    this.fleet = fleet;
-    fleet.count("connections");
+  /** Connects. The timeout applies to TCP and to the TLS handshake. */
+  FleetConnection(
+      SimulatedProcess process, URI server, int timeoutMillis, Consumer<FleetConnection> onIdle) {
+    this.fleet = process.fleet;
+    this.onIdle = onIdle;
     connected =
         new Bootstrap()
             .group(fleet.loop)
@@ -65,8 +80,7 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
                     if (fleet.tls != null) {
                       // The name keeps a process from resuming the sessions of others.
                       SslHandler tls =
-                          fleet.tls.newHandler(
-                              channel.alloc(), process.name, fleet.server.getPort());
+                          fleet.tls.newHandler(channel.alloc(), process.name, server.getPort());
                       tls.setHandshakeTimeoutMillis(timeoutMillis);
                       channel.pipeline().addLast(tls);
                     }
@@ -78,8 +92,15 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
                             FleetConnection.this);
                   }
                 })
-            .connect(fleet.server, new InetSocketAddress(process.address, 0));
-    connected.channel().closeFuture().addListener(closed -> complete(Response.FAILED));
+            .connect(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getPort()),
+                new InetSocketAddress(process.address, 0));
+    connected.addListener(
+        done -> {
+          fleet.count(done.isSuccess() ? "connections" : "refused");
+          process.connections += done.isSuccess() ? 1 : 0;
+        });
+    connected.channel().closeFuture().addListener(closed -> onClosed());
   }
 
   boolean isOpen() {
@@ -88,20 +109,39 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
 
   /** Returns whether a request has left and has no response yet. */
   boolean isWaiting() {
-    return waiting != null && isWritten;
+    return !waiting.isDone() && isWritten;
   }
 
-  /** Returns the bytes that have arrived since the last request, including those of TLS. */
-  long receivedBytes() {
-    return receivedBytes;
-  }
-
-  void send(String request, long timeoutMillis, Consumer<Response> then) {
-    waiting = then;
+  /**
+   * Sends a request. The target is a method and a path, and each header ends with CRLF. Cancelling
+   * the future closes the connection.
+   */
+  CompletableFuture<Response> send(String target, String headers, String body, long timeoutMillis) {
+    String request =
+        target
+            + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: "
+            + body.length()
+            + "\r\n"
+            + headers
+            + "\r\n"
+            + body;
+    CompletableFuture<Response> result = new CompletableFuture<>();
+    waiting = result;
+    isHeartbeat = SimulatedProcess.isHeartbeat(target);
     isWritten = false;
     receivedBytes = 0;
     Channel channel = connected.channel();
-    timeout = fleet.after(timeoutMillis, channel::close);
+    Future<?> timeout =
+        fleet.after(
+            timeoutMillis, () -> result.completeExceptionally(new HttpTimeoutException(target)));
+    result.whenComplete(
+        (response, failure) -> {
+          timeout.cancel(false);
+          if (failure != null) {
+            fleet.count(result.isCancelled() ? "abandoned" : "no response");
+            channel.close();
+          }
+        });
     connected.addListener(
         done ->
             channel
@@ -110,16 +150,17 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
                     written -> {
                       isWritten = written.isSuccess();
                       if (!isWritten) {
-                        channel.close();
-                        complete(Response.FAILED);
+                        onClosed();
                       }
                     }));
+    return result;
   }
 
-  /** Closes the connection without reporting a failure. */
-  void abort() {
-    waiting = null;
-    connected.channel().close();
+  private void onClosed() {
+    if (!fleet.loop.isShuttingDown()) {
+      waiting.completeExceptionally(
+          connected.isSuccess() ? new IOException("closed") : new ConnectException());
+    }
   }
 
   @Override
@@ -133,11 +174,21 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
         gzip.readNBytes(body, 0, size);
       }
     }
-    complete(
+    Response received =
         new Response(
             response.status().code(),
             response.headers(),
-            new String(body, StandardCharsets.ISO_8859_1)));
+            new String(body, StandardCharsets.ISO_8859_1));
+    fleet.receivedBytes += isHeartbeat ? 0 : receivedBytes;
+    if (received.isRetryable()) {
+      fleet.count("status " + received.status());
+    }
+    if (received.closesConnection()) {
+      fleet.loop.execute(context::close);
+    } else {
+      onIdle.accept(this);
+    }
+    waiting.complete(received);
   }
 
   @Override
@@ -146,17 +197,6 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
       fleet.failure = cause;
     }
     context.close();
-  }
-
-  private void complete(Response response) {
-    Consumer<Response> then = waiting;
-    waiting = null;
-    if (timeout != null) {
-      timeout.cancel(false);
-    }
-    if (then != null) {
-      then.accept(response);
-    }
   }
 
   private final class ByteCounter extends ChannelInboundHandlerAdapter {

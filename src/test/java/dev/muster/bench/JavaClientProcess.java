@@ -1,18 +1,21 @@
 package dev.muster.bench;
 
 import dev.muster.bench.FleetConnection.Response;
+import dev.muster.client.internal.transport.Backoff;
+import dev.muster.client.internal.transport.Call;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the Java client's requests, with its turns, timeouts and backoff. {@link FleetRequests}
@@ -21,7 +24,11 @@ import org.jspecify.annotations.Nullable;
 final class JavaClientProcess extends SimulatedProcess {
   private static final String JSON = "Content-Type: application/json\r\n";
   private static final String MINIMAL = "Accept-Encoding: gzip\r\nPrefer: return=minimal\r\n";
-  private static final String WAIT = "Prefer: wait=30\r\n";
+  private static final Call LEASE = Call.lease("PUT", "", null);
+  private static final Call WRITE = Call.write("PUT", "", null, true);
+  private static final Call READ = Call.get("");
+  private static final Call POLL = Call.batchPoll(new byte[0], 30);
+  private static final long LEASE_MILLIS = 15_000;
   private static final long PATIENCE_MILLIS = 1_000;
   private static final long GATHER_MILLIS = 200;
   private static final long HOUR_MILLIS = 3_600_000;
@@ -41,7 +48,8 @@ final class JavaClientProcess extends SimulatedProcess {
   private final Map<String, String> layers = new HashMap<>();
   private final Map<String, String> unreported = new LinkedHashMap<>();
   private final Deque<Runnable> turns = new ArrayDeque<>();
-  private @Nullable FleetConnection poll;
+  private final JavaClientTransport transport = new JavaClientTransport(this);
+  private boolean isPolling;
   private String cluster = "";
   private long revision;
   private long configEtag;
@@ -54,7 +62,7 @@ final class JavaClientProcess extends SimulatedProcess {
   private boolean isConfigLast;
 
   JavaClientProcess(Fleet fleet, int number, String token) {
-    super(fleet, number, token, 5_000);
+    super(fleet, number, token, fleet.tls == null ? 1_000 : 60_000);
   }
 
   @Override
@@ -64,10 +72,10 @@ final class JavaClientProcess extends SimulatedProcess {
             + address
             + "\",\"port\":8080,\"weight\":1,\"ttlSeconds\":15,\"tags\":[],\"metadata\":{}}";
     call(
+        LEASE,
         instance,
         JSON + named,
         body,
-        0,
         response -> {
           onRenewed();
           then.run();
@@ -76,7 +84,7 @@ final class JavaClientProcess extends SimulatedProcess {
 
   @Override
   void renew(Consumer<Response> then) {
-    call(instance + "/lease", fleet.sendsCounts ? named + counts() : "", "", 0, then);
+    call(LEASE, instance + "/lease", fleet.sendsCounts ? named + counts() : "", "", then);
   }
 
   /** Returns the longest kind of header: that of a process that has applied four changes. */
@@ -94,53 +102,50 @@ final class JavaClientProcess extends SimulatedProcess {
     return header.toString();
   }
 
-  /** The configuration waits alone until the service joins it, which costs a connection. */
+  /** If the service takes long to read, the configuration waits alone, which costs a connection. */
   @Override
   void load(Runnable then) {
+    String target = "GET /api/v1/" + configPath;
     call(
-        "GET /api/v1/" + configPath,
-        reading() + MINIMAL,
+        READ,
+        target,
+        MINIMAL + ifNoneMatch(configEtag),
         "",
-        0,
         config -> {
           configEtag = config.number("ETag");
-          boolean[] isOpen = {true};
-          FleetConnection alone =
-              exchange(
-                  "GET /api/v1/" + configPath,
-                  reading()
-                      + WAIT
-                      + MINIMAL
-                      + "If-None-Match: "
-                      + config.headers().get("ETag")
-                      + "\r\n",
-                  "",
-                  36_000,
-                  response -> isOpen[0] = false,
-                  () -> {});
-          onConfiguration(config.text());
-          String known =
-              serviceEtag == 0
-                  ? ""
-                  : "Prefer: wait=0\r\nIf-None-Match: \"" + serviceEtag + "\"\r\n";
+          CompletableFuture<Void> joined = new CompletableFuture<>();
+          CompletableFuture<Void> loaded = new CompletableFuture<>();
+          joined.thenRunAsync(this::poll, fleet.loop);
+          fleet.after(
+              GATHER_MILLIS,
+              () -> {
+                if (loaded.isDone()) {
+                  joined.complete(null);
+                  return;
+                }
+                var alone =
+                    tryEachServer(READ.waiting(30), target, MINIMAL + ifNoneMatch(configEtag), "");
+                joined.thenRun(() -> alone.cancel(true));
+                loaded.thenRun(() -> fleet.after(GATHER_MILLIS, () -> joined.complete(null)));
+              });
+          if (config.status() == 200) {
+            onConfiguration(config.text());
+          }
           call(
+              serviceEtag == 0 ? READ : Call.poll("", serviceEtag, 0),
               "GET /api/v1/" + servicePath,
-              reading() + known,
+              ifNoneMatch(serviceEtag),
               "",
-              0,
               service -> {
                 onService(service.number("ETag"));
-                fleet.after(
-                    GATHER_MILLIS,
-                    () -> {
-                      if (isOpen[0]) {
-                        alone.abort();
-                      }
-                      poll();
-                    });
+                loaded.complete(null);
                 then.run();
               });
         });
+  }
+
+  private static String ifNoneMatch(long etag) {
+    return etag == 0 ? "" : "If-None-Match: \"" + etag + "\"\r\n";
   }
 
   private void poll() {
@@ -148,14 +153,17 @@ final class JavaClientProcess extends SimulatedProcess {
     String service = watch(servicePath, serviceEtag);
     String watches = isConfigLast ? service + "," + config : config + "," + service;
     String body = "{\"content\":true,\"items\":[],\"watches\":[" + watches + "]}";
-    poll =
-        exchange(
-            "POST /api/v1/poll",
-            JSON + reading() + WAIT + MINIMAL,
-            body,
-            36_000,
-            response -> onResults(response.text()),
-            () -> retry(0, 10_000, () -> load(() -> {})));
+    isPolling = true;
+    exchange(
+        POLL,
+        "POST /api/v1/poll",
+        JSON + MINIMAL,
+        body,
+        response -> onResults(response.text()),
+        minMillis -> {
+          isPolling = false;
+          retry(POLL, newBackoff().nextMillis(minMillis), () -> load(() -> {}));
+        });
   }
 
   private static String watch(String path, long etag) {
@@ -206,10 +214,10 @@ final class JavaClientProcess extends SimulatedProcess {
         (item, applied) -> {
           reportsInFlight++;
           call(
+              WRITE,
               "PUT " + FleetServer.NAMESPACE + "/reports/" + item + "?revision=" + applied,
               named,
               "",
-              0,
               stored -> reportsInFlight--);
         });
     unreported.clear();
@@ -221,24 +229,33 @@ final class JavaClientProcess extends SimulatedProcess {
 
   /** Sends a short request at its turn, and repeats it until it succeeds. */
   private void call(
-      String target, String headers, String body, int failures, Consumer<Response> then) {
-    boolean isLease = target.startsWith(instance);
-    Runnable again = () -> call(target, headers, body, failures + 1, then);
+      Call kind, String target, String headers, String body, Consumer<Response> then) {
+    call(kind, target, headers, body, newBackoff(), then);
+  }
+
+  private void call(
+      Call kind,
+      String target,
+      String headers,
+      String body,
+      Backoff backoff,
+      Consumer<Response> then) {
+    Runnable again = () -> call(kind, target, headers, body, backoff, then);
     Runnable turn =
         () -> {
           inFlight++;
           exchange(
+              kind,
               target,
               headers,
               body,
-              isLease ? 5_000 : 6_000,
               response -> {
                 endTurn();
                 then.accept(response);
               },
-              () -> {
+              minMillis -> {
                 endTurn();
-                retry(failures, isLease ? 5_000 : 10_000, again);
+                retry(kind, backoff.nextMillis(minMillis), again);
               });
         };
     if (inFlight == 0) {
@@ -261,20 +278,55 @@ final class JavaClientProcess extends SimulatedProcess {
     }
   }
 
-  private FleetConnection exchange(
+  private Backoff newBackoff() {
+    return new Backoff(random, Backoff.MAX_MILLIS);
+  }
+
+  private void retry(Call kind, long delayMillis, Runnable again) {
+    if (!fleet.serverUp.isDone()) {
+      retry(0, 0, again);
+    } else if (kind == LEASE) {
+      long leftMillis = renewedMillis + LEASE_MILLIS - nowMillis();
+      transport.connections.retry(
+          delayMillis, Backoff.leaseMaxMillis(LEASE_MILLIS, leftMillis), again);
+    } else {
+      transport.connections.retry(delayMillis, again);
+    }
+  }
+
+  private CompletableFuture<Response> tryEachServer(
+      Call kind, String target, String headers, String body) {
+    return transport.tryEachServer(
+        kind,
+        target,
+        () ->
+            "Authorization: Bearer "
+                + token
+                + "\r\n"
+                + cluster
+                + (kind.isRead() ? reading() : "")
+                + headers,
+        body,
+        kind == LEASE ? LEASE_MILLIS / 3 : Long.MAX_VALUE);
+  }
+
+  /** Tries each server once. A failure comes with the least delay before a retry. */
+  private void exchange(
+      Call kind,
       String target,
       String headers,
       String body,
-      long timeoutMillis,
       Consumer<Response> then,
-      Runnable onFailure) {
-    String common = "User-Agent: muster-java/0.5.0\r\nAuthorization: Bearer " + token + "\r\n";
-    return send(
+      LongConsumer onFailure) {
+    handle(
         target,
-        common + cluster + headers,
-        body,
-        timeoutMillis,
+        tryEachServer(kind, target, headers, body),
         response -> {
+          if (kind.isRead() && response.isCutOff()) {
+            fleet.count("cut off");
+            onFailure.accept(1_000);
+            return;
+          }
           if (response.headers().contains("Muster-Requests-Ignored")) {
             throw new IllegalStateException(target + " got " + response);
           }
@@ -285,11 +337,11 @@ final class JavaClientProcess extends SimulatedProcess {
           }
           then.accept(response);
         },
-        onFailure);
+        () -> onFailure.accept(transport.connections.selector().pauseMillis(kind.category())));
   }
 
   @Override
   boolean isSettled() {
-    return poll != null && poll.isWaiting() && unreported.isEmpty() && reportsInFlight == 0;
+    return isPolling && transport.isPollWaiting() && unreported.isEmpty() && reportsInFlight == 0;
   }
 }

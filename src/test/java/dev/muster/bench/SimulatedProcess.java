@@ -1,10 +1,15 @@
 package dev.muster.bench;
 
 import dev.muster.bench.FleetConnection.Response;
+import java.net.URI;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A process that holds a lease, and watches its configuration and one service. */
 abstract class SimulatedProcess {
@@ -18,11 +23,20 @@ abstract class SimulatedProcess {
   final String watchedService;
   final String token;
   long renewedMillis;
-  private final SplittableRandom random;
+  final SplittableRandom random;
+
+  /** The TCP connections that the process has established so far. */
+  int connections;
+
+  /** The server that has served its last request. */
+  @Nullable URI server;
+
+  private record Pool(URI server, boolean isForPolls) {}
+
   private final int connectMillis;
 
   /** The idle connections, oldest first, as in the JDK's HTTP client. */
-  private final Deque<FleetConnection> idle = new ArrayDeque<>();
+  private final Map<Pool, Deque<FleetConnection>> idle = new HashMap<>();
 
   private int version;
 
@@ -78,7 +92,7 @@ abstract class SimulatedProcess {
     }
   }
 
-  /** Retries with the Java client's backoff, or within a second of the end of an outage. */
+  /** Retries with exponential backoff, or within a second of the end of an outage. */
   final void retry(int failures, long maxMillis, Runnable again) {
     long bound =
         fleet.serverUp.isDone() ? Math.min(maxMillis, 100L << Math.min(failures, 10)) : 1_000;
@@ -89,7 +103,7 @@ abstract class SimulatedProcess {
     return target.endsWith("/lease") || target.contains("/renew/");
   }
 
-  /** Sends a request once. The target is a method and a path, and each header ends with CRLF. */
+  /** Sends a request once, to the first server. */
   final FleetConnection send(
       String target,
       String headers,
@@ -97,31 +111,39 @@ abstract class SimulatedProcess {
       long timeoutMillis,
       Consumer<Response> then,
       Runnable onFailure) {
-    idle.removeIf(pooled -> !pooled.isOpen());
-    FleetConnection connection =
-        idle.isEmpty() ? new FleetConnection(fleet, this, connectMillis) : idle.remove();
-    connection.send(
-        target
-            + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: "
-            + body.length()
-            + "\r\n"
-            + headers
-            + "\r\n"
-            + body,
-        timeoutMillis,
-        response -> {
-          idle.add(connection);
-          int status = response.status();
-          fleet.receivedBytes += isHeartbeat(target) ? 0 : connection.receivedBytes();
-          if (status == 0 || status == 429 || status >= 500) {
-            fleet.count(status == 0 ? "no response" : "status " + status);
-            onFailure.run();
-          } else if (status < 400 || (status == 404 && isHeartbeat(target))) {
-            then.accept(response);
-          } else {
-            throw new IllegalStateException(target + " got " + response);
+    FleetConnection connection = connection(fleet.servers.get(0), false);
+    handle(target, connection.send(target, headers, body, timeoutMillis), then, onFailure);
+    return connection;
+  }
+
+  /** Takes an idle connection, or opens one. */
+  final FleetConnection connection(URI to, boolean isForPolls) {
+    Deque<FleetConnection> pool =
+        idle.computeIfAbsent(new Pool(to, isForPolls), key -> new ArrayDeque<>());
+    pool.removeIf(pooled -> !pooled.isOpen());
+    return pool.isEmpty() ? new FleetConnection(this, to, connectMillis, pool::add) : pool.remove();
+  }
+
+  /** Passes on the outcome of a request. An unexpected one fails the whole fleet. */
+  final void handle(
+      String target,
+      CompletableFuture<Response> outcome,
+      Consumer<Response> then,
+      Runnable onFailure) {
+    outcome.whenComplete(
+        (response, failure) -> {
+          try {
+            if (failure != null || response.isRetryable()) {
+              onFailure.run();
+            } else if (response.status() < 400
+                || (response.status() == 404 && isHeartbeat(target))) {
+              then.accept(response);
+            } else {
+              throw new IllegalStateException(target + " got " + response);
+            }
+          } catch (RuntimeException e) {
+            fleet.failure = e;
           }
         });
-    return connection;
   }
 }

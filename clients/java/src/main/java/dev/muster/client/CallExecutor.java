@@ -5,16 +5,18 @@ import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.ApiResponse;
 import dev.muster.client.internal.transport.Backoff;
 import dev.muster.client.internal.transport.Call;
+import dev.muster.client.internal.transport.Connections;
+import dev.muster.client.internal.transport.Failover;
 import dev.muster.client.internal.transport.HttpTransport;
 import dev.muster.client.internal.transport.ServerSelector;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ final class CallExecutor {
   private static final String REVISION_NOT_REACHED = "revision-not-reached";
 
   private final HttpTransport http;
+  private final Connections connections;
   private final ServerSelector servers;
   private final Timer timer;
   private final RandomGenerator random;
@@ -48,12 +51,13 @@ final class CallExecutor {
 
   CallExecutor(
       HttpTransport http,
-      ServerSelector servers,
+      Connections connections,
       Timer timer,
       RandomGenerator random,
       long requestTimeoutMillis) {
     this.http = http;
-    this.servers = servers;
+    this.connections = connections;
+    this.servers = connections.selector();
     this.timer = timer;
     this.random = random;
     this.requestTimeoutMillis = requestTimeoutMillis;
@@ -69,6 +73,10 @@ final class CallExecutor {
 
   BatchSupport batches() {
     return batches;
+  }
+
+  Connections connections() {
+    return connections;
   }
 
   Turns turns() {
@@ -93,9 +101,9 @@ final class CallExecutor {
 
   /** Calls {@link #tryEachServer(Call)} with a timeout for the whole round of servers. */
   CompletableFuture<ApiResponse> tryEachServer(Call call, long timeoutMillis) {
-    Round round = new Round(call, timer.nowMillis(), timeoutMillis);
-    round.tryNextServer();
-    return round.result;
+    CompletableFuture<ApiResponse> result = track(call);
+    new Round(call, result, timeoutMillis).start();
+    return result;
   }
 
   /** Repeats {@link #tryEachServer(Call)} with backoff until the timeout. */
@@ -115,6 +123,7 @@ final class CallExecutor {
   void close() {
     closed = true;
     pendingCalls.forEach(PendingCall::close);
+    connections.close();
   }
 
   /** An in-flight call, tracked so that closing the client can fail it. */
@@ -159,13 +168,10 @@ final class CallExecutor {
     return pending.result;
   }
 
-  private final class Round {
-    final CompletableFuture<ApiResponse> result;
+  /** Judges the responses that one call gets from the servers. */
+  private final class Round extends Failover<ApiResponse> {
+    private final CompletableFuture<ApiResponse> result;
     private final Call call;
-    private final long startMillis;
-    private final long timeoutMillis;
-    private final List<URI> order;
-    private int attempts;
     private @Nullable MusterException lastFailure;
     private boolean mayBeApplied;
 
@@ -181,51 +187,26 @@ final class CallExecutor {
     /** Whether a working server of the named cluster has failed the call, as during an election. */
     private boolean isClusterAlive;
 
-    /**
-     * A pooled connection may have been closed while idle, which does not mean that the server is
-     * down. The JDK client retries that case only for GET.
-     */
-    private boolean retriedBrokenConnection;
-
-    Round(Call call, long startMillis, long timeoutMillis) {
-      this.result = track(call);
-      this.order = new ArrayList<>(servers.order(call.category()));
+    Round(Call call, CompletableFuture<ApiResponse> result, long timeoutMillis) {
+      super(call, result, connections, timer, requestTimeoutMillis, timeoutMillis);
+      this.result = result;
       this.named = Objects.requireNonNullElse(call.cluster(), cluster.identity());
       this.call = call;
-      this.startMillis = startMillis;
-      this.timeoutMillis = timeoutMillis;
     }
 
-    void tryNextServer() {
-      if (result.isDone()) {
-        return;
-      }
-      long left = timeoutMillis - (timer.nowMillis() - startMillis);
-      if (attempts == order.size() || left <= 0) {
-        finish();
-        return;
-      }
-      // A long poll would only show after its wait whether the next server is any better.
-      boolean isSearching =
-          call.category() == Call.Category.POLL && (cutOff != null || foreign != null);
-      Call sent = (isSearching ? call.immediate() : call).inCluster(named);
-      long timeout = Math.min(requestTimeoutMillis + sent.waitSeconds() * 1_000L, left);
-      if (call.category() == Call.Category.LEASE) {
-        // One hanging server must not use up the time for trying the others.
-        long perServerMillis =
-            Math.max(left / (order.size() - attempts), Limits.LEASE_TRY_MILLIS_MIN);
-        timeout = Math.min(timeout, perServerMillis);
-      }
-      URI server = order.get(attempts++);
-      CompletableFuture<ApiResponse> response =
-          http.send(server, sent, cluster.newestRevision(named), timeout);
-      var unused =
-          response.whenComplete((received, failure) -> onResponse(server, received, failure));
-      var unusedAfter = result.whenComplete((ignored, failure) -> response.cancel(true));
+    @Override
+    protected CompletableFuture<ApiResponse> send(URI server, Call sent, long timeoutMillis) {
+      return http.send(server, sent.inCluster(named), cluster.newestRevision(named), timeoutMillis);
+    }
+
+    @Override
+    protected boolean closesConnection(ApiResponse response) {
+      return response.closesConnection();
     }
 
     /** Ends a round in which no working server of the named cluster has responded. */
-    private void finish() {
+    @Override
+    protected void onExhausted() {
       ApiResponse refusal = foreign;
       ApiResponse outdated = cutOff;
       if (refusal != null && !isClusterAlive && follow(refusal)) {
@@ -236,8 +217,7 @@ final class CallExecutor {
         named = refusal.cluster();
         foreign = null;
         cutOff = null;
-        order.add(attempts, refusal.server());
-        tryNextServer();
+        tryAgain(refusal.server());
       } else if (outdated != null) {
         servers.pauseSearch();
         accept(outdated);
@@ -257,7 +237,12 @@ final class CallExecutor {
     }
 
     private void accept(ApiResponse response) {
-      servers.markResponsive(response.server());
+      if (response.isCutOff()) {
+        servers.markResponsive(
+            response.server()); // It closes connections, but is the best there is.
+      } else {
+        connections.settleOn(response.server());
+      }
       cluster.observe(response.cluster(), response.revision());
       // Frequent changes must not postpone a report again and again.
       if (response.reportDelayMillis() > 0 && pauseLeftMillis() == 0) {
@@ -281,19 +266,8 @@ final class CallExecutor {
               : !response.isSuccess());
     }
 
-    private void onResponse(
-        URI server, @Nullable ApiResponse response, @Nullable Throwable failure) {
-      if (result.isDone()) {
-        return;
-      }
-      try {
-        handle(server, response, failure);
-      } catch (Throwable e) { // The caller would otherwise wait forever.
-        result.completeExceptionally(e);
-      }
-    }
-
-    private void handle(URI server, @Nullable ApiResponse response, @Nullable Throwable failure) {
+    @Override
+    protected void onFailure(List<URI> silent, Throwable failure) {
       if (failure instanceof MusterException unsendable) {
         // The request is invalid for every server, but an earlier attempt may have been applied.
         result.completeExceptionally(
@@ -302,27 +276,23 @@ final class CallExecutor {
                 : unsendable);
         return;
       }
-      if (response == null
-          && !retriedBrokenConnection
-          && call.isReadByPost()
-          && HttpTransport.isBroken(failure)) {
-        retriedBrokenConnection = true;
-        attempts--;
-        tryNextServer();
-        return;
-      }
-      if (response == null) {
-        mayBeApplied |= !call.isRead() && !HttpTransport.isUnsent(failure);
-        lastFailure =
-            new MusterException(
-                MusterException.UNAVAILABLE,
-                0,
-                call.method() + " " + call.path() + ": no response from " + server + ": " + failure,
-                outcome(),
-                -1,
-                0,
-                failure);
-      } else if (isForeign(response)) {
+      String names = silent.stream().map(URI::toString).collect(Collectors.joining(", "));
+      mayBeApplied |= !call.isRead() && !HttpTransport.isUnsent(failure);
+      lastFailure =
+          new MusterException(
+              MusterException.UNAVAILABLE,
+              0,
+              call.method() + " " + call.path() + ": no response from " + names + ": " + failure,
+              outcome(),
+              -1,
+              0,
+              failure);
+      failIfUnrepeatable();
+    }
+
+    @Override
+    protected void onResponse(URI server, ApiResponse response) {
+      if (isForeign(response)) {
         // A forgotten member of a replaced cluster is cut off, and must not lead the client back.
         foreign = response.isCutOff() ? foreign : response;
         lastFailure =
@@ -347,10 +317,15 @@ final class CallExecutor {
         servers.notBefore(server, call.category(), response.retryAfterMillis());
         lastFailure = MusterException.from(response, outcome());
       }
+      if (cutOff != null || foreign != null) {
+        stopWaiting(); // A long poll would only show after its wait whether a server is any better.
+      }
+      failIfUnrepeatable();
+    }
+
+    private void failIfUnrepeatable() {
       if (mayBeApplied && !call.repeatable()) {
         result.completeExceptionally(lastFailure);
-      } else {
-        tryNextServer();
       }
     }
 
@@ -365,7 +340,7 @@ final class CallExecutor {
           failure == null ? 0 : failure.status(),
           failure != null
               ? failure.detail()
-              : order.isEmpty()
+              : servers.pauseMillis(call.category()) > 0
                   ? "all of " + servers + " asked the client to retry later"
                   : call.method() + " " + call.path() + ": the operation timed out",
           outcome(),

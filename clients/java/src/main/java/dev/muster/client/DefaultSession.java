@@ -198,7 +198,10 @@ final class DefaultSession implements Session {
               ? MusterException.from(response, Outcome.NOT_DONE)
               : Futures.toMusterException(failure);
       LOG.log(Level.DEBUG, () -> this + " could not be kept alive: " + cause.getMessage());
-      schedule(backoff.nextMillis(Math.min(cause.retryAfterMillis(), ttlMillis / 6)));
+      long delayMillis = backoff.nextMillis(Math.min(cause.retryAfterMillis(), ttlMillis / 6));
+      long maxMillis =
+          Backoff.leaseMaxMillis(ttlMillis, renewedMillis + ttlMillis - timer.nowMillis());
+      next = context.calls().connections().retry(delayMillis, maxMillis, this::sendHeartbeat);
     }
   }
 

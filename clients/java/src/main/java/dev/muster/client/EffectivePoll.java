@@ -106,7 +106,7 @@ final class EffectivePoll {
             ? Call.get(path)
             : Call.get(path)
                 .withHeader("If-None-Match", etag)
-                .waiting(context.pollWaitSeconds())
+                .waiting(isFailing() ? 0 : context.pollWaitSeconds())
                 .inCluster(version.raw().cluster());
     long startMillis = context.timer().nowMillis();
     CompletableFuture<ApiResponse> response = context.polls().send(call.minimal());
@@ -122,12 +122,18 @@ final class EffectivePoll {
                 context.io());
   }
 
+  /** A failing watch does not wait for a change, so that it detects its recovery at once. */
+  private boolean isFailing() {
+    return state != null && state.failure() != null;
+  }
+
   private synchronized void onResponse(Call call, ApiResponse response, long startMillis) {
     if (context.calls().cluster().invalidates(call, response)) {
       etag = null;
       poll();
       return;
     }
+    boolean wasFailing = isFailing();
     Version before = version;
     MusterException cutOff = MusterException.ifCutOff(response);
     boolean isEmpty = Resource.isUnknownNamespace(response) && !hasRequiredItems;
@@ -144,14 +150,13 @@ final class EffectivePoll {
       publish(cutOff);
     } else if (response.status() != 304 || etag == null) {
       throw MusterException.from(response, Outcome.NOT_DONE);
-    } else if (cutOff != null) {
+    } else if (cutOff != null || wasFailing) {
       publish(cutOff);
     }
     String previousTag = etag;
-    // Without an ETag, the next request detects the end of an outage without waiting for a change.
-    etag = isEmpty || cutOff != null ? null : response.headers().firstValue("ETag").orElse(null);
+    etag = isEmpty ? null : response.headers().firstValue("ETag").orElse(null);
     boolean hasWaited = context.timer().nowMillis() - startMillis >= Limits.IDLE_POLL_MILLIS_MIN;
-    if (etag != null && (hasWaited || !etag.equals(previousTag))) {
+    if (etag != null && cutOff == null && (wasFailing || hasWaited || !etag.equals(previousTag))) {
       backoff.reset();
       poll();
     } else {
@@ -171,7 +176,6 @@ final class EffectivePoll {
 
   private synchronized void onFailure(MusterException failure) {
     if (!closed) {
-      etag = null; // An unconditional request detects recovery without waiting for a change.
       pause(failure.retryAfterMillis());
       publish(failure);
     }
@@ -184,7 +188,7 @@ final class EffectivePoll {
 
   private void pause(long minMillis) {
     if (!closed) {
-      pending = context.timer().after(backoff.nextMillis(minMillis), this::poll);
+      pending = context.calls().connections().retry(backoff.nextMillis(minMillis), this::poll);
     }
   }
 

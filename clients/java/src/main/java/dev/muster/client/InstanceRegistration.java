@@ -280,7 +280,16 @@ final class InstanceRegistration implements Registration {
       LOG.log(Level.WARNING, this + " could not be renewed, retrying: " + failure.getMessage());
     }
     // A proxy's Retry-After may be longer than the lease.
-    schedule(backoff.nextMillis(Math.min(failure.retryAfterMillis(), leaseMillis / 6)));
+    long delayMillis = backoff.nextMillis(Math.min(failure.retryAfterMillis(), leaseMillis / 6));
+    long leftMillis = isRegistered ? renewedMillis + leaseMillis - timer.nowMillis() : 0;
+    long expectedSequence = ++sequence;
+    next =
+        calls
+            .connections()
+            .retry(
+                delayMillis,
+                Backoff.leaseMaxMillis(leaseMillis, leftMillis),
+                () -> sendHeartbeat(expectedSequence));
   }
 
   private void schedule(long delayMillis) {

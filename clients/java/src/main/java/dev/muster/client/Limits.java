@@ -6,6 +6,7 @@ import dev.muster.client.internal.codec.Json;
 import dev.muster.client.internal.concurrent.Threads;
 import dev.muster.client.internal.transport.ApiPaths;
 import dev.muster.client.internal.transport.Backoff;
+import dev.muster.client.internal.transport.Failover;
 import dev.muster.client.internal.transport.HttpTransport;
 import dev.muster.client.internal.transport.ServerSelector;
 
@@ -119,7 +120,7 @@ public final class Limits {
   public static final long FIRST_ANSWER_MILLIS_MAX = 2_000;
 
   /** The minimum time for a server to respond to a heartbeat, however short the lease. */
-  public static final long LEASE_TRY_MILLIS_MIN = 500;
+  public static final long LEASE_TRY_MILLIS_MIN = Failover.LEASE_TRY_MILLIS_MIN;
 
   /** The upper bound of every configurable timeout. */
   public static final long TIMEOUT_MILLIS_MAX = 10 * 60_000;
@@ -127,7 +128,7 @@ public final class Limits {
   /** The bound on the first delay after all servers have failed. It doubles with each retry. */
   public static final long BACKOFF_BASE_MILLIS = Backoff.BASE_MILLIS;
 
-  public static final long BACKOFF_MAX_MILLIS = 10_000;
+  public static final long BACKOFF_MAX_MILLIS = Backoff.MAX_MILLIS;
 
   /** A longer {@code Retry-After} is reduced to this. */
   public static final long RETRY_AFTER_MILLIS_MAX = Backoff.RETRY_AFTER_MILLIS_MAX;

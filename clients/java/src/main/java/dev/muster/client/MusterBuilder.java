@@ -5,8 +5,8 @@ import dev.muster.client.internal.concurrent.SystemTimer;
 import dev.muster.client.internal.concurrent.Threads;
 import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.ApiPaths;
+import dev.muster.client.internal.transport.Connections;
 import dev.muster.client.internal.transport.HttpTransport;
-import dev.muster.client.internal.transport.ServerSelector;
 import dev.muster.client.internal.transport.TlsFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link Muster} client. The defaults are in {@link Limits}. Not thread-safe. */
 public final class MusterBuilder {
-  private static final long ONLY_TLS_SERVER_MILLIS = 5_000;
 
   /** The default namespace. */
   public static final String NAMESPACE_DEFAULT = "default";
@@ -49,7 +48,7 @@ public final class MusterBuilder {
   private final SortedMap<String, String> labels = new TreeMap<>();
   private @Nullable Supplier<String> token;
   private TlsFiles tls = new TlsFiles(null, null, null);
-  private @Nullable Long connectTimeoutMillis;
+  private long connectTimeoutMillis = Limits.CONNECT_TIMEOUT_MILLIS_DEFAULT;
   private long requestTimeoutMillis = Limits.REQUEST_TIMEOUT_MILLIS_DEFAULT;
   private long operationTimeoutMillis = Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT;
   private long closeTimeoutMillis = Limits.CLOSE_TIMEOUT_MILLIS_DEFAULT;
@@ -209,20 +208,8 @@ public final class MusterBuilder {
   }
 
   /**
-   * Returns the timeout, which includes the TLS handshake. Giving up early only helps if there is
-   * another server; otherwise the repeated handshakes keep a busy server from catching up.
-   */
-  long connectTimeoutMillis() {
-    if (connectTimeoutMillis != null) {
-      return connectTimeoutMillis;
-    }
-    return servers.size() == 1 && servers.iterator().next().getScheme().equalsIgnoreCase("https")
-        ? ONLY_TLS_SERVER_MILLIS
-        : Limits.CONNECT_TIMEOUT_MILLIS_DEFAULT;
-  }
-
-  /**
-   * Sets the timeout for connecting to one server: by default 1 s, or 5 s for a single HTTPS URL.
+   * Sets how long the client waits for a connection before it tries the next server: by default 1
+   * s. An HTTPS attempt continues meanwhile, and the first connection is used.
    */
   public MusterBuilder connectTimeout(Duration timeout) {
     connectTimeoutMillis = millis("connectTimeout", timeout);
@@ -317,11 +304,12 @@ public final class MusterBuilder {
     Executor io = Threads.pool("muster-client-io", Limits.IO_THREADS);
     String usedName = clientName == null ? ClientName.unique() : clientName;
     HttpTransport http =
-        new HttpTransport(io, usedTimer, connectTimeoutMillis(), usedName, labels(), token, tls);
+        new HttpTransport(io, usedTimer, connectTimeoutMillis, usedName, labels(), token, tls);
+    addresses.forEach(http::prepare);
     CallExecutor calls =
         new CallExecutor(
             http,
-            new ServerSelector(addresses, usedTimer, random),
+            new Connections(addresses, http, usedTimer, random, connectTimeoutMillis),
             usedTimer,
             random,
             requestTimeoutMillis);

@@ -5,6 +5,7 @@ import dev.muster.client.CombinedPoll.Share;
 import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.ApiResponse;
 import dev.muster.client.internal.transport.Call;
+import dev.muster.client.internal.transport.HttpTransport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -101,7 +102,8 @@ final class Polls {
     if (parts.size() == 1) {
       Part only = parts.get(0);
       CompletableFuture<ApiResponse> sent = calls.tryEachServer(only.call);
-      return cancelling(sent, sent.thenApply(response -> List.of(new Share(only, response, true))));
+      return HttpTransport.cancelling(
+          sent, sent.thenApply(response -> List.of(new Share(only, response, true))));
     }
     // The client may have moved since a part joined, and its ETag means nothing in another cluster.
     String cluster = calls.cluster().identity();
@@ -111,15 +113,8 @@ final class Polls {
               MusterException.UNAVAILABLE, "The servers now belong to another cluster"));
     }
     CompletableFuture<ApiResponse> sent = calls.tryEachServer(CombinedPoll.call(parts, cluster));
-    return cancelling(
+    return HttpTransport.cancelling(
         sent, sent.handle((response, failure) -> divide(parts, cluster, response, failure)));
-  }
-
-  /** Returns the dependent future, whose cancellation now also aborts the request. */
-  private static <T> CompletableFuture<T> cancelling(
-      CompletableFuture<?> request, CompletableFuture<T> dependent) {
-    var unused = dependent.whenComplete((ignored, failure) -> request.cancel(true));
-    return dependent;
   }
 
   private List<Share> divide(

@@ -35,11 +35,15 @@ final class SharedLongPoll {
   /** The number of watches that got news and have not joined again. */
   private int expected;
 
+  /**
+   * Whether no poll has just returned, as at a start or after an outage, when watches trickle in.
+   */
+  private boolean isStarting = true;
+
   private Timer.@Nullable Task next;
   private long nextMillis;
 
   SharedLongPoll(Timer timer, Function<List<Part>, CompletableFuture<List<Share>>> exchange) {
-
     this.timer = timer;
     this.exchange = exchange;
   }
@@ -65,7 +69,7 @@ final class SharedLongPoll {
   /** Sends a new poll for the current watches, now or after gathering further changes. */
   void schedule() {
     synchronized (this) {
-      boolean gathers = open != null || expected > 0;
+      boolean gathers = open != null || isStarting || expected > 0;
       long delayMillis = gathers ? GATHER_MILLIS : parts.size() / PARTS_PER_MILLISECOND;
       if (delayMillis > 0 && !parts.isEmpty()) {
         long dueMillis = timer.nowMillis() + delayMillis;
@@ -96,6 +100,7 @@ final class SharedLongPoll {
       cancelNext();
       expected = 0;
       sent = List.copyOf(parts);
+      isStarting = sent.isEmpty();
       obsolete = open;
       open = sent.isEmpty() ? null : end;
     }
@@ -122,6 +127,7 @@ final class SharedLongPoll {
         return;
       }
       open = null;
+      isStarting = shares == null;
       (shares == null ? sent : due.stream().map(Share::part).toList()).forEach(parts::remove);
       expected = due.size();
       hasOthers = !parts.isEmpty();

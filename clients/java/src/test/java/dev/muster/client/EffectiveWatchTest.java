@@ -226,10 +226,26 @@ class EffectiveWatchTest extends ClientFixture {
     assertEquals(MusterException.INVALID_ANSWER, watch.failure().orElseThrow().code());
 
     timer.advance(Limits.BACKOFF_BASE_MILLIS);
-    respond(null, version(8, 8, "4"));
+    respond("\"v7\"", version(8, 8, "4"));
     expectReport("revision=8");
     assertEquals(List.of("3", "4"), accepted);
     assertEquals(Optional.empty(), watch.failure());
+  }
+
+  @Test
+  void resumesWithItsTagAfterAnOutage() throws Exception {
+    EffectiveWatch watch = watch();
+    respond(null, version(7, 7, "3"));
+    expectReport("revision=7");
+    respond("\"v7\"", FakeServer.problem(503, "unavailable", ""));
+    Await.until("the failure", () -> watch.failure().isPresent());
+
+    timer.advance(Limits.BACKOFF_BASE_MILLIS);
+    assertEquals(List.of("return=minimal"), server.awaitRequest(3).headers().get("Prefer"));
+    respond("\"v7\"", FakeServer.unchanged(7, 9).with("ETag", "\"v7\""));
+    Await.until("the recovery", () -> watch.failure().isEmpty());
+    assertEquals("wait=30", server.awaitRequest(4).header("Prefer"));
+    assertEquals(List.of("3"), accepted);
   }
 
   @Test

@@ -72,6 +72,27 @@ class RetryTest {
   }
 
   @Test
+  void leavesAServerThatStartsToCloseConnections() {
+    two.enqueue(FakeServer.item(7, "two"))
+        .always(FakeServer.item(7, "two").with("Connection", "close"));
+    one.always(FakeServer.item(7, "one"));
+
+    for (String expected : List.of("two", "two", "one", "one")) {
+      assertEquals(expected, client.get("a").text());
+    }
+  }
+
+  @Test
+  void staysWithAProxyThatClosesEveryConnection() {
+    two.always(FakeServer.item(7, "two").with("Connection", "close"));
+    one.always(FakeServer.item(7, "one").with("Connection", "close"));
+
+    for (int i = 0; i < 3; i++) {
+      assertEquals("two", client.get("a").text());
+    }
+  }
+
+  @Test
   void skipsUnreachableServer() {
     two.close();
     one.always(FakeServer.item(7, "seven"));

@@ -36,6 +36,10 @@ public record ApiResponse(
     return headers.firstValue(CUT_OFF).isPresent();
   }
 
+  public boolean closesConnection() {
+    return headers.allValues("Connection").stream().anyMatch("close"::equalsIgnoreCase);
+  }
+
   /** Returns the numeric ETag, or -1 if there is none. */
   public long etag() {
     return parseEtag(headers.firstValue("ETag").orElse(""));

@@ -10,6 +10,7 @@ import java.util.random.RandomGenerator;
 public final class Backoff {
   public static final long RETRY_AFTER_MILLIS_MAX = 60_000;
   public static final long BASE_MILLIS = 100;
+  public static final long MAX_MILLIS = 10_000;
   private final RandomGenerator random;
   private final long maxMillis;
   private int failures;
@@ -27,6 +28,13 @@ public final class Backoff {
     return Math.min(retryAfterMillis, RETRY_AFTER_MILLIS_MAX)
         + 1
         + random.nextLong(Math.max(1, bound));
+  }
+
+  /** Returns the longest delay for a heartbeat's retry. It shrinks as the lease runs out. */
+  public static long leaseMaxMillis(long leaseMillis, long leftMillis) {
+    return leftMillis <= 0
+        ? leaseMillis / 3
+        : Math.min(leaseMillis / 3, Math.max(BASE_MILLIS, leftMillis / 2));
   }
 
   public void reset() {

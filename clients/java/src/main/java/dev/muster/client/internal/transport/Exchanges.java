@@ -33,8 +33,11 @@ final class Exchanges {
                     started.thenAccept(
                         exchange -> {
                           T response = convert.apply(head, body);
-                          exchange.complete(null);
-                          result.complete(response);
+                          // After a 204, only the JDK's future shows that the connection is free.
+                          if (head.statusCode() != 204) {
+                            exchange.complete(null);
+                          }
+                          var unused = exchange.thenRun(() -> result.complete(response));
                         }));
     CompletableFuture<?> exchange = client.sendAsync(request, handler);
     var unused =

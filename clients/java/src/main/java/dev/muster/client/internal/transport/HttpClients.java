@@ -1,15 +1,22 @@
 package dev.muster.client.internal.transport;
 
 import dev.muster.client.internal.concurrent.Timer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.URI;
 import java.net.http.HttpClient;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.concurrent.Executor;
 import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Supplies HTTP clients with the current TLS files. A change replaces the clients, so that no
@@ -19,56 +26,86 @@ final class HttpClients {
   private static final Logger LOG = System.getLogger(HttpClients.class.getName());
   private static final long CHECK_INTERVAL_MILLIS = 10_000;
 
-  private final Supplier<HttpClient.Builder> builder;
+  /**
+   * Identifies a client, and so a pool of connections.
+   *
+   * @param serverName the name to ask for and verify, or null for the host of each URL
+   */
+  private record Key(@Nullable String serverName, boolean isForPolls) {}
+
+  private final Executor executor;
+  private final Duration connectTimeout;
   private final TlsFiles files;
   private final Timer timer;
-  private final Map<String, HttpClient> byServerName = new HashMap<>();
-  private HttpClient client;
+  private final Map<Key, HttpClient> secure = new HashMap<>();
+  private @Nullable HttpClient plain;
+  private SSLContext context;
   private int fingerprint;
   private long checkedMillis;
   private boolean isFailing;
 
-  HttpClients(Supplier<HttpClient.Builder> builder, TlsFiles files, Timer timer) {
-    this.builder = builder;
+  HttpClients(Executor executor, Duration connectTimeout, TlsFiles files, Timer timer) {
+    this.executor = executor;
+    this.connectTimeout = connectTimeout;
     this.files = files;
     this.timer = timer;
     this.fingerprint = files.fingerprint();
-    this.client =
-        (files.isEmpty() ? builder.get() : builder.get().sslContext(files.load())).build();
+    this.context = files.isEmpty() ? defaultContext() : files.load();
     this.checkedMillis = timer.nowMillis();
   }
 
-  /** Returns a client that verifies the server's certificate against the host of each URL. */
-  synchronized HttpClient standard() {
+  /**
+   * Returns the client for one of a server's URLs. It verifies the server's name at any of them.
+   */
+  synchronized HttpClient get(URI server, URI url, boolean isForPolls) {
+    if (!HttpTransport.usesTls(server)) {
+      if (plain == null) {
+        plain = builder().connectTimeout(connectTimeout).build();
+      }
+      return plain;
+    }
     if (timer.nowMillis() - checkedMillis >= CHECK_INTERVAL_MILLIS) {
       checkedMillis = timer.nowMillis();
       reloadIfChanged();
     }
-    return client;
+    String name = url.equals(server) ? null : server.getHost().replaceFirst("\\.$", "");
+    return secure.computeIfAbsent(new Key(name, isForPolls), key -> newSecure(name));
   }
 
-  /** Returns a client that asks for this name and verifies it, whatever the URL's host is. */
-  synchronized HttpClient verifying(String serverName) {
-    HttpClient standard = standard();
-    return byServerName.computeIfAbsent(
-        serverName.replaceFirst("\\.$", ""),
-        name -> {
-          SSLParameters parameters = standard.sslParameters();
-          parameters.setServerNames(List.of(new SNIHostName(name)));
-          return builder
-              .get()
-              .sslContext(new NamedPeerContext(standard.sslContext(), name))
-              .sslParameters(parameters)
-              .build();
-        });
+  /** Sets no connect timeout, because the JDK would apply it to the handshake too. */
+  private HttpClient newSecure(@Nullable String serverName) {
+    if (serverName == null) {
+      return builder().sslContext(context).build();
+    }
+    SSLParameters parameters = context.getDefaultSSLParameters();
+    parameters.setServerNames(List.of(new SNIHostName(serverName)));
+    return builder()
+        .sslContext(new NamedPeerContext(context, serverName))
+        .sslParameters(parameters)
+        .build();
+  }
+
+  private HttpClient.Builder builder() {
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .followRedirects(HttpClient.Redirect.NEVER)
+        .executor(executor);
+  }
+
+  private static SSLContext defaultContext() {
+    try {
+      return SSLContext.getDefault();
+    } catch (NoSuchAlgorithmException e) {
+      throw new UncheckedIOException(new IOException("cannot load the JVM's TLS settings", e));
+    }
   }
 
   private void reloadIfChanged() {
     try {
       int current = files.fingerprint();
       if (current != fingerprint) {
-        client = builder.get().sslContext(files.load()).build();
-        byServerName.clear();
+        context = files.load();
+        secure.clear();
         fingerprint = current;
         LOG.log(Level.INFO, "Reloaded the TLS files");
       }

@@ -6,17 +6,14 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -24,7 +21,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Sends one request to one server asynchronously, trying each address of its name. */
-public final class HttpTransport {
+public final class HttpTransport implements Connections.Dialer {
   public static final int RESPONSE_BYTES_MAX = 32 << 20;
   private static final String USER_AGENT = "muster-java/0.5.0";
   private static final Set<Integer> NOT_ROUTED = Set.of(400, 403, 404, 421);
@@ -33,6 +30,7 @@ public final class HttpTransport {
   private final ServerAddresses addresses = new ServerAddresses();
   private final Executor executor;
   private final Timer timer;
+  private final long connectTimeoutMillis;
   private final String clientName;
   private final String labels;
   private final @Nullable Supplier<String> token;
@@ -58,14 +56,40 @@ public final class HttpTransport {
     this.timer = timer;
     this.clientName = clientName;
     this.executor = executor;
-    Supplier<HttpClient.Builder> builder =
-        () ->
-            HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(Duration.ofMillis(connectTimeoutMillis))
-                .executor(executor);
-    this.clients = new HttpClients(builder, tls, timer);
+    this.connectTimeoutMillis = connectTimeoutMillis;
+    this.clients = new HttpClients(executor, Duration.ofMillis(connectTimeoutMillis), tls, timer);
+  }
+
+  /**
+   * Connects by sending a probe, because the JDK opens connections only for requests. The probe
+   * needs no credentials and changes nothing, and any status will do.
+   */
+  @Override
+  public CompletableFuture<?> connect(URI server, boolean isForPolls) {
+    CompletableFuture<URI> race =
+        new AddressRace(
+                () -> addresses.byAddress(server),
+                url -> probe(server, url, isForPolls),
+                executor,
+                timer)
+            .start(
+                connectTimeoutMillis,
+                Math.max(connectTimeoutMillis, Connections.ATTEMPT_MILLIS_MAX));
+    return cancelling(race, race.thenAccept(url -> addresses.prefer(server, url)));
+  }
+
+  private CompletableFuture<ApiResponse> probe(URI server, URI url, boolean isForPolls) {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(url + "/api/v1/poll"))
+            .method("OPTIONS", BodyPublishers.noBody())
+            .header("User-Agent", USER_AGENT)
+            .build();
+    return sendTo(server, url, request, isForPolls);
+  }
+
+  /** Loads the JDK's HTTP client now, so that this does not count against a request's timeout. */
+  public void prepare(URI server) {
+    var unused = clients.get(server, server, false);
   }
 
   public void setInterceptor(Interceptor interceptor) {
@@ -148,8 +172,7 @@ public final class HttpTransport {
               timeoutMillis,
               () -> {
                 addresses.prefer(server, alternative);
-                result.completeExceptionally(
-                    new HttpTimeoutException("no response within " + timeoutMillis + " ms"));
+                result.completeExceptionally(timeout(timeoutMillis));
               });
       var unused = result.whenComplete((ignored, failure) -> timeout.cancel());
       proceed(() -> attempt(addresses.resolve(server), 0, null));
@@ -177,46 +200,59 @@ public final class HttpTransport {
       }
       URI url = urls.get(index);
       alternative = urls.get((index + 1) % urls.size());
-      var unused =
-          sendTo(url)
-              .whenComplete(
-                  (response, failure) ->
-                      proceed(
-                          () -> {
-                            if (response == null || !isFromWorkingNode(response)) {
-                              addresses.prefer(server, alternative);
-                            }
-                            if (response != null) {
-                              result.complete(response);
-                            } else if (isUnsent(failure)) {
-                              attempt(
-                                  urls, index + 1, moreTelling(earlier, Failures.unwrap(failure)));
-                            } else {
-                              result.completeExceptionally(Failures.unwrap(failure));
-                            }
-                          }));
-    }
-
-    private CompletableFuture<ApiResponse> sendTo(URI url) {
-      boolean hasName = url.equals(server);
+      request.uri(URI.create(url + "/api/v1/" + call.path()));
       CompletableFuture<ApiResponse> exchange =
-          Exchanges.send(
-              hasName || url.getScheme().equals("http")
-                  ? clients.standard()
-                  : clients.verifying(server.getHost()),
-              request.uri(URI.create(url + "/api/v1/" + call.path())).build(),
-              this::toResponse);
-      var unused = result.whenComplete((ignored, failure) -> exchange.cancel(true));
-      return hasName ? exchange : exchange.thenCompose(response -> requireRouted(url, response));
+          sendTo(server, url, request.build(), call.waitSeconds() > 0);
+      var unusedAfter = cancelling(exchange, result);
+      var unused =
+          exchange.whenComplete(
+              (response, failure) ->
+                  proceed(
+                      () -> {
+                        if (response == null || !isFromWorkingNode(response)) {
+                          addresses.prefer(server, alternative);
+                        }
+                        if (response != null) {
+                          result.complete(response);
+                        } else if (isUnsent(failure)) {
+                          attempt(urls, index + 1, moreTelling(earlier, Failures.unwrap(failure)));
+                        } else {
+                          result.completeExceptionally(Failures.unwrap(failure));
+                        }
+                      }));
     }
+  }
 
-    private ApiResponse toResponse(HttpResponse.ResponseInfo head, byte[] body) {
-      String cluster =
-          head.headers()
-              .firstValue(Call.CLUSTER)
-              .orElse(Objects.requireNonNullElse(call.cluster(), ""));
-      return new ApiResponse(server, cluster, head.statusCode(), head.headers(), body, false);
-    }
+  private CompletableFuture<ApiResponse> sendTo(
+      URI server, URI url, HttpRequest request, boolean isPoll) {
+    String named = request.headers().firstValue(Call.CLUSTER).orElse("");
+    CompletableFuture<ApiResponse> exchange =
+        Exchanges.send(
+            clients.get(server, url, isPoll),
+            request,
+            (head, body) -> {
+              String cluster = head.headers().firstValue(Call.CLUSTER).orElse(named);
+              return new ApiResponse(
+                  server, cluster, head.statusCode(), head.headers(), body, false);
+            });
+    return url.equals(server)
+        ? exchange
+        : cancelling(exchange, exchange.thenCompose(response -> requireRouted(url, response)));
+  }
+
+  /** Returns the dependent future, whose cancellation now also aborts the request. */
+  public static <T> CompletableFuture<T> cancelling(
+      CompletableFuture<?> request, CompletableFuture<T> dependent) {
+    var unused = dependent.whenComplete((ignored, failure) -> request.cancel(true));
+    return dependent;
+  }
+
+  static boolean usesTls(URI server) {
+    return server.getScheme().equalsIgnoreCase("https");
+  }
+
+  static HttpTimeoutException timeout(long millis) {
+    return new HttpTimeoutException("no response within " + millis + " ms");
   }
 
   /**
@@ -236,7 +272,7 @@ public final class HttpTransport {
   }
 
   /** Keeps a rejected certificate from being hidden by an address that is merely down. */
-  private static Throwable moreTelling(@Nullable Throwable earlier, Throwable latest) {
+  static Throwable moreTelling(@Nullable Throwable earlier, Throwable latest) {
     return earlier != null && latest instanceof ConnectException ? earlier : latest;
   }
 

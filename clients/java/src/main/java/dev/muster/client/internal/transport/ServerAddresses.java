@@ -7,7 +7,7 @@ import java.net.ProxySelector;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,23 +24,40 @@ final class ServerAddresses {
 
   /** Returns the server's URLs in the order in which to try them. Blocks to resolve the name. */
   List<URI> resolve(URI server) {
+    return List.copyOf(byAddress(server).values());
+  }
+
+  /** Like {@link #resolve}, with the address that each URL now stands for as its key. */
+  Map<String, URI> byAddress(URI server) {
+    List<InetAddress> addresses = lookUp(server);
+    if (addresses.isEmpty()) {
+      return Map.of("", server);
+    }
     List<URI> urls = new ArrayList<>(List.of(server));
+    addresses.stream().skip(1).forEach(address -> urls.add(withAddress(server, address)));
+    int first = Math.max(0, urls.indexOf(preferred.getOrDefault(server, server)));
+    Map<String, URI> ordered = new LinkedHashMap<>();
+    for (int i = 0; i < urls.size(); i++) {
+      int index = (first + i) % urls.size();
+      ordered.put(addresses.get(index).getHostAddress(), urls.get(index));
+    }
+    return ordered;
+  }
+
+  private static List<InetAddress> lookUp(URI server) {
     ProxySelector proxies = ProxySelector.getDefault();
     if (proxies != null
         && proxies.select(server).stream().anyMatch(proxy -> proxy.type() == Proxy.Type.HTTP)) {
-      return urls; // The proxy resolves the name.
+      return List.of(); // The proxy resolves the name.
     }
     try {
-      Stream.of(InetAddress.getAllByName(server.getHost()))
+      return Stream.of(InetAddress.getAllByName(server.getHost()))
           .distinct()
           .limit(ADDRESSES_MAX)
-          .skip(1)
-          .forEach(address -> urls.add(withAddress(server, address)));
+          .toList();
     } catch (UnknownHostException e) {
-      return urls; // The request fails for the same reason.
+      return List.of(); // The request fails for the same reason.
     }
-    Collections.rotate(urls, -Math.max(0, urls.indexOf(preferred.getOrDefault(server, server))));
-    return urls;
   }
 
   /** Puts one of the server's URLs first, for as long as the name has that address. */

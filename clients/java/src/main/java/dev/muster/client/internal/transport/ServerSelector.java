@@ -4,6 +4,7 @@ import dev.muster.client.internal.concurrent.Timer;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,11 @@ public final class ServerSelector {
   /** How long the client stays with a cut-off server after it has found no better one. */
   static final long SEARCH_PAUSE_MILLIS = 5_000;
 
+  /** How long a server that has failed or is stopping comes last. */
+  private static final long AVOID_MILLIS = 10_000;
+
   private final List<URI> servers;
+  private final long[] avoidedUntilMillis;
   private final Map<Call.Category, long[]> notBeforeMillis = new EnumMap<>(Call.Category.class);
   private final Timer timer;
   private final RandomGenerator random;
@@ -31,6 +36,8 @@ public final class ServerSelector {
 
   public ServerSelector(List<URI> servers, Timer timer, RandomGenerator random) {
     this.servers = List.copyOf(servers);
+    this.avoidedUntilMillis = new long[servers.size()];
+    Arrays.fill(avoidedUntilMillis, timer.nowMillis());
     this.timer = timer;
     this.random = random;
     this.nextSearchMillis = timer.nowMillis();
@@ -58,12 +65,7 @@ public final class ServerSelector {
     if (now - preferredUntilMillis > 0) {
       prefer(random.nextInt(servers.size()));
     }
-    List<Integer> indexes = new ArrayList<>();
-    for (int i = 0; i < servers.size(); i++) {
-      if (i != preferred) {
-        indexes.add(random.nextInt(indexes.size() + 1), i); // Inside-out Fisher-Yates shuffle.
-      }
-    }
+    List<Integer> indexes = others();
     indexes.add(0, preferred);
     if (category
         != Call.Category.LEASE) { // Heartbeats are rare, and a delay could expire the lease.
@@ -73,9 +75,31 @@ public final class ServerSelector {
     return indexes.stream().map(servers::get).toList();
   }
 
+  private List<Integer> others() {
+    List<Integer> indexes = new ArrayList<>();
+    for (int i = 0; i < servers.size(); i++) {
+      if (i != preferred) {
+        indexes.add(random.nextInt(indexes.size() + 1), i); // Inside-out Fisher-Yates shuffle.
+      }
+    }
+    long now = timer.nowMillis();
+    indexes.sort(Comparator.comparingLong(i -> Math.max(0, avoidedUntilMillis[i] - now)));
+    return indexes;
+  }
+
+  /** Moves all calls from this server to the same other one. */
+  synchronized void avoid(URI server) {
+    int index = servers.indexOf(server);
+    avoidedUntilMillis[index] = timer.nowMillis() + AVOID_MILLIS;
+    if (index == preferred) {
+      others().stream().findFirst().ifPresent(this::prefer);
+    }
+  }
+
   /** Prefers a server that has just responded. */
   public synchronized void markResponsive(URI server) {
     int index = servers.indexOf(server);
+    avoidedUntilMillis[index] = timer.nowMillis();
     if (index != preferred) {
       prefer(index);
     }

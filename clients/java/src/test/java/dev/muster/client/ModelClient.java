@@ -1,0 +1,116 @@
+package dev.muster.client;
+
+import dev.muster.client.internal.transport.Backoff;
+import dev.muster.client.internal.transport.Call;
+import dev.muster.client.internal.transport.Connections;
+import dev.muster.client.internal.transport.Failover;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+/** Keeps a lease and a long poll at {@link ModelNode}s, with the real connection code. */
+final class ModelClient {
+  final ManualTimer timer = new ManualTimer();
+  final SplittableRandom random;
+  final List<ModelNode> nodes;
+  final long leaseMillis;
+  long renewedMillis = timer.nowMillis();
+  long polledMillis;
+  private final Connections connections;
+  private long longestGapMillis;
+
+  /** Runs until a random moment of the steady state. */
+  ModelClient(int seed, int size, long leaseMillis) {
+    this.leaseMillis = leaseMillis;
+    random = new SplittableRandom(seed);
+    nodes = IntStream.range(0, size).mapToObj(i -> new ModelNode(timer)).toList();
+    connections =
+        new Connections(
+            IntStream.range(0, size).mapToObj(i -> URI.create("https://node:" + i)).toList(),
+            (server, isForPolls) -> nodes.get(server.getPort()).probe(isForPolls),
+            timer,
+            random,
+            Limits.CONNECT_TIMEOUT_MILLIS_DEFAULT);
+    renew();
+    poll();
+    timer.advance(random.nextLong(1_000, 40_000));
+  }
+
+  ModelNode polledNode() {
+    return nodes.stream().filter(ModelNode::hasPoll).findFirst().orElseThrow();
+  }
+
+  /** Returns the connections beyond the two of the start. */
+  int newConnections() {
+    return nodes.stream().mapToInt(node -> node.connections).sum() - 2;
+  }
+
+  long longestGapMillis() {
+    return Math.max(longestGapMillis, timer.nowMillis() - renewedMillis);
+  }
+
+  /** Repeats a read until it succeeds, as a watch does after an outage. */
+  void read() {
+    call(Call.get("item"), Long.MAX_VALUE, () -> {}, () -> connections.retry(100, this::read));
+  }
+
+  private void poll() {
+    call(
+        Call.batchPoll(new byte[0], 30),
+        Long.MAX_VALUE,
+        () -> {
+          polledMillis = timer.nowMillis();
+          poll();
+        },
+        () -> connections.retry(100, this::poll));
+  }
+
+  private void renew() {
+    call(
+        Call.lease("PUT", "lease", null),
+        DefaultSession.heartbeatTimeoutMillis(leaseMillis),
+        () -> {
+          longestGapMillis = longestGapMillis();
+          renewedMillis = timer.nowMillis();
+          timer.after(leaseMillis / 3, this::renew);
+        },
+        () -> {
+          long leftMillis = renewedMillis + leaseMillis - timer.nowMillis();
+          connections.retry(100, Backoff.leaseMaxMillis(leaseMillis, leftMillis), this::renew);
+        });
+  }
+
+  private void call(Call call, long timeoutMillis, Runnable then, Runnable retry) {
+    CompletableFuture<URI> result = new CompletableFuture<>();
+    result.whenComplete((server, failure) -> (failure == null ? then : retry).run());
+    new Failover<Boolean>(
+        call, result, connections, timer, Limits.REQUEST_TIMEOUT_MILLIS_DEFAULT, timeoutMillis) {
+      @Override
+      protected CompletableFuture<Boolean> send(URI server, Call sent, long limitMillis) {
+        return nodes.get(server.getPort()).send(sent, limitMillis);
+      }
+
+      @Override
+      protected boolean closesConnection(Boolean closes) {
+        return closes;
+      }
+
+      @Override
+      protected void onResponse(URI server, Boolean closes) {
+        connections.settleOn(server);
+        result.complete(server);
+      }
+
+      @Override
+      protected void onFailure(List<URI> servers, Throwable failure) {}
+
+      @Override
+      protected void onExhausted() {
+        result.completeExceptionally(new IOException());
+      }
+    }.start();
+  }
+}

@@ -1,0 +1,186 @@
+package dev.muster.client;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests what the loss of nodes costs in TLS connections and in time, on a simulated clock. */
+class ReconnectTest {
+  private static void forEachSeed(int nodes, long leaseMillis, Consumer<ModelClient> scenario) {
+    for (int seed = 0; seed < Integer.getInteger("seeds", 50); seed++) {
+      ModelClient client = new ModelClient(seed, nodes, leaseMillis);
+      assertEquals(0, client.newConnections());
+      assertDoesNotThrow(() -> scenario.accept(client), "seed " + seed);
+    }
+  }
+
+  private static void assertAtMost(long max, long actual) {
+    assertTrue(actual <= max, actual + " exceeds " + max);
+  }
+
+  @Test
+  void aKilledNodeCostsTwoConnections() {
+    forEachSeed(
+        3,
+        15_000,
+        client -> {
+          client.polledNode().kill();
+          client.timer.advance(200);
+          ModelNode next = client.polledNode();
+          client.timer.advance(60_000);
+          assertSame(next, client.polledNode());
+          assertEquals(2, client.newConnections());
+          assertAtMost(5_200, client.longestGapMillis());
+        });
+  }
+
+  @Test
+  void aRollingRestartCostsTwoConnectionsPerMove() {
+    forEachSeed(
+        3,
+        15_000,
+        client -> {
+          int moves = 0;
+          for (ModelNode node : client.nodes) {
+            moves += node.hasPoll() ? 1 : 0;
+            node.drain();
+            client.timer.advance(200);
+            assertNotSame(node, client.polledNode());
+            node.kill();
+            client.timer.advance(client.random.nextLong(1_000, 15_000));
+            node.start();
+          }
+          assertEquals(2 * moves, client.newConnections());
+          assertAtMost(5_200, client.longestGapMillis());
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {2_000, 5_000, 15_000, 60_000})
+  void leavesAFrozenNodeWellWithinTheLease(long leaseMillis) {
+    forEachSeed(
+        3,
+        leaseMillis,
+        client -> {
+          ModelNode frozen = client.polledNode();
+          frozen.freeze(600_000);
+          client.timer.advance(leaseMillis);
+          assertNotSame(frozen, client.polledNode());
+          assertAtMost(leaseMillis * 2 / 3, client.longestGapMillis());
+          assertEquals(2, client.newConnections());
+        });
+  }
+
+  @Test
+  void aPauseOfTheLeaderCostsAtMostFourConnections() {
+    forEachSeed(
+        3,
+        15_000,
+        client -> {
+          client.nodes.get(0).freeze(8_000);
+          client.nodes.forEach(node -> node.responseMillis = 3_000);
+          client.timer.advance(3_000);
+          client.nodes.forEach(node -> node.responseMillis = 5);
+          client.timer.advance(60_000);
+          assertAtMost(4, client.newConnections());
+          assertAtMost(11_000, client.longestGapMillis());
+        });
+  }
+
+  @Test
+  void slowResponsesCloseNoConnection() {
+    forEachSeed(
+        3,
+        15_000,
+        client -> {
+          client.nodes.forEach(node -> node.responseMillis = 4_000);
+          client.timer.advance(120_000);
+          assertAtMost(2, client.newConnections());
+          assertAtMost(9_000, client.longestGapMillis());
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void keepsItsPlaceInALongQueueOfHandshakes(int nodes) {
+    forEachSeed(
+        nodes,
+        15_000,
+        client -> {
+          long queueMillis = client.random.nextLong(15_000, 40_000);
+          client.nodes.forEach(ModelNode::kill);
+          for (int i = 0; i < 5; i++) {
+            client.read();
+          }
+          client.timer.advance(client.random.nextLong(1_000, 20_000));
+          client.nodes.forEach(node -> node.handshakeMillis = queueMillis);
+          client.nodes.forEach(ModelNode::start);
+          long upMillis = client.timer.nowMillis();
+
+          client.timer.advance(5_100 + queueMillis);
+          assertTrue(client.renewedMillis > upMillis, "the first connection carries the heartbeat");
+          client.timer.advance(16_100);
+          assertAtMost(5_100, client.timer.nowMillis() - client.renewedMillis);
+          assertTrue(
+              client.polledMillis > upMillis || client.nodes.stream().anyMatch(ModelNode::hasPoll));
+          client.timer.advance(queueMillis);
+          assertTrue(client.nodes.stream().anyMatch(ModelNode::hasPoll));
+          assertAtMost(4, client.newConnections());
+        });
+  }
+
+  @Test
+  void backoffDoesNotCostALease() {
+    forEachSeed(
+        3,
+        15_000,
+        client -> {
+          client.nodes.forEach(ModelNode::kill);
+          client.timer.advance(client.renewedMillis + 14_700 - client.timer.nowMillis());
+          client.nodes.get(1).start();
+          client.timer.advance(1_000);
+          assertAtMost(15_000, client.longestGapMillis());
+          assertSame(client.nodes.get(1), client.polledNode());
+        });
+  }
+
+  @Test
+  void watchesShareTheAttemptsDuringAnOutage() {
+    forEachSeed(
+        1,
+        15_000,
+        client -> {
+          client.nodes.get(0).kill();
+          for (int i = 0; i < 20; i++) {
+            client.read();
+          }
+          client.timer.advance(60_000);
+          assertAtMost(50, client.nodes.get(0).refusals);
+        });
+  }
+
+  @Test
+  void aLoadBalancerGetsASecondAttemptWhileTheFirstHangs() {
+    forEachSeed(
+        1,
+        15_000,
+        client -> {
+          ModelNode balancer = client.nodes.get(0);
+          balancer.kill();
+          balancer.handshakeMillis = 600_000;
+          balancer.start();
+          client.timer.advance(1_000);
+          balancer.handshakeMillis = 20;
+          client.timer.advance(15_000);
+          assertAtMost(9_000, client.longestGapMillis());
+          assertEquals(3, client.newConnections());
+        });
+  }
+}

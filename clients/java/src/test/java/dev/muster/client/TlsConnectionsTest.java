@@ -1,0 +1,127 @@
+package dev.muster.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import dev.muster.client.internal.transport.TlsFiles;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks that the JDK's HTTP client opens and keeps TLS connections as {@link ModelNode} does. */
+@Timeout(60)
+class TlsConnectionsTest {
+  private final ManualTimer timer = new ManualTimer();
+  private final List<String> methods = new CopyOnWriteArrayList<>();
+  private final Set<InetSocketAddress> peers = ConcurrentHashMap.newKeySet();
+  private TestCa ca;
+  private HttpsServer server;
+
+  @BeforeEach
+  void bind(@TempDir Path directory) throws Exception {
+    ca = new TestCa(directory);
+    server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", this::respond);
+  }
+
+  private void start(String subject) throws Exception {
+    TestCa.Issued issued = ca.issue(subject);
+    server.setHttpsConfigurator(
+        new HttpsConfigurator(new TlsFiles(null, issued.certificate(), issued.key()).load()));
+    server.start();
+  }
+
+  @AfterEach
+  void stop() {
+    server.stop(0);
+  }
+
+  private void respond(HttpExchange exchange) throws IOException {
+    methods.add(exchange.getRequestMethod());
+    peers.add(exchange.getRemoteAddress());
+    exchange.getRequestBody().readAllBytes();
+    exchange.getResponseHeaders().set("Muster-Revision", "1");
+    exchange.sendResponseHeaders(204, -1);
+  }
+
+  private MusterBuilder builder() {
+    return Muster.builder().caCertificates(ca.certificate()).with(timer, new FixedRandom(0));
+  }
+
+  private URI url(String host) {
+    return URI.create("https://" + host + ":" + server.getAddress().getPort());
+  }
+
+  @Test
+  void aHandshakeOutlivesTheCallThatStartedIt() throws Exception {
+    try (Muster client =
+        builder().server(url("127.0.0.1")).operationTimeout(Duration.ofMillis(700)).build()) {
+      var first = CompletableFuture.runAsync(client::createNamespace);
+      Await.until("the call waits", () -> timer.delays().contains(700L));
+      timer.advance(700);
+      var failure = (MusterException) assertThrows(ExecutionException.class, first::get).getCause();
+      assertEquals(MusterException.Outcome.NOT_DONE, failure.outcome());
+
+      start("node");
+      Await.until("the probe arrives", () -> !methods.isEmpty());
+      client.createNamespace();
+      client.createNamespace();
+      assertEquals(List.of("OPTIONS", "PUT", "PUT"), methods);
+      assertEquals(1, peers.size());
+    }
+  }
+
+  @Test
+  void theNextServerOvertakesASilentOneWhoseSocketIsThenClosed() throws Exception {
+    start("node");
+    try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        Muster client =
+            builder()
+                .server(URI.create("https://127.0.0.1:" + silent.getLocalPort()))
+                .server(url("127.0.0.1"))
+                .build()) {
+      var write = CompletableFuture.runAsync(client::createNamespace);
+      try (Socket abandoned = silent.accept()) {
+        abandoned.setSoTimeout(10_000);
+        Await.until(
+            "the call and the attempt wait",
+            () -> timer.delays().stream().filter(delay -> delay == 1_000).count() == 2);
+        assertTrue(abandoned.getInputStream().read() > 0);
+        timer.advance(1_000);
+        write.get();
+        assertTrue(abandoned.getInputStream().readAllBytes().length > 0);
+      }
+      assertEquals(List.of("OPTIONS", "PUT"), methods);
+    }
+  }
+
+  @Test
+  void connectsPastAnAddressThatIsDown() throws Exception {
+    start("first-down.test");
+    try (Muster client = builder().server(url("first-down.test")).build()) {
+      client.createNamespace();
+      assertEquals(List.of("OPTIONS", "PUT"), methods);
+      assertEquals(1, peers.size());
+    }
+  }
+}
