@@ -8,7 +8,7 @@ is added to values that have a valuesVersion: the templates allow for any later 
 */}}
 {{- define "muster.completeValues" -}}
 {{- if not .Values.valuesVersion -}}
-{{- range $key, $value := mergeOverwrite (omit (.Files.Get "files/values.yaml" | fromYaml) "resources") .Values -}}
+{{- range $key, $value := mergeOverwrite (.Files.Get "files/upgrade-defaults.yaml" | fromYaml) .Values -}}
 {{- $_ := set $.Values $key $value -}}
 {{- end -}}
 {{- end -}}

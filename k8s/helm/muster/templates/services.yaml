@@ -1,5 +1,7 @@
 {{- include "muster.completeValues" . -}}
 {{- $service := .Values.service -}}
+{{- /* Without an appProtocol, a service mesh takes the port's name, http, for its protocol. */ -}}
+{{- $tls := .Values.tls.enabled -}}
 # Routes to members that are in a quorum and up to date.
 apiVersion: v1
 kind: Service
@@ -20,6 +22,9 @@ spec:
     - name: {{ .name }}
       port: {{ get (dict "http" $service.port "nacos" (add $service.port 1000)) .name | default .port }}
       targetPort: {{ .name }}
+      {{- if and (eq .name "http") $tls }}
+      appProtocol: https
+      {{- end }}
       {{- if and (eq .name "http") $service.nodePort }}
       nodePort: {{ $service.nodePort }}
       {{- end }}
@@ -34,7 +39,7 @@ spec:
   selector:
     {{- include "muster.selector" . | nindent 4 }}
   ports:
-    - {name: http, port: {{ $service.port }}, targetPort: http}
+    - {name: http, port: {{ $service.port }}, targetPort: http{{ if $tls }}, appProtocol: https{{ end }}}
 ---
 # Gives each member a name. Members must find each other before any can be ready.
 apiVersion: v1
@@ -46,7 +51,7 @@ spec:
   selector:
     {{- include "muster.selector" . | nindent 4 }}
   ports:
-    - {name: http, port: 8080, targetPort: http}
+    - {name: http, port: 8080, targetPort: http{{ if $tls }}, appProtocol: https{{ end }}}
     - {name: raft, port: 7800, targetPort: raft}
 {{- if .Values.dns.enabled }}
 ---

@@ -80,6 +80,24 @@ class HelmChartTest {
     assertEquals(Set.of(), differences(home, values));
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, 3", "false, 0"})
+  void servicesDeclareHttps(boolean tls, int ports) throws Exception {
+    String services =
+        helm().run("template " + CHART + " -s templates/services.yaml --set tls.enabled=" + tls);
+    assertEquals(
+        ports, services.lines().filter(line -> line.contains("appProtocol: https")).count());
+  }
+
+  /** Neither Helm nor kustomize reads outside its folder, and a clone on Windows has no links. */
+  @ParameterizedTest
+  @CsvSource({"alerts.yaml", "grafana-dashboard.json"})
+  void hasCopiesOfTheMonitoringFiles(String name) throws Exception {
+    Path original = Path.of("k8s", "monitoring", name);
+    Path copy = Path.of(CHART, "files", name);
+    assertEquals(-1, Files.mismatch(original, copy), "Run: cp " + original + " " + copy);
+  }
+
   @Test
   void comparisonDetectsDrift() throws Exception {
     String size = "StatefulSet/muster/spec/volumeClaimTemplates/0/spec/resources/requests/storage";
