@@ -568,6 +568,7 @@
           <!-- Dev Services of muster-quarkus resolve the archive from a Maven repository. -->
           <attach>true</attach>
           <tarLongFileMode>posix</tarLongFileMode>
+          <recompressZippedFiles>false</recompressZippedFiles>
         </configuration>
         <executions>
           <execution>

@@ -31,6 +31,7 @@ import dev.muster.config.change.ConfigWrites;
 import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.secret.Secrets;
 import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.file.Platform;
 import dev.muster.service.discovery.PublicCatalog;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -69,13 +70,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Enforces the direction of dependencies, and what each layer may do. */
 class ArchitectureTest {
   /**
-   * Each package, followed by the others that it may use. Every package may use {@code error} and
-   * {@code concurrent}.
+   * Each package, followed by the others that it may use. Every package may use {@code error},
+   * {@code concurrent} and {@code file}.
    */
   private static final Map<String, Set<String>> DEPENDENCIES =
       """
       error
       concurrent
+      file
       certificate
       store.core
       store.hash
@@ -147,7 +149,7 @@ class ArchitectureTest {
   @MethodSource("packages")
   void usesOnlyAllowedPackages(String name) {
     String[] allowed =
-        Stream.concat(Stream.of("error", "concurrent"), DEPENDENCIES.get(name).stream())
+        Stream.concat(Stream.of("error", "concurrent", "file"), DEPENDENCIES.get(name).stream())
             .map(ArchitectureTest::in)
             .toArray(String[]::new);
     noClasses()
@@ -385,6 +387,17 @@ class ArchitectureTest {
         .check(MAIN);
   }
 
+  /** These methods fail on Windows. */
+  @Test
+  void onlyPlatformUsesPosixPermissions() {
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(Platform.class)
+        .should()
+        .callMethodWhere(target(nameMatching("[gs]etPosixFilePermissions|asFileAttribute")))
+        .check(MAIN);
+  }
+
   @Test
   void onlyRaftKnowsJGroups() {
     noClasses()
@@ -405,7 +418,7 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat(
             resideInAPackage("dev.muster..")
-                .and(not(resideInAnyPackage(in("store.raft"), in("concurrent")))))
+                .and(not(resideInAnyPackage(in("store.raft"), in("concurrent"), in("file")))))
         .allowEmptyShould(true)
         .check(MAIN);
   }

@@ -1,5 +1,6 @@
 package dev.muster.audit;
 
+import dev.muster.file.Platform;
 import dev.muster.store.replicated.ClusterClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -137,9 +138,8 @@ final class AuditWriter {
     FileChannel opened =
         FileChannel.open(file.path(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     channel = opened;
-    try (FileChannel folder = FileChannel.open(directory, StandardOpenOption.READ)) {
-      folder.force(true); // Without this, a power failure can lose even a file that was fsynced.
-    }
+    // Without this, a power failure can lose even a file that was fsynced.
+    Platform.syncDirectory(directory);
     fileBytes = 0;
     fileSinceMillis = file.sinceMillis();
     return opened;

@@ -1,5 +1,6 @@
 package dev.muster.backup;
 
+import dev.muster.file.Platform;
 import dev.muster.store.raft.log.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,8 +28,7 @@ public final class BackupFiles {
    * after it has been fsynced and its checksum verified.
    */
   public static void save(Path file, Source source) throws IOException {
-    Path directory = file.toAbsolutePath().getParent();
-    Path partial = Files.createTempFile(directory, file.getFileName() + ".", PARTIAL);
+    Path partial = Platform.createPrivateSibling(file, PARTIAL);
     try {
       try (FileChannel channel =
           FileChannel.open(partial, StandardOpenOption.READ, StandardOpenOption.WRITE)) {

@@ -6,7 +6,7 @@ import dev.muster.access.token.Tokens;
 import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditLog;
 import dev.muster.error.MusterException;
-import dev.muster.store.raft.DataDirectory;
+import dev.muster.file.TextFiles;
 import dev.muster.store.raft.log.AtomicFile;
 import dev.muster.store.replicated.UnavailableException;
 import io.quarkus.runtime.ShutdownEvent;
@@ -106,7 +106,8 @@ class FirstToken {
 
   private static String read(Path tokenFile) {
     try (InputStream content = Files.newInputStream(tokenFile)) {
-      return new String(content.readNBytes(FILE_BYTES_MAX), StandardCharsets.UTF_8);
+      return new String(
+          TextFiles.toPlainUtf8(content.readNBytes(FILE_BYTES_MAX)), StandardCharsets.UTF_8);
     } catch (IOException failure) {
       throw StartFailures.invalidConfiguration(
           "Cannot read muster.access.first-token-file: " + failure);
@@ -194,7 +195,7 @@ class FirstToken {
     try {
       if (!Files.exists(saved)) {
         Files.createDirectories(saved.getParent());
-        AtomicFile.write(saved, token, DataDirectory.ownerOnly(saved, "rw-------"));
+        AtomicFile.writePrivate(saved, token);
       }
     } catch (IOException failure) {
       throw new UncheckedIOException("Cannot write the initial admin token to " + saved, failure);

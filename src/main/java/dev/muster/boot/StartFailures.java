@@ -55,6 +55,14 @@ final class StartFailures {
       if (cause instanceof ConfigValidationException || cause instanceof ConfigurationException) {
         return invalidConfiguration(cause);
       }
+      // Vert.x creates its cache there, and has no exception class for a failure.
+      if (String.valueOf(cause.getMessage()).contains("vertx-cache")) {
+        return new CannotStartException(
+            ("Cannot write to the temporary directory %s (%s). Mount a writable volume there,"
+                    + " or set java.io.tmpdir to another directory.")
+                .formatted(System.getProperty("java.io.tmpdir"), oneLine(cause)),
+            cause);
+      }
       // Quarkus has no exception class for an HTTPS certificate or key that it cannot load.
       if (String.valueOf(cause.getMessage()).startsWith("Invalid key/certificate pair")) {
         return invalidConfiguration(

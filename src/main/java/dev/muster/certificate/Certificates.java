@@ -1,5 +1,6 @@
 package dev.muster.certificate;
 
+import dev.muster.file.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +21,8 @@ public final class Certificates {
 
   /** Returns the certificates in a PEM text. Fails if it has none. */
   public static List<X509Certificate> parse(byte[] pem) throws CertificateException {
-    var all =
-        CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem));
+    var text = new ByteArrayInputStream(TextFiles.toPlainUtf8(pem));
+    var all = CertificateFactory.getInstance("X.509").generateCertificates(text);
     if (all.isEmpty()) {
       throw new CertificateException("No certificate found");
     }

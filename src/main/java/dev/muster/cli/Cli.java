@@ -1,5 +1,6 @@
 package dev.muster.cli;
 
+import dev.muster.file.Platform;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -157,9 +158,12 @@ public final class Cli {
   public static int run(Runnable server, String... arguments) {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     // Java cannot detect which streams go to a terminal, so bin/muster sets these properties.
+    // A batch file cannot detect it either, so on Windows the console stands for both.
+    boolean console = Platform.hasWindowsConsole();
     var attached =
         new Terminal.Attached(
-            Boolean.getBoolean("cli.screen"), Boolean.getBoolean("cli.interactive"));
+            console || Boolean.getBoolean("cli.screen"),
+            console || Boolean.getBoolean("cli.interactive"));
     return new Cli(System.getenv(), out, System.err, attached, server).execute(arguments);
   }
 

@@ -2,6 +2,7 @@ package dev.muster.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.file.TextFiles;
 import dev.muster.migration.compare.ComparedServer;
 import dev.muster.migration.compare.ComparisonPlan;
 import dev.muster.migration.compare.ComparisonReport;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,7 +94,7 @@ final class CompareOptions {
     String inUrl = parseUrls().get(0).getRawUserInfo();
     String given =
         credentialsFile != null
-            ? Files.readString(credentialsFile)
+            ? TextFiles.read(credentialsFile)
             : inUrl == null ? null : URLDecoder.decode(inUrl.replace("+", "%2B"), UTF_8);
     return connection.setting(given, "MUSTER_WITH_CREDENTIALS").orElse("").strip();
   }

@@ -1,8 +1,8 @@
 package dev.muster.cli;
 
+import dev.muster.file.TextFiles;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,7 @@ final class ConnectionOptions {
   }
 
   Optional<String> token() throws IOException {
-    return setting(tokenFile == null ? null : Files.readString(tokenFile), "MUSTER_TOKEN")
+    return setting(tokenFile == null ? null : TextFiles.read(tokenFile), "MUSTER_TOKEN")
         .map(String::strip);
   }
 

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.cli.MigrateOptions.BridgeOptions;
 import dev.muster.cli.MigrateOptions.FollowOptions;
+import dev.muster.file.TextFiles;
 import dev.muster.migration.compare.ComparisonReport;
 import dev.muster.migration.compare.ReadException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -165,7 +165,7 @@ final class Migration {
       }
     }
     if (url.contains("https://") && comparison.caFile != null) {
-      spec.put("caCertificate", Files.readString(comparison.caFile));
+      spec.put("caCertificate", TextFiles.read(comparison.caFile));
     } else if (!spec.path("url").asText().contains("https://")) {
       spec.remove("caCertificate");
     }

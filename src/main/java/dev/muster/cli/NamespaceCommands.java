@@ -2,7 +2,9 @@ package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.file.TextFiles;
 import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -86,7 +88,8 @@ record NamespaceCommands(ConnectionOptions connection, Terminal terminal) {
           String file)
       throws IOException {
     var request = new ApiRequest("PUT", "namespaces", name, "prometheus");
-    request.header("Content-Type", "application/json").body(ConfigCommands.read(file, terminal));
+    byte[] settings = TextFiles.toPlainUtf8(ConfigCommands.bytes(file, terminal));
+    request.header("Content-Type", "application/json").body(BodyPublishers.ofByteArray(settings));
     terminal.result(connection.open().json(request), "Saved the connection to Prometheus.");
   }
 }

@@ -2,9 +2,9 @@ package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.file.TextFiles;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +32,7 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
             : connection.request("PUT", "source");
     request
         .header("Content-Type", "application/json")
-        .body(BodyPublishers.ofByteArray(Files.readAllBytes(file)));
+        .body(BodyPublishers.ofString(TextFiles.read(file)));
     JsonNode result = connection.open().json(request);
     terminal.result(
         result,

@@ -1,6 +1,7 @@
 package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.file.Platform;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
@@ -8,13 +9,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
+import java.text.Normalizer;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * The files that {@code muster sync} manages in a directory. A manifest records their names, so
@@ -55,12 +58,26 @@ final class SyncDirectory {
     return reloadPending;
   }
 
-  /** Reads the managed files, and the existing files with these names. */
+  /**
+   * Reads the managed files, and the existing files with these names.
+   *
+   * <p>After {@code Site.txt} is renamed to {@code site.txt}, both names lead to the old file on
+   * macOS and Windows. That file is returned only under its old name, so the new one is written.
+   */
   Map<String, byte[]> read(Set<String> names) throws IOException {
     Map<String, byte[]> files = new TreeMap<>();
-    for (String name : Stream.concat(managed.stream(), names.stream()).toList()) {
+    Map<String, Path> obsolete = new HashMap<>();
+    for (String name : managed) {
       Path file = resolve(name);
-      if (Files.isRegularFile(file)) {
+      if (!names.contains(name) && Files.isRegularFile(file)) {
+        obsolete.put(fold(name), file);
+        files.put(name, Files.readAllBytes(file));
+      }
+    }
+    for (String name : names) {
+      Path file = resolve(name);
+      Path similar = obsolete.get(fold(name));
+      if (Files.isRegularFile(file) && (similar == null || !Files.isSameFile(similar, file))) {
         files.put(name, Files.readAllBytes(file));
       }
     }
@@ -74,6 +91,7 @@ final class SyncDirectory {
    * @return the names of the files that changed
    */
   Set<String> write(Map<String, byte[]> files) throws IOException {
+    requireDistinct(files.keySet());
     Map<String, byte[]> current = read(files.keySet());
     Set<String> changed = new TreeSet<>(current.keySet());
     changed.addAll(files.keySet());
@@ -81,8 +99,7 @@ final class SyncDirectory {
     if (!permissionsChecked) {
       for (var file : current.entrySet()) {
         Path path = resolve(file.getKey());
-        if (!changed.contains(file.getKey())
-            && !Files.getPosixFilePermissions(path).equals(permissions)) {
+        if (!changed.contains(file.getKey()) && !Platform.hasPermissions(path, permissions)) {
           replace(stage(file.getValue()), path); // Unlike chmod, this works for another's file.
         }
       }
@@ -124,6 +141,23 @@ final class SyncDirectory {
     writeManifest(false);
   }
 
+  private void requireDistinct(Set<String> names) throws IOException {
+    Map<String, String> seen = new HashMap<>();
+    for (String name : names) {
+      String other = seen.put(fold(name), name);
+      if (other != null && Platform.ignoresCase(root)) {
+        throw new CliException(
+            "'%s' and '%s' cannot both be files, because %s ignores case. Rename one of the items."
+                .formatted(other, name, root));
+      }
+    }
+  }
+
+  /** Removes the differences that a file system may ignore: case, and the encoding of accents. */
+  private static String fold(String name) {
+    return Normalizer.normalize(name, Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
+  }
+
   private static void requireNoFolderConflict(String name, Set<String> files) {
     for (String other : files) {
       if (name.startsWith(other + "/") || other.startsWith(name + "/")) {
@@ -136,6 +170,9 @@ final class SyncDirectory {
 
   /** Rejects a name that would lead outside the directory, by its text or through a link. */
   private Path resolve(String name) {
+    if (!Platform.allowsName(name)) {
+      throw new CliException("'" + name + "' is not a valid file name on this system.");
+    }
     Path file = root.resolve(name).normalize();
     if (!file.startsWith(root) || file.equals(root) || file.equals(root.resolve(MANIFEST))) {
       throw new CliException("'" + name + "' cannot be a file in " + root + ".");
@@ -157,9 +194,11 @@ final class SyncDirectory {
 
   private Path stage(byte[] content) throws IOException {
     Path temporary = Files.createTempFile(root, MANIFEST, ".tmp");
-    try {
-      Files.write(temporary, content, StandardOpenOption.DSYNC, StandardOpenOption.WRITE);
-      return Files.setPosixFilePermissions(temporary, permissions);
+    try (var out =
+        Files.newOutputStream(temporary, StandardOpenOption.DSYNC, StandardOpenOption.WRITE)) {
+      Platform.setPermissions(temporary, permissions);
+      out.write(content);
+      return temporary;
     } catch (IOException e) {
       Files.delete(temporary);
       throw e;
@@ -175,7 +214,7 @@ final class SyncDirectory {
   private void delete(Path file) throws IOException {
     try {
       for (Path each = file; !root.equals(each); each = parent(each)) {
-        Files.delete(each);
+        Files.deleteIfExists(each);
       }
     } catch (DirectoryNotEmptyException expected) {
       // The folder has other files.

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.backup.Backup;
 import dev.muster.backup.BackupFiles;
 import dev.muster.backup.BackupFormat;
+import dev.muster.file.TextFiles;
 import dev.muster.migration.zookeeper.RemoteTree;
 import dev.muster.migration.zookeeper.TreeComparison;
 import dev.muster.migration.zookeeper.ZnodeFinding;
 import dev.muster.migration.zookeeper.ZooKeeperImport;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -107,7 +107,7 @@ record ZooKeeperCommands(Terminal terminal) {
   private static List<String> credentials(@Nullable Path file) throws IOException {
     return file == null
         ? List.of()
-        : Files.readAllLines(file).stream().filter(line -> !line.isBlank()).toList();
+        : TextFiles.read(file).lines().filter(line -> !line.isBlank()).toList();
   }
 
   private static ArrayNode json(List<ZnodeFinding> findings) {

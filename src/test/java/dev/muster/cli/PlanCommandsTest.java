@@ -1,6 +1,7 @@
 package dev.muster.cli;
 
 import static io.restassured.RestAssured.given;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -172,5 +175,42 @@ class PlanCommandsTest extends CliFixture {
     assertEquals("timeout: 5\na:b: 1\n", ok("config", "get", "web.yaml").out());
     ok("promote", "--from", staging, "web.yaml", "web+zone-a.yaml");
     assertEquals("", ok("promote", "--from", staging).out());
+  }
+
+  @Test
+  void explainsADiffOfLineEndings() throws IOException {
+    file("files/web.yaml", "timeout: 6\r\n");
+    assertFalse(ok("apply", files, "--dry-run").err().contains("line endings"));
+    file("files/web.yaml", "timeout: 5\r\n");
+    file("files/web+zone-a.yaml", "\uFEFFtimeout: 1\n");
+    assertContains(
+        "mark change in 'web+zone-a.yaml' and 1 more.", ok("apply", files, "--dry-run").err());
+  }
+
+  @Test
+  void convertsUtf16UnlessItIsDeclaredOrBinary() throws IOException {
+    String declared = utf16("declared.txt", "old");
+    ok("config", "put", "declared.txt", declared, "--type", "text/plain; charset=utf-16");
+    ok("config", "put", "put.yaml", utf16("put.yaml", "tea: 茶\r\n"));
+    utf16("declared.txt", "new");
+    utf16("image.bin", "new");
+    utf16("web.yaml", "timeout: 5\n");
+    utf16("shop.properties", "tea=茶");
+    utf16(".muster.yaml", "items: {shop.properties: {owner: shop}}");
+    assertContains("2 created, 1 replaced, 0 deleted, 3 unchanged", ok("apply", files).out());
+    assertContains("6 unchanged", ok("apply", files).out());
+    assertEquals("tea: 茶\r\n", ok("config", "get", "put.yaml").out());
+    assertEquals("\uFEFFtea=茶", ok("config", "get", "shop.properties").out());
+    assertContains("n\0e\0w\0", ok("config", "get", "declared.txt").out());
+    assertContains("n\0e\0w\0", ok("config", "get", "image.bin").out());
+
+    utf16("kept.txt", "new");
+    assertContains("1 created, 0 replaced", ok("apply", files, "--invalid=keep").out());
+    assertContains("n\0e\0w\0", ok("config", "get", "kept.txt").out());
+  }
+
+  /** Writes a file as a redirection in Windows PowerShell does. */
+  private String utf16(String name, String text) throws IOException {
+    return Files.write(Path.of(files, name), ("\uFEFF" + text).getBytes(UTF_16LE)).toString();
   }
 }

@@ -3,6 +3,7 @@ package dev.muster.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.muster.file.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class SyncDirectoryTest {
@@ -40,5 +43,25 @@ class SyncDirectoryTest {
     Files.createFile(root.resolve("own.tmp"));
     open("rw-------").write(FILES);
     assertEquals(Set.of(".muster-sync", "a", "own.tmp"), Set.of(root.toFile().list()));
+  }
+
+  @Test
+  void writesAFileWhoseNameChangesOnlyInCase() throws IOException {
+    SyncDirectory files = open("r--------");
+    files.write(Map.of("A", FILES.get("a")));
+    if (!Platform.ignoresCase(root)) {
+      Files.createLink(root.resolve("a"), root.resolve("A")); // Both names lead to one file.
+    }
+    assertEquals(Set.of("A"), files.read(FILES.keySet()).keySet(), "what a rollback restores");
+    assertEquals(Set.of("A", "a"), files.write(FILES));
+    assertEquals(Set.of(".muster-sync", "a"), Set.of(root.toFile().list()));
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void keepsNamesApartWhereCaseMatters() throws IOException {
+    SyncDirectory files = open("rw-------");
+    assertEquals(Set.of("A", "a"), files.write(Map.of("A", new byte[] {2}, "a", FILES.get("a"))));
+    assertEquals(Set.of("A"), files.write(FILES));
   }
 }

@@ -1,9 +1,12 @@
 package dev.muster.config.item;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.error.MusterException;
+import dev.muster.file.TextFiles;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.Problem;
@@ -81,16 +84,36 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
     return this;
   }
 
-  /** Creates content of the declared type, inferring it from the name if it is the default. */
+  /**
+   * Creates the content of an upload. If its type is the default, the type is inferred from the
+   * name. Undeclared UTF-16 is {@linkplain #convertUtf16 converted}.
+   */
   public static Content of(String declaredType, String item, Bytes data) {
-    return new Content(
-        declaredType.equals(TYPE_DEFAULT) ? inferType(item).orElse(declaredType) : declaredType,
-        data);
+    String type =
+        declaredType.equals(TYPE_DEFAULT) ? inferType(item).orElse(declaredType) : declaredType;
+    return new Content(type, data).convertUtf16(item);
   }
 
   public static Content of(Node item) {
     return new Content(
         Configs.contentType(item), item.data(), ItemMetadata.isSecret(item.attributes()));
+  }
+
+  /**
+   * Converts UTF-16 text, which Windows PowerShell writes by default, to the UTF-8 that clients
+   * expect. Binary content and text with a declared charset keep their bytes.
+   */
+  public Content convertUtf16(String item) {
+    byte[] bytes = data.array();
+    if (!TextFiles.isUtf16(bytes)
+        || !format(item).isText()
+        || TextEncoding.isDeclared(type, bytes)) {
+      return this;
+    }
+    String text = new String(bytes, UTF_16);
+    // Spring reads a properties file as ISO-8859-1 unless it has a byte order mark.
+    boolean needsMark = format(item) == Format.PROPERTIES && !US_ASCII.newEncoder().canEncode(text);
+    return new Content(type, Bytes.utf8(needsMark ? "\uFEFF" + text : text));
   }
 
   public Content withData(Bytes otherData, boolean encrypted) {

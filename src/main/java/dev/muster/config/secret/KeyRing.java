@@ -1,9 +1,9 @@
 package dev.muster.config.secret;
 
 import dev.muster.error.ErrorCode;
+import dev.muster.file.TextFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -59,7 +59,7 @@ public final class KeyRing implements MasterKeys {
         new KeyRing(
             () -> {
               try {
-                return Files.readString(file);
+                return TextFiles.read(file);
               } catch (IOException unreadable) {
                 throw new UncheckedIOException(unreadable);
               }

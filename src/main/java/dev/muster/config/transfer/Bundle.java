@@ -4,6 +4,7 @@ import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
+import dev.muster.file.TextFiles;
 import dev.muster.format.Format;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.State;
@@ -98,7 +99,7 @@ public record Bundle(
     if (charset.equals(StandardCharsets.UTF_8)) {
       return this;
     }
-    return map(item -> lacksCharset(item) ? item.withType(typeWith(item, charset)) : item);
+    return map(item -> needs(item, charset) ? item.withType(typeWith(item, charset)) : item);
   }
 
   /**
@@ -108,7 +109,8 @@ public record Bundle(
   public Bundle withLatin1Properties() {
     return map(
         item -> {
-          if (item.content.format(item.name) != Format.PROPERTIES || !lacksCharset(item)) {
+          if (item.content.format(item.name) != Format.PROPERTIES
+              || !needs(item, StandardCharsets.ISO_8859_1)) {
             return item;
           }
           var latin1 =
@@ -117,11 +119,13 @@ public record Bundle(
         });
   }
 
-  private static boolean lacksCharset(Item item) {
+  /** Returns whether a text has no charset yet, and no byte order mark rules this one out. */
+  private static boolean needs(Item item, Charset charset) {
     Content content = item.content;
     return content.format(item.name).isText()
         && !content.type().contains(";")
-        && content.text() == null;
+        && content.text() == null
+        && (charset.name().contains("UTF-16") || !TextFiles.isUtf16(content.data().array()));
   }
 
   private static String typeWith(Item item, Charset charset) {

@@ -10,12 +10,14 @@ import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.error.MusterException;
+import dev.muster.file.TextFiles;
 import dev.muster.format.Format;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Translates a bundle into item changes, and the problems of their plan into file errors. */
@@ -57,11 +59,16 @@ public final class BundleChanges {
     return changes;
   }
 
+  /** Returns the content to store for a file. */
+  static Content content(Bundle.Item item, @Nullable Node existing) {
+    return unconverted(item, existing).convertUtf16(item.name());
+  }
+
   /**
    * Returns a file's content. If the bundle only inferred its type, an existing item keeps its own,
    * unless that says that the old bytes were invalid or does not suit the new ones.
    */
-  static Content content(Bundle.Item item, @Nullable Node existing) {
+  static Content unconverted(Bundle.Item item, @Nullable Node existing) {
     Content inferred = item.content();
     if (existing == null || !item.isTypeInferred()) {
       return inferred;
@@ -76,12 +83,23 @@ public final class BundleChanges {
     if (!Format.ofContentType(kept.type()).isText()) {
       return kept;
     }
+    if (TextFiles.isUtf16(inferred.data().array()) && !declaresUtf16(kept)) {
+      return withoutCharset(kept);
+    }
     // The file may have been converted to UTF-8, or be binary now.
     String asUtf8 = new Content(Content.TYPE_DEFAULT, inferred.data()).text();
     if (asUtf8 != null && !asUtf8.equals(kept.text())) {
-      return new Content(kept.type().split(";", 2)[0].strip(), inferred.data());
+      return withoutCharset(kept);
     }
     return kept.text() == null ? inferred : kept;
+  }
+
+  private static boolean declaresUtf16(Content content) {
+    return content.type().toLowerCase(Locale.ROOT).contains("utf-16");
+  }
+
+  private static Content withoutCharset(Content content) {
+    return new Content(content.type().split(";", 2)[0].strip(), content.data());
   }
 
   /**

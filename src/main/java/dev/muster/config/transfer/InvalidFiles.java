@@ -70,7 +70,11 @@ public final class InvalidFiles {
       skip(name, "is larger than " + Limits.NODE_DATA_BYTES_MAX + " bytes");
       return;
     }
-    Content content = BundleChanges.content(item, existing);
+    // A new UTF-16 file keeps its bytes, as the server that it comes from has served them.
+    Content content =
+        mayReplace(existing)
+            ? BundleChanges.unconverted(item, existing)
+            : BundleChanges.content(item, existing);
     // Parsing the unchanged files would be most of the work of a commit.
     boolean isStored =
         existing != null && !mayReplace(existing) && content.equals(Content.of(existing));

@@ -1,10 +1,8 @@
 package dev.muster.store.raft;
 
+import dev.muster.file.Platform;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /** A node's data directory, which holds credentials and must stay private. */
 public final class DataDirectory {
@@ -17,17 +15,6 @@ public final class DataDirectory {
 
   /** Creates a directory that only its owner can access. An existing one is left unchanged. */
   public static void create(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      Files.createDirectories(directory, ownerOnly(directory, "rwx------"));
-    }
-  }
-
-  /** Returns attributes for permissions such as {@code rw-------}, or none without POSIX. */
-  public static FileAttribute<?>[] ownerOnly(Path path, String permissions) {
-    return path.getFileSystem().supportedFileAttributeViews().contains("posix")
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-        }
-        : new FileAttribute<?>[0];
+    Platform.createPrivateDirectory(directory);
   }
 }

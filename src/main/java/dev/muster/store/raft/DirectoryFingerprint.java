@@ -1,5 +1,6 @@
 package dev.muster.store.raft;
 
+import dev.muster.file.Platform;
 import dev.muster.store.raft.log.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ record DirectoryFingerprint(String inodes, String permissions, String changeTime
   /** Returns false for a directory without a fingerprint, such as one from an earlier version. */
   static boolean isCopy(Path directory) throws IOException {
     Path file = directory.resolve(FILE);
-    if (!isSupported(directory) || !Files.exists(file)) {
+    if (!Platform.hasInodes(directory) || !Files.exists(file)) {
       return false;
     }
     List<String> lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
@@ -45,10 +46,9 @@ record DirectoryFingerprint(String inodes, String permissions, String changeTime
 
   /** Records the fingerprint of a directory whose log exists. */
   static void renew(Path directory) throws IOException {
-    if (isSupported(directory)) {
+    if (Platform.hasInodes(directory)) {
       Files.deleteIfExists(directory.resolve(FILE)); // A crash below must not look like a copy.
-      AtomicFile.write(
-          directory.resolve(ANCHOR), "", DataDirectory.ownerOnly(directory, "rw-------"));
+      AtomicFile.writePrivate(directory.resolve(ANCHOR), "");
       DirectoryFingerprint now = of(directory);
       AtomicFile.write(
           directory.resolve(FILE), String.join("\n", now.inodes, now.permissions, now.changeTime));
@@ -70,9 +70,5 @@ record DirectoryFingerprint(String inodes, String permissions, String changeTime
         inodes.toString(),
         new TreeMap<>(Files.readAttributes(anchor, "unix:uid,gid,mode")).toString(),
         Files.getAttribute(anchor, "unix:ctime").toString());
-  }
-
-  private static boolean isSupported(Path directory) {
-    return directory.getFileSystem().supportedFileAttributeViews().contains("unix");
   }
 }

@@ -1,6 +1,6 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.store.raft.log.AtomicFile;
+import dev.muster.file.Platform;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -85,7 +85,7 @@ public final class Abstention {
   public static void begin(Path directory) throws IOException {
     FileChannel.open(directory.resolve(MARKER), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
         .close();
-    AtomicFile.forceDirectory(directory);
+    Platform.syncDirectory(directory);
   }
 
   /** Returns an instance without a marker file, for tests. */
@@ -113,7 +113,7 @@ public final class Abstention {
   void end() throws IOException {
     if (directory != null) {
       Files.deleteIfExists(directory.resolve(MARKER));
-      AtomicFile.forceDirectory(directory);
+      Platform.syncDirectory(directory);
     }
     abstaining = false;
   }

@@ -3,7 +3,7 @@ package org.jgroups.protocols.raft;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.store.raft.log.AtomicFile;
+import dev.muster.file.Platform;
 import dev.muster.store.raft.log.DurableLog;
 import dev.muster.store.raft.log.SimulatedDisk;
 import dev.muster.store.raft.membership.Configuration;
@@ -81,7 +81,7 @@ final class SimulatedHost {
     DurableLog log =
         DurableLog.open(
             home.resolve("log"), RaftHarness.LOG_OPTIONS.withFsync(true).withWindowBytes(2 << 10));
-    AtomicFile.forceDirectory(home); // A real start does this when it renews the fingerprint.
+    Platform.syncDirectory(home); // A real start does this when it renews the fingerprint.
     if (promised != null) {
       assertEquals(promised, summary(log), name + " has lost a write");
     }

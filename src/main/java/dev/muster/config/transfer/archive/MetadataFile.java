@@ -5,6 +5,7 @@ import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.error.MusterException;
+import dev.muster.file.TextFiles;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.ParseStrings;
@@ -54,7 +55,8 @@ final class MetadataFile {
     Consumer<FormatException> reject =
         invalid -> invalid.problems().forEach(problem -> bundle.reject(NAME, problem.toString()));
     try {
-      MetadataFile file = new MetadataFile(Document.parse(Format.YAML, content));
+      MetadataFile file =
+          new MetadataFile(Document.parse(Format.YAML, TextFiles.toPlainUtf8(content)));
       Member items = fields(file.document.root(), List.of("items")).get("items");
       for (var item :
           (items == null ? Map.<String, Member>of() : members(items.value())).entrySet()) {

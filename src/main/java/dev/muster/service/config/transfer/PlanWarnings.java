@@ -54,6 +54,7 @@ final class PlanWarnings {
     List<String> changed = plan.changedSteps().stream().map(Step::item).toList();
     warnings.addAll(
         SourceWarnings.ofGit(plan.state(), plan.namespace(), changed, plan.isRollback()));
+    addInvisibleChangeWarning(plan, warnings);
     if (plan.isRollback()) {
       addRollbackWarnings(
           plan, new VisibleApplications(call, plan.state(), plan.namespace()), warnings);
@@ -67,6 +68,38 @@ final class PlanWarnings {
             blocker ->
                 warnings.add("The change request cannot be published yet. " + blocker.detail()));
     return warnings;
+  }
+
+  private static void addInvisibleChangeWarning(Plan plan, List<String> warnings) {
+    List<String> items =
+        plan.changedSteps().stream()
+            .filter(PlanWarnings::changesInvisibly)
+            .map(Step::item)
+            .toList();
+    if (!items.isEmpty()) {
+      warnings.add(
+          ("Only the line endings (CRLF or LF) or the byte order mark change in '%s'%s."
+                  + " To get LF in every Git checkout, add '* text=auto eol=lf' to .gitattributes.")
+              .formatted(
+                  items.get(0), items.size() == 1 ? "" : " and " + (items.size() - 1) + " more"));
+    }
+  }
+
+  /** Secrets are not compared, because the warning would confirm a guess of their content. */
+  private static boolean changesInvisibly(Step step) {
+    if (step.isSecret() || step.before() == null || step.after() == null) {
+      return false;
+    }
+    String before = Content.of(step.before()).text();
+    String after = step.after().content().text();
+    return before != null
+        && after != null
+        && !before.equals(after)
+        && visible(before).equals(visible(after));
+  }
+
+  private static String visible(String text) {
+    return text.substring(text.startsWith("\uFEFF") ? 1 : 0).replace("\r\n", "\n");
   }
 
   private static void addRollbackWarnings(

@@ -1,5 +1,6 @@
 package dev.muster.store.raft.log;
 
+import dev.muster.file.Platform;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -8,26 +9,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.util.Objects;
-import java.util.Set;
 
 /** Writes small files atomically and durably. */
 public final class AtomicFile {
   private AtomicFile() {}
 
   /** Replaces or creates the file with one line of text. */
-  public static void write(Path file, String line, FileAttribute<?>... attributes)
-      throws IOException {
-    Path staged = file.resolveSibling(file.getFileName() + ".new");
+  public static void write(Path file, String line) throws IOException {
+    Path staged = staged(file);
     try (FileChannel channel =
         FileChannel.open(
             staged,
-            Set.of(
-                StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.TRUNCATE_EXISTING),
-            attributes)) {
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.TRUNCATE_EXISTING)) {
       ByteBuffer bytes = StandardCharsets.UTF_8.encode(line + "\n");
       while (bytes.hasRemaining()) {
         channel.write(bytes);
@@ -37,14 +33,19 @@ public final class AtomicFile {
     rename(staged, file);
   }
 
-  public static void rename(Path staged, Path file) throws IOException {
-    Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    forceDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+  /** Writes a file that only this user can access. */
+  public static void writePrivate(Path file, String line) throws IOException {
+    Files.deleteIfExists(staged(file));
+    Platform.createPrivateFile(staged(file));
+    write(file, line);
   }
 
-  public static void forceDirectory(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+  public static void rename(Path staged, Path file) throws IOException {
+    Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    Platform.syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+  }
+
+  private static Path staged(Path file) {
+    return file.resolveSibling(file.getFileName() + ".new");
   }
 }

@@ -1,14 +1,13 @@
 package dev.muster.store.raft.log;
 
+import dev.muster.file.Platform;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -119,8 +118,8 @@ final class LogDirectory {
     long start = System.nanoTime();
     try {
       while (true) {
-        try (FileChannel directory = FileChannel.open(path, StandardOpenOption.READ)) {
-          directory.force(true);
+        try {
+          Platform.syncDirectory(path);
           onSynced(start);
           return;
         } catch (ClosedByInterruptException e) {

@@ -1,5 +1,6 @@
 package dev.muster.store.raft.tls;
 
+import dev.muster.file.TextFiles;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,7 +105,7 @@ public final class ReloadingCredentials {
       if (Files.size(file) > FILE_BYTES_MAX) {
         throw new IOException(file + ", which has more than " + FILE_BYTES_MAX + " bytes");
       }
-      contents.add(Buffer.buffer(Files.readAllBytes(file)));
+      contents.add(Buffer.buffer(TextFiles.toPlainUtf8(Files.readAllBytes(file))));
     }
     return contents;
   }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -49,7 +50,7 @@ final class LocalServer implements AutoCloseable {
       directory = Files.createTempDirectory("muster-local-");
       Path log = directory.resolve("server.log");
       process =
-          processFor(settings.server())
+          processFor(withExtension(settings.server()))
               .directory(directory.toFile())
               .redirectErrorStream(true)
               .redirectOutput(log.toFile())
@@ -64,6 +65,12 @@ final class LocalServer implements AutoCloseable {
           "Cannot start a local Muster server: " + e.getMessage(),
           "Put the muster command on the PATH, or set muster.local.server to its path.");
     }
+  }
+
+  /** On Windows, the command is {@code muster.cmd}, but Java only tries the extension .exe. */
+  private static String withExtension(String server) {
+    boolean isWindows = File.separatorChar == '\\';
+    return isWindows && !new File(server).getName().contains(".") ? server + ".cmd" : server;
   }
 
   private static ProcessBuilder processFor(String server) {
@@ -142,8 +149,12 @@ final class LocalServer implements AutoCloseable {
 
   private static void stop(@Nullable Process process, @Nullable Path directory) {
     if (process != null) {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      List<ProcessHandle> descendants = process.descendants().toList();
+      descendants.forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly().onExit().join();
+      // On Windows, the server is a child of the script, and its open files cannot be deleted.
+      descendants.forEach(
+          each -> each.onExit().completeOnTimeout(each, 5, TimeUnit.SECONDS).join());
     }
     FileSystemUtils.deleteRecursively(directory == null ? null : directory.toFile());
   }

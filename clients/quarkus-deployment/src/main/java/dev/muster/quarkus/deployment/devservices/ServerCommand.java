@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.ArchiveEntry;
+import org.apache.commons.compress.archivers.ArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 
 /** Finds the command that runs an installed server. */
 final class ServerCommand {
@@ -24,7 +26,7 @@ final class ServerCommand {
    */
   static List<String> of(Path server, Path scratch) throws IOException {
     Path home = server;
-    if (Files.isRegularFile(server) && server.toString().endsWith(".tar.gz")) {
+    if (Files.isRegularFile(server) && server.toString().matches(".*\\.(tar\\.gz|zip)")) {
       home = scratch;
       unpackLibraries(server, home);
     }
@@ -53,12 +55,15 @@ final class ServerCommand {
   /** Unpacks muster-VERSION/lib. */
   private static void unpackLibraries(Path archive, Path home) throws IOException {
     try (var file = new BufferedInputStream(Files.newInputStream(archive));
-        var tar = new TarArchiveInputStream(new GZIPInputStream(file, 1 << 16))) {
-      for (TarArchiveEntry entry; (entry = tar.getNextEntry()) != null; ) {
+        ArchiveInputStream<?> entries =
+            archive.toString().endsWith(".zip")
+                ? new ZipArchiveInputStream(file)
+                : new TarArchiveInputStream(new GZIPInputStream(file, 1 << 16))) {
+      for (ArchiveEntry entry; (entry = entries.getNextEntry()) != null; ) {
         Path target = home.resolve(entry.getName().replaceFirst("^[^/]*/", "")).normalize();
-        if (entry.isFile() && target.startsWith(home.resolve("lib"))) {
+        if (!entry.isDirectory() && target.startsWith(home.resolve("lib"))) {
           Files.createDirectories(target.getParent());
-          Files.copy(tar, target);
+          Files.copy(entries, target);
         }
       }
     } catch (IOException e) {

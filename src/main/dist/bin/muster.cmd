@@ -1,0 +1,24 @@
+@echo off
+rem Runs the Muster server or a command. JAVA_HOME selects the JVM, and JAVA_OPTS adds options to it.
+setlocal DisableDelayedExpansion
+
+set "_java="
+for %%j in (java.exe) do set "_java=%%~$PATH:j"
+if defined JAVA_HOME set "_java=%JAVA_HOME%\bin\java.exe"
+if not exist "%_java%" goto missing
+
+set "_jar=%~dp0..\lib\quarkus-run.jar"
+if defined SERVER_JAR set "_jar=%SERVER_JAR%"
+
+rem Without jdk.console, Java 22 to 24 report a console even if the output is redirected.
+set _options=-XX:TieredStopAtLevel=1 -Djdk.console=java.base
+if "%~1"=="server" set _options="@%~dp0..\jvm\options"
+set "_help="
+if "%~1"=="" set _help=--help
+
+"%_java%" %_options% %JAVA_OPTS% -jar "%_jar%" %_help% %*
+exit /b %ERRORLEVEL%
+
+:missing
+echo Muster needs Java 17 or newer, but java.exe was not found. Install a JRE or set JAVA_HOME. 1>&2
+exit /b 1
