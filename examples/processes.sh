@@ -59,7 +59,7 @@ stop() {
   for pid in $(jobs -rp); do
     [ "$pid" = "${pids[0]}" ] || services+=("$pid")
   done
-  kill "${services[@]}" 2>/dev/null && wait "${services[@]}" || true
+  [ ${#services[@]} -gt 0 ] && kill "${services[@]}" 2>/dev/null && wait "${services[@]}" || true
   kill "${pids[0]}" 2>/dev/null || true
   wait
   rm -f "$run"/*.pid

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -54,7 +55,9 @@ class ImagesTest {
     assertTrue(versions.iterator().next() >= needed, versions + " is older than " + needed);
   }
 
-  /** Checks only checked-in sources; {@code ImageIT} covers the files that the build produces. */
+  /**
+   * Checks only checked-in sources; the stage "images" covers the files that the build produces.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
   void copySourcesExist(String file) throws IOException {
@@ -83,41 +86,19 @@ class ImagesTest {
         sources::toString);
   }
 
-  /** CI must use the same options, so that a misspelled one is noticed. */
-  @ParameterizedTest
-  @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
-  void ciRunsTheSameBuildCommand(String file) throws IOException {
-    String script = file.endsWith("native") ? ".ci/native-build" : "verify";
-    List<String> ciLines = Files.readAllLines(Path.of(script));
+  /** No test builds this stage, so a misspelled option would go unnoticed. */
+  @Test
+  void nativeBuildUsesTheOptionsOfTheTestedBuild() throws IOException {
+    List<String> ciLines = Files.readAllLines(Path.of(".ci/native-build"));
     List<String> builds =
-        Dockerfile.of(file).stage("build").all("RUN").stream()
+        Dockerfile.of("Dockerfile.native").stage("build").all("RUN").stream()
             .filter(command -> command.startsWith("./mvnw "))
             .toList();
     assertEquals(1, builds.size(), builds::toString);
     List<String> words = List.of(builds.get(0).split(" "));
     assertTrue(
         ciLines.stream().anyMatch(line -> List.of(line.strip().split(" ")).containsAll(words)),
-        () -> "not in " + script + ": " + words);
-  }
-
-  /** {@code ImageIT} covers the files that the JVM image's script uses. */
-  @ParameterizedTest
-  @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
-  void entryPointIsCopiedToThePath(String file) throws IOException {
-    Stage image = Dockerfile.of(file).image();
-    List<String> files =
-        image.copies().stream()
-            .map(
-                copy ->
-                    copy.target().equals("./")
-                        ? Path.of(image.only("WORKDIR"))
-                            .resolve(Path.of(copy.source()).getFileName())
-                            .toString()
-                        : copy.target())
-            .toList();
-    Path program = Path.of(image.entryPoint().get(0));
-    assertTrue(files.contains(program.toString()), () -> program + " is none of " + files);
-    assertTrue(image.environment().get("PATH").startsWith(program.getParent() + ":"));
+        () -> "not in .ci/native-build: " + words);
   }
 
   @ParameterizedTest

@@ -33,6 +33,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +61,7 @@ class ConsulDiscoveryTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.MAC, disabledReason = "127.0.0.2 is not a local address")
   void keepsEqualIdsFromTwoHostsApart() throws IOException {
     put(REGISTER, WEB);
     putFromSecondHost(REGISTER, WEB);
@@ -233,6 +236,7 @@ class ConsulDiscoveryTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.MAC, disabledReason = "127.0.0.2 is not a local address")
   void runsHttpTcpAndGrpcChecks() throws IOException {
     var health = new HealthStatusManager();
     Server grpc =
