@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -72,12 +73,20 @@ class TutorialIT {
     }
   }
 
+  /** Unlike {@link Process#destroyForcibly}, this leaves the output readable. */
+  private static void kill(Process shell) {
+    shell.descendants().forEach(ProcessHandle::destroyForcibly);
+    shell.toHandle().destroyForcibly();
+  }
+
   private static void run(String setUp, Step step) throws Exception {
     Process shell =
-        new ProcessBuilder("timeout", "300", SHELL, "-ec", setUp + "\n" + step.command())
+        new ProcessBuilder(SHELL, "-ec", setUp + "\n" + step.command())
             .directory(Shop.ROOT.toFile())
             .redirectErrorStream(true)
             .start();
+    var unused =
+        shell.onExit().completeOnTimeout(shell, 5, TimeUnit.MINUTES).thenAccept(TutorialIT::kill);
     String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
     String transcript = "$ " + step.command() + "\n" + output;
     System.out.print(transcript);
