@@ -71,6 +71,11 @@ final class JavaClientTransport implements Timer {
       }
 
       @Override
+      protected boolean isServerError(Response response) {
+        return response.status() >= 500;
+      }
+
+      @Override
       protected boolean closesConnection(Response response) {
         return response.closesConnection();
       }

@@ -200,6 +200,11 @@ final class CallExecutor {
     }
 
     @Override
+    protected boolean isServerError(ApiResponse response) {
+      return response.status() >= 500;
+    }
+
+    @Override
     protected boolean closesConnection(ApiResponse response) {
       return response.closesConnection();
     }

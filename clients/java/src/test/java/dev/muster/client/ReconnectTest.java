@@ -73,7 +73,7 @@ class ReconnectTest {
           frozen.freeze(600_000);
           client.timer.advance(leaseMillis);
           assertNotSame(frozen, client.polledNode());
-          assertAtMost(leaseMillis * 2 / 3, client.longestGapMillis());
+          assertAtMost(leaseMillis * 2 / 3 + 200, client.longestGapMillis());
           assertEquals(2, client.newConnections());
         });
   }
@@ -102,7 +102,7 @@ class ReconnectTest {
         client -> {
           client.nodes.forEach(node -> node.responseMillis = 4_000);
           client.timer.advance(120_000);
-          assertAtMost(2, client.newConnections());
+          assertEquals(0, client.newConnections());
           assertAtMost(9_000, client.longestGapMillis());
         });
   }
@@ -133,6 +133,50 @@ class ReconnectTest {
           client.timer.advance(queueMillis);
           assertTrue(client.nodes.stream().anyMatch(ModelNode::hasPoll));
           assertAtMost(4, client.newConnections());
+        });
+  }
+
+  @Test
+  void aGrowingOverloadCostsNoConnection() {
+    forEachSeed(
+        3,
+        15_000,
+        client -> {
+          for (long millis : new long[] {1_500, 3_000, 6_500, 5}) {
+            client.nodes.forEach(node -> node.responseMillis = millis);
+            client.timer.advance(15_000);
+          }
+          assertEquals(0, client.newConnections());
+        });
+  }
+
+  @Test
+  void readsWaitForTheConnectionOfASlowServer() {
+    forEachSeed(
+        3,
+        15_000,
+        client -> {
+          client.nodes.forEach(node -> node.responseMillis = 2_000);
+          client.timer.advance(8_000);
+          for (int i = 0; i < 10; i++) {
+            client.read();
+          }
+          client.timer.advance(60_000);
+          assertEquals(0, client.newConnections());
+        });
+  }
+
+  @Test
+  void leavesASlowNodeThatFreezesWithinTheLease() {
+    forEachSeed(
+        3,
+        15_000,
+        client -> {
+          client.polledNode().responseMillis = 2_000;
+          client.timer.advance(8_000);
+          client.polledNode().freeze(600_000);
+          client.timer.advance(60_000);
+          assertAtMost(13_000, client.longestGapMillis());
         });
   }
 

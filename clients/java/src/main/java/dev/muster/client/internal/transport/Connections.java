@@ -35,6 +35,12 @@ public final class Connections {
   /** The connect timeouts until the second and the third attempt at a client's only URL. */
   private static final List<Integer> REPEAT_FACTORS = List.of(3, 12);
 
+  /** The connect timeouts until a further server is tried, once most servers have an attempt. */
+  private static final int MAJORITY_FACTOR = 10;
+
+  /** How long a request keeps its TLS connection after its call has given up. */
+  private static final long LINGER_MILLIS = 30_000;
+
   private static final long NEVER = Long.MAX_VALUE;
 
   /** Opens TLS connections. */
@@ -42,11 +48,17 @@ public final class Connections {
   public interface Dialer {
     /** Adds an idle connection to one of the server's pools. Cancelling the future aborts it. */
     CompletableFuture<?> connect(URI server, boolean isForPolls);
+
+    /** Returns the URL of the address that the server's requests now go to. */
+    default URI address(URI server) {
+      return server;
+    }
   }
 
   private final Map<URI, Server> servers = new LinkedHashMap<>();
   private final ServerSelector selector;
   private final RetryGate gate;
+  private final Latency latency;
   private final Dialer dialer;
   private final Timer timer;
   private final long connectTimeoutMillis;
@@ -71,6 +83,7 @@ public final class Connections {
     uris.forEach(uri -> servers.put(uri, new Server(uri)));
     this.selector = new ServerSelector(uris, timer, random);
     this.gate = new RetryGate(timer, random);
+    this.latency = new Latency(timer);
     this.dialer = dialer;
     this.timer = timer;
     this.connectTimeoutMillis = connectTimeoutMillis;
@@ -126,8 +139,13 @@ public final class Connections {
   CompletableFuture<Slot> acquire(
       List<URI> order, Call call, long patienceMillis, long timeoutMillis) {
     Waiter waiter = new Waiter(order, call, patienceMillis, timeoutMillis);
-    update(() -> waiters.add(call.category() == Call.Category.LEASE ? 0 : waiters.size(), waiter));
+    update(() -> waiters.add(waiter.isHeartbeat() ? 0 : waiters.size(), waiter));
     return waiter.result;
+  }
+
+  /** Returns whether the server seems to be merely slow. */
+  synchronized boolean isBusy(URI uri) {
+    return latency.isSlow() && server(uri).isConnected();
   }
 
   long connectTimeoutMillis() {
@@ -165,6 +183,22 @@ public final class Connections {
     losers.forEach(Server::abandonAttempts);
   }
 
+  /**
+   * Returns when another server may get an attempt. If the cluster works, one of a majority will
+   * respond, so further attempts are likely only to add to its load.
+   */
+  private long nextServerMillis(long now) {
+    List<Pool> trying =
+        servers.values().stream()
+            .map(server -> server.requests)
+            .filter(pool -> pool.attempts() > 0)
+            .toList();
+    return trying.size() <= servers.size() / 2
+        ? now
+        : trying.stream().mapToLong(Pool::attemptedMillis).max().orElse(now)
+            + MAJORITY_FACTOR * connectTimeoutMillis;
+  }
+
   private final class Server {
     final URI uri;
     final Pool requests = new Pool();
@@ -176,7 +210,10 @@ public final class Connections {
     /** Whether its last response closed the connection, as those of a stopping node do. */
     boolean isClosing;
 
+    private URI address;
+
     Server(URI uri) {
+      this.address = uri;
       this.uri = uri;
     }
 
@@ -207,6 +244,7 @@ public final class Connections {
         return;
       }
       if (failure == null) {
+        checkAddress();
         pool.onConnected(startMillis, timer.nowMillis());
         effects.add(pool.abandonAttempts());
         markUp();
@@ -230,6 +268,15 @@ public final class Connections {
       selector.avoid(uri);
     }
 
+    /** Forgets the connections to an address that is no longer in use. */
+    void checkAddress() {
+      URI current = dialer.address(uri);
+      if (!current.equals(address)) {
+        address = current;
+        forgetIdle();
+      }
+    }
+
     void forgetIdle() {
       requests.forgetIdle();
       polls.forgetIdle();
@@ -246,10 +293,19 @@ public final class Connections {
     /** Completes if the request should be given up. */
     final CompletableFuture<@Nullable Void> aborted = new CompletableFuture<>();
 
+    /** Extends the timeout of a long poll while responses are slow. */
+    final long graceMillis;
+
+    final long lingerMillis;
+    private final long sinceMillis = timer.nowMillis();
     private final Server server;
     private final Call call;
+    private boolean isOverdue;
 
     private Slot(Server server, Call call) {
+      boolean waits = call.waitSeconds() > 0;
+      this.graceMillis = waits ? Math.min(latency.toleranceMillis(), LINGER_MILLIS) : 0;
+      this.lingerMillis = !waits && HttpTransport.usesTls(server.uri) ? LINGER_MILLIS : 0;
       this.server = server;
       this.call = call;
     }
@@ -258,14 +314,28 @@ public final class Connections {
       return server.uri;
     }
 
+    /** Leaves a server that has suddenly fallen silent. The request stays in flight. */
+    void markOverdue() {
+      update(
+          () -> {
+            if (slots.contains(this) && !isOverdue && !latency.isSlow()) {
+              isOverdue = true;
+              server.markDown();
+            }
+          });
+    }
+
     void onUnused() {
       release(this::keepConnection);
     }
 
-    void onResponse(boolean closesConnection) {
+    void onResponse(boolean closesConnection, boolean isServerError) {
       release(
           () -> {
             server.markUp();
+            if (lingerMillis > 0 && !isServerError) {
+              latency.record(timer.nowMillis() - sinceMillis);
+            }
             hasSeenKeepAlive |= !closesConnection;
             boolean wasClosing = server.isClosing;
             server.isClosing = closesConnection && hasSeenKeepAlive;
@@ -277,11 +347,17 @@ public final class Connections {
             } else {
               keepConnection();
             }
-            // A poll at a frozen server would otherwise last for its whole wait.
-            slots.stream()
-                .filter(slot -> slot.server.isDown && slot.call.category() == Call.Category.POLL)
-                .forEach(Slot::abort);
+            if (!latency.isSlow()) {
+              slots.forEach(Slot::leaveSilentServer);
+            }
           });
+    }
+
+    /** A poll at a frozen server would otherwise last for its whole wait. */
+    private void leaveSilentServer() {
+      if (server.isDown && call.category() == Call.Category.POLL) {
+        abort();
+      }
     }
 
     void onFailure(Throwable failure) {
@@ -289,7 +365,8 @@ public final class Connections {
           () -> {
             if (HttpTransport.isBroken(failure)) {
               server.forgetIdle();
-            } else if (failure instanceof HttpTimeoutException || HttpTransport.isUnsent(failure)) {
+            } else if ((failure instanceof HttpTimeoutException && !isOverdue)
+                || HttpTransport.isUnsent(failure)) {
               server.markDown();
             }
           });
@@ -309,6 +386,7 @@ public final class Connections {
             slots.remove(this);
             server.poolFor(call).release();
             change.run();
+            server.checkAddress();
           });
     }
   }
@@ -365,16 +443,21 @@ public final class Connections {
       Pool pool = server.isConnected() ? server.poolFor(call) : server.requests;
       boolean isBusy = pool == server.requests && server.isConnected();
       if (pool.attempts() == 0) {
-        long growthMillis = isBusy ? pool.growthMillis(sinceMillis, patienceMillis) : now;
-        if (growthMillis > now) {
-          return growthMillis;
+        boolean isSlow = isBusy && (latency.isSlow() || pool.isStalled(now));
+        long dueMillis =
+            isSlow
+                ? slowMillis(pool)
+                : isBusy ? pool.growthMillis(sinceMillis, patienceMillis) : nextServerMillis(now);
+        if (dueMillis > now || (isSlow && order.size() > 1)) {
+          return dueMillis;
         }
         server.connect(pool);
       }
       if (pool == server.polls && call.category() == Call.Category.POLL) {
         return NEVER; // Short polls stand in for it until then.
       }
-      long stepMillis = Math.min(connectTimeoutMillis, patienceMillis);
+      long stepMillis =
+          Math.min(Math.max(connectTimeoutMillis, latency.toleranceMillis()), patienceMillis);
       if (servers.size() > 1) {
         return Math.max(
             pool.attemptedMillis() + stepMillis, isBusy ? sinceMillis + patienceMillis : now);
@@ -386,15 +469,31 @@ public final class Connections {
       return repeatMillis(pool, stepMillis);
     }
 
-    private static long repeatMillis(Pool pool, long stepMillis) {
-      return pool.attempts() > REPEAT_FACTORS.size()
-          ? NEVER
-          : pool.attemptedMillis() + stepMillis * REPEAT_FACTORS.get(pool.attempts() - 1);
+    /** Returns until when to wait behind a slow request. In an overload, only a lease ends that. */
+    private long slowMillis(Pool pool) {
+      if (!latency.isSlow()) {
+        return pool.impatientMillis(sinceMillis, patienceMillis);
+      }
+      // A heartbeat's patience is at most a sixth of its lease, so this is half of the lease.
+      return isHeartbeat() ? pool.takenMillis() + 3 * patienceMillis : NEVER;
+    }
+
+    private long repeatMillis(Pool pool, long stepMillis) {
+      if (pool.attempts() > REPEAT_FACTORS.size()) {
+        return NEVER;
+      }
+      long delayMillis = stepMillis * REPEAT_FACTORS.get(pool.attempts() - 1);
+      return pool.attemptedMillis()
+          + (isHeartbeat() ? Math.min(delayMillis, patienceMillis) : delayMillis);
+    }
+
+    boolean isHeartbeat() {
+      return call.category() == Call.Category.LEASE;
     }
 
     private void take(Server server) {
       Slot slot = new Slot(server, call);
-      server.poolFor(call).take();
+      server.poolFor(call).take(timer.nowMillis());
       slots.add(slot);
       effects.add(
           () -> {

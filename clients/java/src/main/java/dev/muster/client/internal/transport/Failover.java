@@ -5,6 +5,7 @@ import dev.muster.client.internal.concurrent.SerialExecutor;
 import dev.muster.client.internal.concurrent.Timer;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpTimeoutException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class Failover<R> {
   public static final long LEASE_TRY_MILLIS_MIN = 500;
+
+  /**
+   * A heartbeat with this timeout leaves as much of its lease again for moving to another server.
+   */
+  private static final long AMPLE_LEASE_MILLIS = 5_000;
 
   private final SerialExecutor steps = new SerialExecutor();
   private final Set<URI> tried = new HashSet<>();
@@ -65,6 +71,11 @@ public abstract class Failover<R> {
   protected abstract CompletableFuture<R> send(URI server, Call sent, long timeoutMillis);
 
   protected abstract boolean closesConnection(R response);
+
+  /** Returns whether the server could not do its work, as without a leader. */
+  protected boolean isServerError(R response) {
+    return false;
+  }
 
   /** Handles a response. The next server follows unless this completes the result. */
   protected abstract void onResponse(URI server, R response);
@@ -149,23 +160,35 @@ public abstract class Failover<R> {
     tried.add(slot.server());
     awaited = outcome;
     inFlight++;
-    long left = leftMillis.getAsLong();
-    long limitMillis = Math.min(requestTimeoutMillis + call.waitSeconds() * 1_000L, timeoutMillis);
-    if (left < limitMillis) {
-      unlessDone(outcome, left, () -> outcome.completeExceptionally(HttpTransport.timeout(left)));
-    }
-    if (call.category() == Call.Category.LEASE && hasAlternative) {
+    long limitMillis =
+        Math.min(
+            requestTimeoutMillis + call.waitSeconds() * 1_000L + slot.graceMillis, timeoutMillis);
+    long dueMillis = Math.min(leftMillis.getAsLong(), limitMillis);
+    boolean lingers = slot.lingerMillis > 0;
+    Timer.Task overdue = lingers ? timer.after(limitMillis, slot::markOverdue) : () -> {};
+    if (lingers || dueMillis < limitMillis) {
       unlessDone(
           outcome,
-          Math.max(Math.min(left, limitMillis) / 2, LEASE_TRY_MILLIS_MIN),
+          dueMillis,
+          () -> outcome.completeExceptionally(HttpTransport.timeout(dueMillis)));
+    }
+    boolean canWait = lingers && timeoutMillis >= AMPLE_LEASE_MILLIS;
+    if (call.category() == Call.Category.LEASE && hasAlternative && !canWait) {
+      unlessDone(
+          outcome,
+          Math.max(dueMillis / 2, LEASE_TRY_MILLIS_MIN),
           () -> step(() -> stopAwaiting(outcome)));
     }
-    CompletableFuture<R> request = send(slot.server(), call, limitMillis);
+    CompletableFuture<R> request = send(slot.server(), call, limitMillis + slot.lingerMillis);
     var unused =
         request.whenComplete(
             (response, failure) -> {
+              overdue.cancel();
               if (failure == null) {
-                slot.onResponse(closesConnection(response));
+                if (outcome.isDone() && isServerError(response)) {
+                  connections.selector().avoid(slot.server()); // It is not merely slow.
+                }
+                slot.onResponse(closesConnection(response), isServerError(response));
                 outcome.complete(response);
               } else {
                 slot.onFailure(Failures.unwrap(failure));
@@ -200,6 +223,11 @@ public abstract class Failover<R> {
       retriedBrokenConnection = true;
       tried.remove(server);
     } else {
+      if (failure instanceof HttpTimeoutException
+          && call.category() != Call.Category.LEASE
+          && connections.isBusy(server)) {
+        tried.addAll(connections.selector().order(call.category())); // Moving would add load.
+      }
       onFailure(List.of(server), failure);
     }
   }

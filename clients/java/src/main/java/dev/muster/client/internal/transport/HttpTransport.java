@@ -35,6 +35,7 @@ public final class HttpTransport implements Connections.Dialer {
   private final String labels;
   private final @Nullable Supplier<String> token;
   private volatile Interceptor interceptor = Interceptor.NONE;
+  private volatile boolean hasSeenKeepAlive;
 
   /**
    * Creates the transport.
@@ -76,6 +77,11 @@ public final class HttpTransport implements Connections.Dialer {
                 connectTimeoutMillis,
                 Math.max(connectTimeoutMillis, Connections.ATTEMPT_MILLIS_MAX));
     return cancelling(race, race.thenAccept(url -> addresses.prefer(server, url)));
+  }
+
+  @Override
+  public URI address(URI server) {
+    return addresses.preferred(server);
   }
 
   private CompletableFuture<ApiResponse> probe(URI server, URI url, boolean isForPolls) {
@@ -209,7 +215,9 @@ public final class HttpTransport implements Connections.Dialer {
               (response, failure) ->
                   proceed(
                       () -> {
-                        if (response == null || !isFromWorkingNode(response)) {
+                        if (response == null
+                            || isStopping(response)
+                            || !isFromWorkingNode(response)) {
                           addresses.prefer(server, alternative);
                         }
                         if (response != null) {
@@ -264,6 +272,15 @@ public final class HttpTransport implements Connections.Dialer {
         ? CompletableFuture.failedFuture(
             new ConnectException("a proxy at " + url + " responded with " + response.status()))
         : CompletableFuture.completedFuture(response);
+  }
+
+  /** A proxy that has closed every connection so far does not count as stopping. */
+  private boolean isStopping(ApiResponse response) {
+    if (response.closesConnection()) {
+      return hasSeenKeepAlive;
+    }
+    hasSeenKeepAlive = true;
+    return false;
   }
 
   private static boolean isFromWorkingNode(ApiResponse response) {

@@ -15,6 +15,7 @@ final class Pool {
   private final List<CompletableFuture<?>> attempts = new ArrayList<>();
   private int idle;
   private int busy;
+  private long takenMillis;
   private long usedMillis;
   private long attemptedMillis;
   private long connectedMillis;
@@ -28,7 +29,18 @@ final class Pool {
     return busy > 0;
   }
 
-  void take() {
+  /** Returns whether no request has started for so long that those in flight are slow. */
+  boolean isStalled(long nowMillis) {
+    return nowMillis - takenMillis >= Latency.SLOW_MILLIS;
+  }
+
+  /** Returns when the latest request began. */
+  long takenMillis() {
+    return takenMillis;
+  }
+
+  void take(long nowMillis) {
+    takenMillis = nowMillis;
     idle = Math.max(0, idle - 1);
     busy++;
   }
@@ -85,7 +97,11 @@ final class Pool {
    */
   long growthMillis(long waitingSinceMillis, long patienceMillis) {
     return Math.min(
-        connectedMillis + handshakeMillis,
-        Math.max(connectedMillis, waitingSinceMillis) + patienceMillis);
+        connectedMillis + handshakeMillis, impatientMillis(waitingSinceMillis, patienceMillis));
+  }
+
+  /** Returns when a request has waited long enough for a busy connection. */
+  long impatientMillis(long waitingSinceMillis, long patienceMillis) {
+    return Math.max(connectedMillis, waitingSinceMillis) + patienceMillis;
   }
 }

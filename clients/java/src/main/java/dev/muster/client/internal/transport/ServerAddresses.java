@@ -35,7 +35,7 @@ final class ServerAddresses {
     }
     List<URI> urls = new ArrayList<>(List.of(server));
     addresses.stream().skip(1).forEach(address -> urls.add(withAddress(server, address)));
-    int first = Math.max(0, urls.indexOf(preferred.getOrDefault(server, server)));
+    int first = Math.max(0, urls.indexOf(preferred(server)));
     Map<String, URI> ordered = new LinkedHashMap<>();
     for (int i = 0; i < urls.size(); i++) {
       int index = (first + i) % urls.size();
@@ -58,6 +58,10 @@ final class ServerAddresses {
     } catch (UnknownHostException e) {
       return List.of(); // The request fails for the same reason.
     }
+  }
+
+  URI preferred(URI server) {
+    return preferred.getOrDefault(server, server);
   }
 
   /** Puts one of the server's URLs first, for as long as the name has that address. */
