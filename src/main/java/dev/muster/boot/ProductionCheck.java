@@ -6,7 +6,7 @@ import dev.muster.certificate.Validity;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.SecretException;
 import dev.muster.service.problem.ProblemKind;
-import dev.muster.store.leader.HeartbeatRelay;
+import dev.muster.store.leader.Heartbeats;
 import dev.muster.store.replicated.peer.ClusterNodes;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.ext.web.Router;
@@ -40,7 +40,7 @@ class ProductionCheck {
   private final HttpsTls https;
   private final MasterKeys masterKeys;
   private final ScheduledBackups backups;
-  private final HeartbeatRelay heartbeats;
+  private final Heartbeats heartbeats;
   private volatile @Nullable Long scrapedNanos;
 
   ProductionCheck(
@@ -50,14 +50,14 @@ class ProductionCheck {
       HttpsTls https,
       MasterKeys masterKeys,
       ScheduledBackups backups,
-      StoreProducer.ClusterNode node) {
+      Heartbeats heartbeats) {
     this.config = config;
     this.muster = muster;
     this.authentication = authentication;
     this.https = https;
     this.masterKeys = masterKeys;
     this.backups = backups;
-    this.heartbeats = node.heartbeats;
+    this.heartbeats = heartbeats;
   }
 
   void recordScrapes(@Observes Router router) {

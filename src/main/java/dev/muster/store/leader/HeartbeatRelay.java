@@ -135,7 +135,7 @@ public final class HeartbeatRelay implements Heartbeats {
     enqueue(List.of(new Renewal(OVERLOADED, clockMillis.getAsLong(), new CompletableFuture<>())));
   }
 
-  /** Returns whether this node's last report of an overload is still in effect. */
+  @Override
   public boolean isOverloaded() {
     return clockMillis.getAsLong() < overloadedUntilMillis;
   }

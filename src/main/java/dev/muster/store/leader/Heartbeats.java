@@ -19,4 +19,9 @@ public interface Heartbeats {
 
   /** Returns the time until the session expires, if this node is the leader and tracks it. */
   OptionalLong millisLeft(long sessionId);
+
+  /** Returns whether this node's last report of an overload is still in effect. */
+  default boolean isOverloaded() {
+    return false;
+  }
 }
