@@ -88,7 +88,9 @@ stop_server() {
 # Publishes an item with the caller's "muster" function, and registers an instance.
 publish_and_register() {
   prints '' request -X PUT "$shop"
-  prints 'web.yaml created' muster -n shop config put web.yaml - <<<'pool: 8'
+  # Wine cannot poll a Unix pipe, so the input is a file.
+  echo 'pool: 8' >web.yaml
+  prints 'web.yaml created' muster -n shop config put web.yaml - <web.yaml
   prints '' request -X PUT "$shop/services/web/instances/web-1" --json '{"address": "127.0.0.1", "port": 80, "ttlSeconds": 600}'
 }
 
