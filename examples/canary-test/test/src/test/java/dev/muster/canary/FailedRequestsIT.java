@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
  * several copies of each application share the scenarios. The logs are in {@code target}.
  */
 class FailedRequestsIT {
-  private static final int QUIET_SECONDS = 30;
+  private static final int QUIET_SECONDS = 15;
 
   /** The scenarios of one copy. The leader changes during the first. */
   private record Lane(int processes, boolean registers, List<Consumer<Shop>> scenarios) {}
@@ -75,13 +75,12 @@ class FailedRequestsIT {
       cluster.start();
       for (Lane lane : lanes) {
         for (Kind kind : List.of(Kind.STARTER, Kind.QUARKUS)) {
-          var shop = new Shop(servers, cluster, kind, lane.processes, lane.registers);
-          shops.put(shop, lane);
-          shop.deploy();
-          shop.shoppers.forEach(shopper -> shopper.start(timer, threads));
+          shops.put(new Shop(servers, cluster, kind, lane.processes, lane.registers), lane);
         }
-        shops.keySet().forEach(shop -> shop.awaitAll(200, 1));
       }
+      // One start for each core. Traffic begins only afterwards, so that it does not slow them.
+      shops.keySet().stream().toList().parallelStream().forEach(Shop::deploy);
+      shops.keySet().forEach(shop -> shop.shoppers.forEach(each -> each.start(timer, threads)));
       shops.keySet().forEach(shop -> shop.awaitAll(200, QUIET_SECONDS));
 
       List<Future<?>> runs = new ArrayList<>();

@@ -36,6 +36,17 @@ final class Servers implements AutoCloseable {
   /** Stays below the ephemeral range, where another socket could take a port before its use. */
   private static final AtomicInteger NEXT_PORT = new AtomicInteger(15_000);
 
+  /** Many short-lived JVMs share the cores, so they compile, collect and verify little. */
+  private static final List<String> JVM_OPTIONS =
+      List.of(
+          "-Xmx256m",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:+UseSerialGC",
+          "-XX:MetaspaceSize=256m",
+          "-XX:-UsePerfData",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote");
+
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -140,8 +151,13 @@ final class Servers implements AutoCloseable {
 
   static List<String> javaCommand(String jar, List<String> properties) {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    List<String> command =
-        new ArrayList<>(List.of(java, "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    List<String> command = new ArrayList<>(List.of(java));
+    command.addAll(JVM_OPTIONS);
+    if (jar.equals(MUSTER_JAR)) {
+      // The JVM ignores a startup cache that is missing or does not fit.
+      command.add("-XX:SharedArchiveFile=" + Path.of(jar).resolveSibling("../cache/server.jsa"));
+      command.add("-Xlog:cds*=off");
+    }
     properties.forEach(property -> command.add("-D" + property));
     command.addAll(List.of("-jar", jar));
     return command;
@@ -181,11 +197,17 @@ final class Servers implements AutoCloseable {
     return send(HTTP, request);
   }
 
+  /** Blocks, because on two cores {@code sendAsync} starts a thread for each response. */
   static Response send(HttpClient http, HttpRequest.Builder request) {
-    return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
-        .thenApply(response -> new Response(response.statusCode(), response.body()))
-        .exceptionally(failure -> new Response(0, ""))
-        .join();
+    try {
+      var response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      return new Response(response.statusCode(), response.body());
+    } catch (IOException e) {
+      return new Response(0, "");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new Response(0, "");
+    }
   }
 
   static void until(String what, Callable<Boolean> condition) {

@@ -53,6 +53,7 @@ final class Shop implements AutoCloseable {
     this.name = kind.module() + "-x" + size + "-" + ports.get(0);
   }
 
+  /** Starts the processes one after the other, and returns when all of them serve requests. */
   void deploy() {
     send("PUT", "", "{}");
     send("PUT", "/configs/application.yml", DEFAULTS.formatted(payments.url()));
@@ -64,7 +65,10 @@ final class Shop implements AutoCloseable {
             .formatted(name));
     String request = "{\"name\":\"%1$s\",\"roles\":[\"%1$s\"]}".formatted(name);
     token = cluster.send("POST", "access/tokens", request).path("token").asText();
-    ports.forEach(port -> processes.add(start(port)));
+    for (int port : ports) {
+      processes.add(start(port));
+      awaitStart(port);
+    }
   }
 
   private Process start(int port) {
@@ -76,6 +80,12 @@ final class Shop implements AutoCloseable {
     properties.add("muster.token=" + token);
     properties.add("muster.tls.ca=" + cluster.certificate);
     properties.add("muster.registration.enabled=" + registers);
+    // Metrics and stack traces would cost more CPU time than the requests themselves.
+    properties.add("management.observations.enable.all=false");
+    properties.add("management.defaults.metrics.export.enabled=false");
+    properties.add("logging.level.org.apache.catalina.core.ContainerBase=off");
+    properties.add(
+        "quarkus.log.category.\"io.quarkus.vertx.http.runtime.QuarkusErrorHandler\".level=OFF");
     return servers.java(name + "-" + port, kind.jar(), properties);
   }
 
@@ -84,9 +94,13 @@ final class Shop implements AutoCloseable {
     processes.get(0).destroy();
     processes.get(0).onExit().join();
     processes.set(0, start(ports.get(0)));
+    awaitStart(ports.get(0));
+  }
+
+  private void awaitStart(int port) {
     Servers.until(
-        name + " has restarted",
-        () -> Servers.get("http://127.0.0.1:" + ports.get(0) + "/work").status() == 200);
+        name + " has started",
+        () -> Servers.get("http://127.0.0.1:" + port + "/work").status() == 200);
   }
 
   /** Waits until every process has responded with nothing but a status for some time. */
