@@ -50,7 +50,7 @@ public final class RequestCounter {
 
   /** Records the arrival of a request. If it hangs, it counts as slow before it is finished. */
   public Request start() {
-    return stripes[Thread.currentThread().hashCode() & (STRIPES - 1)].open();
+    return stripes[(int) Thread.currentThread().getId() & (STRIPES - 1)].open();
   }
 
   /** Returns the cumulative counts in the protocol's order. None of them ever decreases. */
@@ -103,7 +103,10 @@ public final class RequestCounter {
 
     /** Ends a request without a response, as when its caller has left. It counts only if slow. */
     public void abandon() {
-      stripe.close(this, NO_STATUS);
+      // Frameworks also call this after finish. A request never opens again, so that needs no lock.
+      if (next != this) {
+        stripe.close(this, NO_STATUS);
+      }
     }
   }
 

@@ -27,9 +27,10 @@ public final class CountingHandler implements Handler<RoutingContext> {
   /** Adds the handler ahead of authentication. The management interface has another router. */
   public static void install(RequestCounter counter, Config config) {
     Router router = Arc.container().select(Router.class).get();
+    // The route has no name, which metrics and traces would report as that of the request.
     router
         .route()
-        .setName("muster-request-counts")
+        .putMetadata("muster", "request-counts")
         .order(Integer.MIN_VALUE)
         .handler(new CountingHandler(counter, ProbePaths.of(config)));
   }

@@ -49,9 +49,10 @@ public final class CountingBench {
                         "-Dmuster.app=stock",
                         "-Dmanagement.observations.enable.all=false",
                         "-Dserver.tomcat.max-keep-alive-requests=-1"));
-        bench.compare(name, "worker");
+        bench.compare(name, "worker", "request-counts");
         if (name.equals("quarkus")) {
-          bench.compare(name, "event-loop");
+          bench.compare(name, "event-loop", "request-counts");
+          bench.compare(name, "event-loop", "stopwatch");
         }
       } finally {
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
@@ -60,13 +61,13 @@ public final class CountingBench {
   }
 
   /** Prints the median of the pairs' losses, with its distribution-free 95% confidence interval. */
-  private void compare(String stack, String endpoint) throws IOException {
+  private void compare(String stack, String endpoint, String handler) throws IOException {
     double[] plainNanos = new double[PAIRS];
     double[] lossPercent = new double[PAIRS];
     for (int pair = -WARM_PAIRS; pair < PAIRS; pair++) {
       boolean countsFirst = pair % 2 == 0;
-      double first = nanosPerRequest(endpoint, countsFirst);
-      double second = nanosPerRequest(endpoint, !countsFirst);
+      double first = nanosPerRequest(endpoint, countsFirst ? handler : "none");
+      double second = nanosPerRequest(endpoint, countsFirst ? "none" : handler);
       if (pair >= 0) {
         plainNanos[pair] = countsFirst ? second : first;
         lossPercent[pair] = 100 * (1 - plainNanos[pair] / (countsFirst ? first : second));
@@ -77,10 +78,11 @@ public final class CountingBench {
     int median = PAIRS / 2;
     int margin = (int) Math.ceil(0.98 * Math.sqrt(PAIRS));
     System.out.printf(
-        "%s, %s: %.0f ns per request; counting costs %.1f%% (95%%: %.1f to %.1f; quartiles: %.1f and %.1f)%n",
+        "%s, %s: %.0f ns per request; %s costs %.1f%% (95%%: %.1f to %.1f; quartiles: %.1f and %.1f)%n",
         stack,
         endpoint,
         plainNanos[median],
+        handler,
         lossPercent[median],
         lossPercent[median - margin],
         lossPercent[median + margin],
@@ -88,8 +90,8 @@ public final class CountingBench {
         lossPercent[3 * PAIRS / 4]);
   }
 
-  private double nanosPerRequest(String endpoint, boolean isCounted) throws IOException {
-    String path = application.post("/empty/counted/" + isCounted).join().body() + endpoint;
+  private double nanosPerRequest(String endpoint, String handler) throws IOException {
+    String path = application.post("/empty/handler/" + handler).join().body() + endpoint;
     byte[] request =
         ("GET " + path + " HTTP/1.1\r\nHost: localhost\r\nUser-Agent: Mozilla/5.0\r\n\r\n")
             .getBytes(US_ASCII);

@@ -1,6 +1,9 @@
 package dev.muster.client.internal.framework;
 
+import java.util.BitSet;
 import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Recognizes the health probes and metrics scrapes among the requests of an application. */
@@ -16,15 +19,22 @@ public final class Probes {
     "Consul Health"
   };
 
+  /** Rules out most callers by one lookup, because every request is checked. */
+  private static final BitSet AGENT_INITIALS =
+      Stream.of(AGENTS)
+          .mapToInt(agent -> agent.charAt(0))
+          .collect(BitSet::new, BitSet::set, BitSet::or);
+
   private final String[] paths;
 
   /** Takes the paths at and below which a framework serves probes. The root path is ignored. */
   public Probes(Collection<String> paths) {
+    List<String> all =
+        paths.stream().map(Probes::normalize).filter(path -> !path.isEmpty()).distinct().toList();
+    // Every request is compared with these, so the paths below another one are left out.
     this.paths =
-        paths.stream()
-            .map(Probes::normalize)
-            .filter(path -> !path.isEmpty())
-            .distinct()
+        all.stream()
+            .filter(path -> all.stream().noneMatch(parent -> path.startsWith(parent + "/")))
             .toArray(String[]::new);
   }
 
@@ -40,8 +50,11 @@ public final class Probes {
         return true;
       }
     }
+    if (userAgent == null || userAgent.isEmpty() || !AGENT_INITIALS.get(userAgent.charAt(0))) {
+      return false;
+    }
     for (String agent : AGENTS) {
-      if (userAgent != null && userAgent.startsWith(agent)) {
+      if (userAgent.startsWith(agent)) {
         return true;
       }
     }

@@ -26,9 +26,9 @@ class Empty {
   }
 
   /** Returns the path below which requests are counted, or not counted. */
-  @PostMapping("/empty/counted/{isCounted}")
-  String select(@PathVariable("isCounted") boolean isCounted) {
-    return isCounted ? "/empty/1/" : "/empty/0/";
+  @PostMapping("/empty/handler/{name}")
+  String select(@PathVariable("name") String name) {
+    return name.equals("request-counts") ? "/empty/1/" : "/empty/0/";
   }
 
   @GetMapping({"/empty/0/worker", "/empty/1/worker"})
