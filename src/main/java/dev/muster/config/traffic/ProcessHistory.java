@@ -68,7 +68,7 @@ final class ProcessHistory {
 
   /**
    * Decides who owns the client name, and follows restarts. Any reader of an application can put
-   * its own credential in a process's record, so the record alone does not protect a history.
+   * its own credential in an ended process's record, so that alone does not protect a history.
    */
   private void admit(Arrival arrival, ClusterClock clock) {
     Sender next = arrival.sender();
