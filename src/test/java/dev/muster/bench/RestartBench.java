@@ -64,9 +64,7 @@ public final class RestartBench {
                 .skip(1)
                 .map(name -> Fault.valueOf(name.toUpperCase(Locale.ROOT)))
                 .toList();
-    new ProcessBuilder("taskset", "-apc", "1", Long.toString(ProcessHandle.current().pid()))
-        .start()
-        .waitFor();
+    pin(ProcessHandle.current().pid(), "1");
     ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
     Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "bench-");
     MemberTlsFiles tls = FleetServer.trustedCertificate(directory);
@@ -82,7 +80,9 @@ public final class RestartBench {
               .toList();
       var bench = new RestartBench(cluster, servers, probes, cpu);
       bench.start(servers);
-      servers.get(0).awaitWrites();
+      // The fleet's start is not measured, so the nodes may use both cores for it.
+ bench.pinNodes("0,1");
+ servers.get(0).awaitWrites();
       servers.get(0).addApplications(Fleet.APPLICATIONS);
       try (var fleet = RestartFleet.start(servers, size, tls.ca())) {
         bench.run(fleet, size, faults);
@@ -93,6 +93,7 @@ public final class RestartBench {
 
   private void run(RestartFleet fleet, int size, List<Fault> faults) throws Exception {
     Thread.sleep(SETTLE_MILLIS);
+ pinNodes("0");
     List<String> instances = instanceVersions();
     failures.addAll(probes.takeFailures());
     if (Boolean.getBoolean("bench.half-cpu")) {
@@ -174,6 +175,16 @@ public final class RestartBench {
         start(servers);
       }
     }
+  }
+
+  private void pinNodes(String cores) throws Exception {
+    for (FleetServer server : servers) {
+      pin(server.node.pid(), cores);
+    }
+  }
+
+  private static void pin(long pid, String cores) throws Exception {
+    new ProcessBuilder("taskset", "-apc", cores, Long.toString(pid)).start().waitFor();
   }
 
   private void lose(FleetServer server) {

@@ -29,7 +29,7 @@ interface RestartFleet extends AutoCloseable {
   static RestartFleet start(List<FleetServer> servers, int size, Path authority) throws Exception {
     List<URI> uris = servers.stream().map(server -> server.uri).toList();
     if (size > REAL_MAX) {
-      var fleet = new Fleet(uris.get(0));
+      var fleet = new Fleet(uris);
       IntStream.range(0, size)
           .forEach(i -> fleet.processes.add(servers.get(0).newProcess(fleet, i)));
       fleet.start();

@@ -1,5 +1,6 @@
 package dev.muster.cluster;
 
+import java.util.function.Predicate;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -195,7 +196,7 @@ public final class MusterProcess implements AutoCloseable {
     Await.until(READY_WITHIN, () -> name + " logs a line", () -> !isAlive() || Files.size(log) > 0);
   }
 
-  /** Waits until the node is ready. Fails at once if it exits. */
+  /** Waits until the node is ready and no election is under way. Fails at once if it exits. */
   public MusterProcess awaitReady() {
     Await.until(
         READY_WITHIN,
@@ -209,7 +210,7 @@ public final class MusterProcess implements AutoCloseable {
                     + "; its log ends with\n"
                     + tail());
           }
-          return Files.size(log) > 0 && isReady();
+          return Files.size(log) > 0 && passes("ready", body -> !body.contains("\"confirmed\": false"));
         });
     return this;
   }
@@ -219,21 +220,22 @@ public final class MusterProcess implements AutoCloseable {
     Await.until(
         READY_WITHIN,
         () -> name + " has started; its log ends with\n" + tail(),
-        () -> passes("started"));
+        () -> passes("started", body -> true));
     return this;
   }
 
   public boolean isReady() {
-    return passes("ready");
+    return passes("ready", body -> true);
   }
 
-  private boolean passes(String probe) {
+  private boolean passes(String probe, Predicate<String> acceptsBody) {
     try {
       HttpRequest request =
           HttpRequest.newBuilder(uri().resolve("/q/health/" + probe))
               .timeout(Duration.ofSeconds(2))
               .build();
-      return HTTP.send(request, BodyHandlers.discarding()).statusCode() == 200;
+      var response = HTTP.send(request, BodyHandlers.ofString());
+ return response.statusCode() == 200 && acceptsBody.test(response.body());
     } catch (IOException e) {
       return false;
     } catch (InterruptedException e) {

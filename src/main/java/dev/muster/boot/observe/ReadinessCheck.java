@@ -72,7 +72,8 @@ public class ReadinessCheck implements AsyncHealthCheck {
     ClusterStatus status = store.status();
     return HealthCheckResponse.named("cluster")
         .status(isReady(state))
-        .withData("node", status.node())
+        .withData("confirmed", state != null)
+.withData("node", status.node())
         .withData("leader", status.leader() == null ? "none known" : status.leader())
         .withData("term", status.term())
         .withData("applied", status.appliedPosition())

@@ -21,8 +21,11 @@ import java.util.concurrent.TimeUnit;
  * <p>Runs on the connection's event loop, as the first handler.
  */
 final class Handshake extends ChannelInboundHandlerAdapter {
-  /** A peer that takes longer to respond to the server's messages continues without a slot. */
-  static final long PEER_MILLIS_MAX = 250;
+  /**
+   * A peer that takes longer than this and a round of reads to respond continues without a slot.
+   * Otherwise distant peers would keep the slots while the node has nothing to do.
+   */
+  static final long PEER_MILLIS_MAX = 5;
 
   /** More than any ClientHello. The TLS engine gets such input at once, and rejects it. */
   private static final int HELD_BYTES_MAX = 16 << 10;

@@ -22,6 +22,11 @@ public final class NodeReaper implements LeaderTask {
   /** Limits the nodes scanned per tick, so that other tasks can run. The next tick continues. */
   static final int SCANNED_PER_TICK_MAX = 10_000;
 
+  /** Every process of a fleet has such nodes, so a long scan is followed by a few idle ticks. */
+  private static final int NODES_PER_IDLE_TICK = 500;
+
+  static final int IDLE_TICKS_MAX = 20;
+
   static final int COMMANDS_IN_FLIGHT_MAX = 256;
 
   private final ReplicatedStore store;
@@ -36,6 +41,8 @@ public final class NodeReaper implements LeaderTask {
 
   /** The path at which the scan resumes, or null to start from the beginning. */
   private @Nullable Path resumeAt;
+
+ private int idleTicks;
 
   /**
    * Creates the task.
@@ -67,7 +74,11 @@ public final class NodeReaper implements LeaderTask {
 
   @Override
   public synchronized void tick(long termMillis) {
-    State state = store.local();
+    if (idleTicks > 0) {
+ idleTicks--;
+ return;
+ }
+ State state = store.local();
     SortedSet<Path> all = state.tree().expirable();
     int scanned = 0;
     for (Path path : resumeAt == null ? all : all.tailSet(resumeAt)) {
@@ -80,8 +91,9 @@ public final class NodeReaper implements LeaderTask {
         proposeDelete(path, node);
       }
     }
-    resumeAt = null;
-  }
+ resumeAt = null;
+ idleTicks = Math.min(IDLE_TICKS_MAX, all.size() / NODES_PER_IDLE_TICK);
+ }
 
   private boolean isExpired(Path path, Node node) {
     Stat stat = node.stat();

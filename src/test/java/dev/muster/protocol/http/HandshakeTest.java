@@ -1,5 +1,6 @@
 package dev.muster.protocol.http;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -48,8 +49,8 @@ class HandshakeTest {
   private final List<Socket> clients = new ArrayList<>();
   private final List<Channel> admitted = new CopyOnWriteArrayList<>();
 
-  /** When each ClientHello reached its TLS engine. */
-  private final List<Long> helloNanos = new CopyOnWriteArrayList<>();
+  /** Counts the ClientHellos that have reached a TLS engine. */
+ private final AtomicInteger hellos = new AtomicInteger();
 
   /** Blocks the event loop of the first handshake, which keeps its slot meanwhile. */
   private volatile CompletableFuture<?> firstMayContinue = CompletableFuture.completedFuture(null);
@@ -100,20 +101,15 @@ class HandshakeTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void anUnfinishedHandshakeKeepsItsSlotForAWhile(boolean isSilentAtFirst) throws Exception {
-    byte[] hello = hello();
-    for (int i = 0; i < 3; i++) {
-      connect().getOutputStream().write(isSilentAtFirst ? new byte[0] : hello);
-    }
-    if (isSilentAtFirst) {
-      Await.until("all are admitted", () -> admitted.size() == 3);
-      for (Socket client : clients) {
-        client.getOutputStream().write(hello);
-      }
-    }
-    Await.until("all have had their turn", () -> helloNanos.size() == 3);
-    long millis = TimeUnit.NANOSECONDS.toMillis(helloNanos.get(2) - helloNanos.get(0));
-    assertTrue(millis >= 2 * Handshake.PEER_MILLIS_MAX, millis + " ms");
+  void aHandshakeWaitsUntilTheRunningOneHasEnded(boolean isSilentAtFirst) throws Exception {
+    // Connections alternate between the event loops, so that of the second client stays free.
+    Socket silent = isSilentAtFirst ? connect() : null;
+    Await.until("it is admitted", () -> admitted.size() == clients.size());
+    occupySlot();
+    (isSilentAtFirst ? silent : connect()).getOutputStream().write(hello());
+    Await.that("the second waits").during(Duration.ofMillis(300)).until(() -> hellos.get() == 1);
+    firstMayContinue.complete(null);
+    Await.until("the second has its turn, although the first stalls", () -> hellos.get() == 2);
   }
 
   @Test
@@ -124,7 +120,7 @@ class HandshakeTest {
     Await.until("all are admitted", () -> admitted.size() == 50);
     shakeHands(connect());
     shakeHands(clients.get(0));
-    assertEquals(2, helloNanos.size());
+    assertEquals(2, hellos.get());
   }
 
   @Test
@@ -138,7 +134,7 @@ class HandshakeTest {
     firstMayContinue.complete(null);
     Await.until(
         "they are closed", () -> admitted.stream().filter(each -> !each.isOpen()).count() == 10);
-    assertEquals(1, helloNanos.size());
+    assertEquals(1, hellos.get());
     shakeHands(connect());
   }
 
@@ -155,7 +151,7 @@ class HandshakeTest {
   private void occupySlot() throws IOException {
     firstMayContinue = new CompletableFuture<>();
     connect().getOutputStream().write(hello());
-    Await.until("the handshake has begun", () -> helloNanos.size() == 1);
+    Await.until("the handshake has begun", () -> hellos.get() == 1);
   }
 
   private Socket connect() throws IOException {
@@ -181,8 +177,7 @@ class HandshakeTest {
   private final class HelloRecorder extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) {
-      helloNanos.add(System.nanoTime());
-      if (helloNanos.size() == 1) {
+      if (hellos.incrementAndGet() == 1) {
         firstMayContinue.join();
       }
       context.pipeline().remove(this);
