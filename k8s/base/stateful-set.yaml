@@ -88,6 +88,9 @@ spec:
                   optional: true
             - name: QUARKUS_HTTP_HOST
               value: 0.0.0.0
+            # Keeps the readiness probe apart from the clients, whose load would otherwise move to the other members.
+            - name: MUSTER_READINESS_PORT
+              value: "8079"
             # Without TLS, the network policy must protect the HTTP and Raft ports. overlays/tls removes both settings.
             - name: MUSTER_INSECURE_PLAIN_HTTP
               value: "true"
@@ -113,7 +116,7 @@ spec:
           readinessProbe:
             httpGet:
               path: /q/health/ready
-              port: http
+              port: 8079
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 2

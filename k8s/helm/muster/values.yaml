@@ -183,6 +183,8 @@ securityContext:
   capabilities:
     drop: [ALL]
 
+# Keeps the readiness probe apart from the clients. 0 uses their port, as images before 0.6.0 need.
+readinessPort: 8079
 # A probe without a handler, such as httpGet, uses the server's health check.
 startupProbe: {periodSeconds: 2, failureThreshold: 300}
 readinessProbe: {periodSeconds: 5, timeoutSeconds: 3, failureThreshold: 2}

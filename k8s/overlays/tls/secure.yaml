@@ -34,9 +34,6 @@ spec:
           startupProbe:
             httpGet:
               scheme: HTTPS
-          readinessProbe:
-            httpGet:
-              scheme: HTTPS
           livenessProbe:
             httpGet:
               scheme: HTTPS

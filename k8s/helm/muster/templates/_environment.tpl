@@ -28,6 +28,9 @@
 {{- end }}
 - {name: MUSTER_DATA_DIR, value: /data}
 - {name: QUARKUS_HTTP_HOST, value: 0.0.0.0}
+{{- with .Values.readinessPort }}
+- {name: MUSTER_READINESS_PORT, value: {{ quote . }}}
+{{- end }}
 - name: MUSTER_SECRETS_KEYS
   valueFrom:
     secretKeyRef:

@@ -120,6 +120,9 @@ spec:
           {{- range $field, $check := dict "startupProbe" "started" "readinessProbe" "ready" "livenessProbe" "live" }}
           {{- with get $.Values $field }}
           {{- $httpGet := dict "path" (print "/q/health/" $check) "port" "http" "scheme" $scheme }}
+          {{- if and (eq $check "ready") $.Values.readinessPort (not .httpGet) }}
+          {{- $httpGet = dict "path" $httpGet.path "port" $.Values.readinessPort }}
+          {{- end }}
           {{ $field }}: {{ ternary (merge dict . (dict "httpGet" $httpGet)) . (empty (or .exec .tcpSocket .grpc)) | toJson }}
           {{- end }}
           {{- end }}

@@ -22,7 +22,9 @@ public interface MusterConfig {
 
   Request request();
 
-  Checks checks();
+  Readiness readiness();
+
+ Checks checks();
 
   Outbound outbound();
 
@@ -105,7 +107,12 @@ public interface MusterConfig {
     Duration timeout();
   }
 
-  interface Checks {
+  interface Readiness {
+ /** A further port for the readiness probe, which no load on the clients' port delays. */
+ OptionalInt port();
+ }
+
+ interface Checks {
     /**
      * The comma-separated CIDR ranges that checks may probe, identical on every node. If unset,
      * checks run only on a single node that serves loopback clients, and probe only loopback.

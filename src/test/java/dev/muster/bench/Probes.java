@@ -1,5 +1,7 @@
 package dev.muster.bench;
 
+import dev.muster.cluster.MusterProcess;
+import dev.muster.cluster.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,20 +23,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Probes readiness as a kubelet does: from its own address, on a new TLS connection each time. */
+/** Probes readiness as a kubelet does with the chart: on a new connection each time. */
 final class Probes implements AutoCloseable {
   /** The chart's timeout. Its period is 5 s, which would miss more failures. */
   private static final int TIMEOUT_MILLIS = 3_000;
 
-  private static final long PERIOD_MILLIS = 2_000;
+  private static final long PERIOD_MILLIS = 1_000;
 
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(3);
-  private final Map<URI, Future<?>> watches = new HashMap<>();
+  private final Map<MusterProcess, Integer> ports = new HashMap<>();
+ private final Map<MusterProcess, Future<?>> watches = new HashMap<>();
   private final BlockingQueue<String> failures = new LinkedBlockingQueue<>();
   private final AtomicLong connections = new AtomicLong();
 
+  /** Gives a node a readiness port for its later starts. */
+  void prepare(MusterProcess node) {
+    ports.put(node, Ports.free());
+    node.set("muster.readiness.port", ports.get(node).toString());
+  }
+
   /** Completes when a node first passes a probe. Its failures count from then on. */
-  CompletableFuture<?> awaitReadyAndWatch(URI node) {
+  CompletableFuture<?> awaitReadyAndWatch(MusterProcess node) {
     var ready = new CompletableFuture<Void>();
     Runnable check =
         () -> {
@@ -42,14 +51,14 @@ final class Probes implements AutoCloseable {
           if (failure.isEmpty()) {
             ready.complete(null);
           } else if (ready.isDone() && !Thread.interrupted()) {
-            failures.add(node + " at " + Instant.now() + ": " + failure);
+            failures.add(node.name() + " at " + Instant.now() + ": " + failure);
           }
         };
     watches.put(node, timer.scheduleWithFixedDelay(check, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS));
     return ready.orTimeout(5, TimeUnit.MINUTES);
   }
 
-  void stopWatching(URI node) {
+  void stopWatching(MusterProcess node) {
     watches.remove(node).cancel(true);
   }
 
@@ -64,14 +73,12 @@ final class Probes implements AutoCloseable {
   }
 
   /** Returns why the probe failed, or an empty string. */
-  private String probe(URI node) {
+  private String probe(MusterProcess node) {
     long startNanos = System.nanoTime();
-    try (Socket socket = SSLSocketFactory.getDefault().createSocket()) {
-      socket.bind(new InetSocketAddress("127.2.0.1", 0));
-      socket.setTcpNoDelay(true);
+    try (Socket socket = new Socket()) {
       socket.setSoTimeout(TIMEOUT_MILLIS);
       socket.connect(
-          new InetSocketAddress(InetAddress.getLoopbackAddress(), node.getPort()), TIMEOUT_MILLIS);
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.get(node)), TIMEOUT_MILLIS);
       connections.incrementAndGet();
       socket
           .getOutputStream()

@@ -79,7 +79,8 @@ public final class RestartBench {
                           Subject.JAVA_CLIENT, node.wrappedIn("taskset", "-c", "0"), tls))
               .toList();
       var bench = new RestartBench(cluster, servers, probes, cpu);
-      bench.start(servers);
+      cluster.nodes().forEach(probes::prepare);
+ bench.start(servers);
       // The fleet's start is not measured, so the nodes may use both cores for it.
  bench.pinNodes("0,1");
  servers.get(0).awaitWrites();
@@ -167,7 +168,7 @@ public final class RestartBench {
         Thread.sleep(PAUSE_MILLIS);
         busiest.node.resume();
         cpu.add(busiest.node);
-        probes.awaitReadyAndWatch(busiest.uri).join();
+        probes.awaitReadyAndWatch(busiest.node).join();
       }
       case ALL -> {
         servers.forEach(this::lose);
@@ -188,7 +189,7 @@ public final class RestartBench {
   }
 
   private void lose(FleetServer server) {
-    probes.stopWatching(server.uri);
+    probes.stopWatching(server.node);
     lostNodes +=
         (double) connections(server) / servers.stream().mapToLong(RestartBench::connections).sum();
   }
@@ -199,7 +200,7 @@ public final class RestartBench {
 
   private void start(List<FleetServer> stopped) {
     stopped.forEach(server -> cpu.add(server.node.start()));
-    var ready = stopped.stream().map(server -> probes.awaitReadyAndWatch(server.uri)).toList();
+    var ready = stopped.stream().map(server -> probes.awaitReadyAndWatch(server.node)).toList();
     ready.forEach(CompletableFuture::join);
   }
 

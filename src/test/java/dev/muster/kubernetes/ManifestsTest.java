@@ -1,5 +1,6 @@
 package dev.muster.kubernetes;
 
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static io.restassured.RestAssured.given;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -82,11 +83,14 @@ class ManifestsTest {
   void probeAndMetricsPathsRespond(String folder) throws Exception {
     Manifests manifests = Manifests.of(folder);
     Container container = manifests.container();
-    List<String> paths = new ArrayList<>();
+    var readiness = container.getReadinessProbe().getHttpGet();
+ assertEquals(manifests.environment("muster-0", "10.0.0.1").get("MUSTER_READINESS_PORT"), readiness.getPort().getIntVal().toString());
+ assertNull(readiness.getScheme(), "that port has no TLS");
+ List<String> paths = new ArrayList<>(List.of(readiness.getPath()));
     for (Probe probe :
         List.of(
             container.getStartupProbe(),
-            container.getReadinessProbe(),
+            
             container.getLivenessProbe())) {
       assertEquals("http", probe.getHttpGet().getPort().getStrVal());
       paths.add(probe.getHttpGet().getPath());
@@ -171,7 +175,7 @@ class ManifestsTest {
     for (Probe probe :
         List.of(
             container.getStartupProbe(),
-            container.getReadinessProbe(),
+            
             container.getLivenessProbe())) {
       assertEquals("HTTPS", probe.getHttpGet().getScheme());
     }

@@ -9,7 +9,7 @@ package dev.muster.store.leader;
  * comes out of a budget, which refills only while no member is overloaded.
  */
 final class SilenceClock {
-  static final long BUDGET_MILLIS = 120_000;
+  static final long BUDGET_MILLIS = 300_000;
 
   /** How long one report of an overload lasts. It covers a heartbeat's timeout and backoff. */
   static final long OVERLOAD_MILLIS = 10_000;

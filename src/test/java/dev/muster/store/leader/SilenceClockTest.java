@@ -23,7 +23,7 @@ class SilenceClockTest {
 
   @Test
   void aLastingOverloadStopsTheClockOnlyOnce() {
-    assertEquals(0, run(120, 1));
+    assertEquals(0, run(300, 1));
     assertEquals(3_600, run(3_600, 1));
   }
 
@@ -31,7 +31,7 @@ class SilenceClockTest {
   void calmRefillsTheBudgetUpToItsLimit() {
     run(600, 1);
     clock.advanceTo(termMillis += 3_600_000);
-    assertEquals(60, run(180, 1));
+    assertEquals(60, run(360, 1));
   }
 
   @Test
