@@ -24,7 +24,7 @@ public interface MusterConfig {
 
   Readiness readiness();
 
- Checks checks();
+  Checks checks();
 
   Outbound outbound();
 
@@ -108,11 +108,11 @@ public interface MusterConfig {
   }
 
   interface Readiness {
- /** A further port for the readiness probe, which no load on the clients' port delays. */
- OptionalInt port();
- }
+    /** A further port for the readiness probe, which no load on the clients' port delays. */
+    OptionalInt port();
+  }
 
- interface Checks {
+  interface Checks {
     /**
      * The comma-separated CIDR ranges that checks may probe, identical on every node. If unset,
      * checks run only on a single node that serves loopback clients, and probe only loopback.

@@ -1,23 +1,24 @@
 package dev.muster.boot;
 
-import java.util.concurrent.CompletionException;
-import jakarta.inject.Singleton;
-import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerOptions;
-import io.quarkus.runtime.StartupEvent;
 import dev.muster.boot.observe.ReadinessCheck;
 import io.quarkus.runtime.ShutdownEvent;
-import jakarta.enterprise.event.Observes;
-import io.vertx.core.Vertx;
-import org.jspecify.annotations.Nullable;
-import org.eclipse.microprofile.health.HealthCheckResponse;
+import io.quarkus.runtime.StartupEvent;
 import io.quarkus.vertx.http.HttpServerStart;
 import io.quarkus.vertx.http.HttpsServerStart;
-import jakarta.enterprise.event.ObservesAsync;
-import org.eclipse.microprofile.health.Readiness;
-import org.eclipse.microprofile.config.Config;
+import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.ObservesAsync;
+import jakarta.inject.Singleton;
+import java.util.concurrent.CompletionException;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.health.HealthCheckResponse;
+import org.eclipse.microprofile.health.Readiness;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Serves the readiness probe on a port and an event loop of its own, without TLS or a body.
  *
@@ -54,14 +55,27 @@ final class ReadinessPort {
   }
 
   private void listen(String host, int port) {
-    var noFiles = new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false);
+    var noFiles =
+        new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false);
     ownLoop = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setFileSystemOptions(noFiles));
     try {
-      ownLoop.createHttpServer(new HttpServerOptions().setHost(host).setPort(port).setIdleTimeout(30).setHttp2ClearTextEnabled(false))
-          .requestHandler(this::respond).listen().toCompletionStage().toCompletableFuture().join();
+      ownLoop
+          .createHttpServer(
+              new HttpServerOptions()
+                  .setHost(host)
+                  .setPort(port)
+                  .setIdleTimeout(30)
+                  .setHttp2ClearTextEnabled(false))
+          .requestHandler(this::respond)
+          .listen()
+          .toCompletionStage()
+          .toCompletableFuture()
+          .join();
     } catch (CompletionException | IllegalArgumentException failure) {
       throw new CannotStartException(
-          "Cannot listen for probes on %s port %d: %s. Check muster.readiness.port.".formatted(host, port, StartFailures.oneLine(failure)), failure);
+          "Cannot listen for probes on %s port %d: %s. Check muster.readiness.port."
+              .formatted(host, port, StartFailures.oneLine(failure)),
+          failure);
     }
   }
 
@@ -70,7 +84,8 @@ final class ReadinessPort {
       request.response().setStatusCode(404).end();
       return;
     }
-    check.call()
+    check
+        .call()
         .map(health -> servesClients && health.getStatus() == HealthCheckResponse.Status.UP)
         .subscribe()
         .with(isReady -> request.response().setStatusCode(isReady ? 200 : 503).end());

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,7 +20,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.net.ssl.SSLSocketFactory;
 
 /** Probes readiness as a kubelet does with the chart: on a new connection each time. */
 final class Probes implements AutoCloseable {
@@ -32,7 +30,7 @@ final class Probes implements AutoCloseable {
 
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(3);
   private final Map<MusterProcess, Integer> ports = new HashMap<>();
- private final Map<MusterProcess, Future<?>> watches = new HashMap<>();
+  private final Map<MusterProcess, Future<?>> watches = new HashMap<>();
   private final BlockingQueue<String> failures = new LinkedBlockingQueue<>();
   private final AtomicLong connections = new AtomicLong();
 

@@ -80,10 +80,10 @@ public final class RestartBench {
               .toList();
       var bench = new RestartBench(cluster, servers, probes, cpu);
       cluster.nodes().forEach(probes::prepare);
- bench.start(servers);
+      bench.start(servers);
       // The fleet's start is not measured, so the nodes may use both cores for it.
- bench.pinNodes("0,1");
- servers.get(0).awaitWrites();
+      bench.pinNodes("0,1");
+      servers.get(0).awaitWrites();
       servers.get(0).addApplications(Fleet.APPLICATIONS);
       try (var fleet = RestartFleet.start(servers, size, tls.ca())) {
         bench.run(fleet, size, faults);
@@ -94,7 +94,7 @@ public final class RestartBench {
 
   private void run(RestartFleet fleet, int size, List<Fault> faults) throws Exception {
     Thread.sleep(SETTLE_MILLIS);
- pinNodes("0");
+    pinNodes("0");
     List<String> instances = instanceVersions();
     failures.addAll(probes.takeFailures());
     if (Boolean.getBoolean("bench.half-cpu")) {

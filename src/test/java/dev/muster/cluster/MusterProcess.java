@@ -1,6 +1,5 @@
 package dev.muster.cluster;
 
-import java.util.function.Predicate;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Scanner;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * A server process that runs the packaged jar, or the native executable in {@code
@@ -210,7 +210,8 @@ public final class MusterProcess implements AutoCloseable {
                     + "; its log ends with\n"
                     + tail());
           }
-          return Files.size(log) > 0 && passes("ready", body -> !body.contains("\"confirmed\": false"));
+          return Files.size(log) > 0
+              && passes("ready", body -> !body.contains("\"confirmed\": false"));
         });
     return this;
   }
@@ -235,7 +236,7 @@ public final class MusterProcess implements AutoCloseable {
               .timeout(Duration.ofSeconds(2))
               .build();
       var response = HTTP.send(request, BodyHandlers.ofString());
- return response.statusCode() == 200 && acceptsBody.test(response.body());
+      return response.statusCode() == 200 && acceptsBody.test(response.body());
     } catch (IOException e) {
       return false;
     } catch (InterruptedException e) {

@@ -58,7 +58,7 @@ class OverloadIT {
   @TempDir static Path directory;
 
   private final int readinessPort = Ports.free();
- private MusterProcess node;
+  private MusterProcess node;
   private URI uri;
   private String etag;
   private int starts;
@@ -69,7 +69,8 @@ class OverloadIT {
       node =
           new MusterProcess("n1", directory.resolve("data" + ++starts), directory)
               .jvm(MemoryIT.heap(256))
-              .set("muster.readiness.port", Integer.toString(readinessPort)).set("muster.nacos.enabled", "true")
+              .set("muster.readiness.port", Integer.toString(readinessPort))
+              .set("muster.nacos.enabled", "true")
               .set("muster.nacos.port", Integer.toString(nacosPort))
               .set("muster.zookeeper.connections-per-address", "0")
               .set("muster.zookeeper.max-session-timeout", "10m");
@@ -307,9 +308,9 @@ class OverloadIT {
   private void newClientsCanProbeRenewAndWrite() throws IOException {
     var newClient = new MusterClient(Duration.ofMinutes(1));
     newClient.get(uri, "/q/health/ready").expect(200);
- URI readiness = URI.create("http://127.0.0.1:" + readinessPort);
- newClient.get(readiness, "/q/health/ready").expect(200);
- newClient.get(readiness, ITEM).expect(404);
+    URI readiness = URI.create("http://127.0.0.1:" + readinessPort);
+    newClient.get(readiness, "/q/health/ready").expect(200);
+    newClient.get(readiness, ITEM).expect(404);
     newClient.put(uri, INSTANCE + "/lease", "").expect(200);
     newClient.put(uri, ITEM, "after " + etag).expect(200);
   }

@@ -1,8 +1,8 @@
 package dev.muster.kubernetes;
 
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static io.restassured.RestAssured.given;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
@@ -84,14 +84,13 @@ class ManifestsTest {
     Manifests manifests = Manifests.of(folder);
     Container container = manifests.container();
     var readiness = container.getReadinessProbe().getHttpGet();
- assertEquals(manifests.environment("muster-0", "10.0.0.1").get("MUSTER_READINESS_PORT"), readiness.getPort().getIntVal().toString());
- assertNull(readiness.getScheme(), "that port has no TLS");
- List<String> paths = new ArrayList<>(List.of(readiness.getPath()));
-    for (Probe probe :
-        List.of(
-            container.getStartupProbe(),
-            
-            container.getLivenessProbe())) {
+    assertEquals(
+        manifests.environment("muster-0", "10.0.0.1").get("MUSTER_READINESS_PORT"),
+        readiness.getPort().getIntVal().toString());
+    assertNull(readiness.getScheme(), "that port has no TLS");
+    List<String> paths = new ArrayList<>(List.of(readiness.getPath()));
+    for (Probe probe : List.of(container.getStartupProbe(), container.getLivenessProbe())) {
+
       assertEquals("http", probe.getHttpGet().getPort().getStrVal());
       paths.add(probe.getHttpGet().getPath());
     }
@@ -172,11 +171,8 @@ class ManifestsTest {
         environment.keySet().stream().filter(name -> name.contains("INSECURE_PLAIN")).toList());
     assertEquals("disabled", environment.get("QUARKUS_HTTP_INSECURE_REQUESTS"));
     assertEquals("8080", environment.get("QUARKUS_HTTP_SSL_PORT"));
-    for (Probe probe :
-        List.of(
-            container.getStartupProbe(),
-            
-            container.getLivenessProbe())) {
+    for (Probe probe : List.of(container.getStartupProbe(), container.getLivenessProbe())) {
+
       assertEquals("HTTPS", probe.getHttpGet().getScheme());
     }
     manifests.all(ServiceMonitor.class).stream()

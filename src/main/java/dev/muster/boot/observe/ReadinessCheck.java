@@ -73,7 +73,7 @@ public class ReadinessCheck implements AsyncHealthCheck {
     return HealthCheckResponse.named("cluster")
         .status(isReady(state))
         .withData("confirmed", state != null)
-.withData("node", status.node())
+        .withData("node", status.node())
         .withData("leader", status.leader() == null ? "none known" : status.leader())
         .withData("term", status.term())
         .withData("applied", status.appliedPosition())

@@ -29,7 +29,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
   static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** Each slot lengthens a round of the event loops, which every heartbeat has to wait for. */
- private static final int SLOTS_PER_PROCESSOR = 4;
+  private static final int SLOTS_PER_PROCESSOR = 4;
 
   /** A waiting connection takes about 1 KiB of heap. */
   private static final long WAITING_MAX = Runtime.getRuntime().maxMemory() / (32 << 10);

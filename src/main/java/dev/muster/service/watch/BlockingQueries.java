@@ -192,7 +192,8 @@ public class BlockingQueries {
                 task -> {
                   // A loop looks for due tasks only once per iteration.
                   var unused = loop.schedule(task, 0, TimeUnit.MILLISECONDS);
-                }));
+                },
+                System::nanoTime));
   }
 
   ReplicatedStore store() {

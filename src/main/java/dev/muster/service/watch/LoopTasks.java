@@ -3,7 +3,9 @@ package dev.muster.service.watch;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 
 /**
  * Runs tasks on one event loop, in order and in batches. Thread-safe.
@@ -12,11 +14,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * clients of a change would wait behind the next requests of the first ones.
  */
 final class LoopTasks implements Executor {
-  /** Bounds the delay of other requests, at roughly 20 microseconds per task. */
-  static final int BATCH_TASKS_MAX = 4_096;
+  /** Lets most changes reach all clients in one batch. */
+  static final long FIRST_BATCH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** A node that needs longer must answer heartbeats meanwhile, or its clients will leave it. */
+  static final long LATER_BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final Executor loop;
   private final Executor loopAfterIo;
+  private final LongSupplier clockNanos;
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean scheduled = new AtomicBoolean();
 
@@ -25,33 +31,40 @@ final class LoopTasks implements Executor {
    *
    * @param loopAfterIo runs a task on the same loop, but only after the loop has handled I/O
    */
-  LoopTasks(Executor loop, Executor loopAfterIo) {
+  LoopTasks(Executor loop, Executor loopAfterIo, LongSupplier clockNanos) {
     this.loop = loop;
     this.loopAfterIo = loopAfterIo;
+    this.clockNanos = clockNanos;
   }
 
   @Override
   public void execute(Runnable task) {
     tasks.add(task);
-    schedule(loop);
+    schedule();
   }
 
-  private void schedule(Executor executor) {
+  private void schedule() {
     if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
-      executor.execute(this::runBatch);
+      loop.execute(() -> runBatch(FIRST_BATCH_NANOS));
     }
   }
 
-  private void runBatch() {
-    int count = 0;
+  private void runBatch(long batchNanos) {
+    long startNanos = clockNanos.getAsLong();
+    boolean isTimeUp = false;
     try {
-      for (Runnable task; count < BATCH_TASKS_MAX && (task = tasks.poll()) != null; count++) {
+      for (Runnable task; !isTimeUp && (task = tasks.poll()) != null; ) {
         task.run();
+        isTimeUp = clockNanos.getAsLong() - startNanos >= batchNanos;
       }
     } finally {
-      scheduled.set(false);
-      if (!tasks.isEmpty()) {
-        schedule(count < BATCH_TASKS_MAX ? loop : loopAfterIo);
+      if (isTimeUp) {
+        loopAfterIo.execute(() -> runBatch(LATER_BATCH_NANOS));
+      } else {
+        scheduled.set(false);
+        if (!tasks.isEmpty()) {
+          schedule();
+        }
       }
     }
   }

@@ -42,7 +42,7 @@ public final class NodeReaper implements LeaderTask {
   /** The path at which the scan resumes, or null to start from the beginning. */
   private @Nullable Path resumeAt;
 
- private int idleTicks;
+  private int idleTicks;
 
   /**
    * Creates the task.
@@ -75,10 +75,10 @@ public final class NodeReaper implements LeaderTask {
   @Override
   public synchronized void tick(long termMillis) {
     if (idleTicks > 0) {
- idleTicks--;
- return;
- }
- State state = store.local();
+      idleTicks--;
+      return;
+    }
+    State state = store.local();
     SortedSet<Path> all = state.tree().expirable();
     int scanned = 0;
     for (Path path : resumeAt == null ? all : all.tailSet(resumeAt)) {
@@ -91,9 +91,9 @@ public final class NodeReaper implements LeaderTask {
         proposeDelete(path, node);
       }
     }
- resumeAt = null;
- idleTicks = Math.min(IDLE_TICKS_MAX, all.size() / NODES_PER_IDLE_TICK);
- }
+    resumeAt = null;
+    idleTicks = Math.min(IDLE_TICKS_MAX, all.size() / NODES_PER_IDLE_TICK);
+  }
 
   private boolean isExpired(Path path, Node node) {
     Stat stat = node.stat();

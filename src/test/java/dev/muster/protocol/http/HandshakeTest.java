@@ -1,8 +1,6 @@
 package dev.muster.protocol.http;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
 import dev.muster.store.memory.SocketBudget;
@@ -29,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -50,7 +49,7 @@ class HandshakeTest {
   private final List<Channel> admitted = new CopyOnWriteArrayList<>();
 
   /** Counts the ClientHellos that have reached a TLS engine. */
- private final AtomicInteger hellos = new AtomicInteger();
+  private final AtomicInteger hellos = new AtomicInteger();
 
   /** Blocks the event loop of the first handshake, which keeps its slot meanwhile. */
   private volatile CompletableFuture<?> firstMayContinue = CompletableFuture.completedFuture(null);

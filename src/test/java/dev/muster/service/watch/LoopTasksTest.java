@@ -13,16 +13,25 @@ import org.junit.jupiter.api.Test;
 class LoopTasksTest {
   private final Deque<Runnable> loop = new ArrayDeque<>();
   private final Deque<Runnable> afterIo = new ArrayDeque<>();
-  private final LoopTasks tasks = new LoopTasks(loop::add, afterIo::add);
+  private long nowNanos;
+  private final LoopTasks tasks = new LoopTasks(loop::add, afterIo::add, () -> nowNanos);
   private final List<Integer> done = new ArrayList<>();
 
   @Test
   void runsInOrderAndYieldsToIoBetweenBatches() {
-    List<Integer> all = IntStream.rangeClosed(0, LoopTasks.BATCH_TASKS_MAX).boxed().toList();
-    all.forEach(i -> tasks.execute(() -> done.add(i)));
+    List<Integer> all = IntStream.range(0, 115).boxed().toList();
+    for (int each : all) {
+      tasks.execute(
+          () -> {
+            done.add(each);
+            nowNanos += 10_000_000;
+          });
+    }
     loop.remove().run();
     assertEquals(0, loop.size());
-    assertEquals(LoopTasks.BATCH_TASKS_MAX, done.size());
+    assertEquals(100, done.size());
+    afterIo.remove().run();
+    assertEquals(110, done.size());
     afterIo.remove().run();
     assertEquals(all, done);
     assertEquals(0, loop.size() + afterIo.size());

@@ -178,10 +178,10 @@ class NodeReaperTest {
     assertFalse(exists("/z"));
     store.create("/a", new NodeLifetime.Ttl(TTL));
     for (int i = 0; i < NodeReaper.IDLE_TICKS_MAX; i++) {
- tickAfter(TTL + 1);
- }
- assertTrue(exists("/a"), "a long scan is followed by a pause");
- tickAfter(0); // the scan restarts from the beginning
+      tickAfter(TTL + 1);
+    }
+    assertTrue(exists("/a"), "a long scan is followed by a pause");
+    tickAfter(0); // the scan restarts from the beginning
     assertFalse(exists("/a"));
   }
 
