@@ -136,6 +136,18 @@ const REQUESTS: Column<Row> = {
     )),
 };
 
+const REGISTERED_BY: Column<Row> = {
+  name: "Registered by",
+  width: "minmax(8rem, 1fr)",
+  wideOnly: true,
+  cell: ({ instance }) =>
+    instance?.registeredBy && (
+      <span title={instance.registeredBy.library}>
+        <Software {...instance.registeredBy} />
+      </span>
+    ),
+};
+
 function columnsOf(namespace: string, hasFigures: boolean): Column<Row>[] {
   return [
     {
@@ -208,17 +220,8 @@ function columnsOf(namespace: string, hasFigures: boolean): Column<Row>[] {
           </div>
         ),
     },
-    {
-      name: "Registered by",
-      width: "minmax(8rem, 1fr)",
-      wideOnly: true,
-      cell: ({ instance }) =>
-        instance?.registeredBy && (
-          <span title={instance.registeredBy.library}>
-            <Software {...instance.registeredBy} />
-          </span>
-        ),
-    },
+    // A laptop's screen has no room for this beside the requests. The instance's page shows it too.
+    ...(hasFigures ? [] : [REGISTERED_BY]),
   ];
 }
 
