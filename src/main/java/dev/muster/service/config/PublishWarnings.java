@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -207,7 +208,10 @@ public class PublishWarnings {
         () -> {
           List<String> broken =
               needed ? ofWritten(call, write.before, state, key.namespace(), items) : List.of();
-          List<String> warnings = concat(notes, concat(broken, ofContents(contents)));
+          List<String> overridden =
+              isNew ? ofNewItems(call, write.before, key.namespace(), items) : List.of();
+          List<String> warnings =
+              concat(concat(notes, overridden), concat(broken, ofContents(contents)));
           return result.apply(warnings.isEmpty() ? null : warnings);
         });
   }
@@ -226,7 +230,9 @@ public class PublishWarnings {
             LossWarnings.of(call, plan.state(), namespace, edits),
             describe(call, analysis, plan.state(), namespace, edits)),
         concat(
-            ofContents(contents(analysis.after(), namespace, items)),
+            concat(
+                ofNewItems(call, plan.state(), namespace, items),
+                ofContents(contents(analysis.after(), namespace, items))),
             isOwnEdit ? standbyWarning(plan.state(), namespace) : List.of()));
   }
 
@@ -254,6 +260,27 @@ public class PublishWarnings {
   private static boolean isHalted(State state, String namespace, String item) {
     Rollout rollout = Rollouts.find(state, namespace, item);
     return rollout != null && rollout.isHalted();
+  }
+
+  /** Warns of a new {@code app.yaml} whose author probably meant the existing {@code app.yml}. */
+  private static List<String> ofNewItems(
+      Call call, State before, String namespace, Set<String> items) {
+    List<String> warnings = new ArrayList<>();
+    for (String item : new TreeSet<>(items)) {
+      if (Configs.find(before, namespace, item) != null) {
+        continue;
+      }
+      for (String other : LayerName.overridingNames(item)) {
+        if (!items.contains(other)
+            && Configs.find(before, namespace, other) != null
+            && call.isAllowed(Verb.READ, Addresses.item(namespace, other))) {
+          warnings.add(
+              "%s is a new item. The existing %s takes precedence for the keys that both have."
+                  .formatted(item, other));
+        }
+      }
+    }
+    return warnings;
   }
 
   /** Parses contents, keyed by item name, and returns the warnings that each causes alone. */

@@ -1,5 +1,6 @@
 package dev.muster.config.effective.layer;
 
+import dev.muster.store.core.Limits;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -55,6 +56,21 @@ public record LayerName(String folder, String base) {
     return intended.equals(item) || parse(intended) == null
         ? null
         : "%s is not a layer of any application. Rename it to %s.".formatted(item, intended);
+  }
+
+  /** Returns the names that differ from a layer's only by an extension of higher precedence. */
+  public static List<String> overridingNames(String item) {
+    LayerName name = parse(item);
+    // With another extension, a very long name might not be a valid path.
+    if (name == null || !name.isInPlace() || item.length() > Limits.PATH_BYTES_MAX / 4) {
+      return List.of();
+    }
+    String start = item.substring(0, item.lastIndexOf('.') + 1);
+    return ClientSpec.EXTENSIONS.stream()
+        .map(extension -> start + extension)
+        .dropWhile(other -> !other.equals(item))
+        .skip(1)
+        .toList();
   }
 
   /** Returns whether an item has an extension that Spring Cloud Config Server reads. */

@@ -47,6 +47,18 @@ class PublishWarningsTest extends EffectiveConfigTestBase {
   }
 
   @Test
+  void warnsOfANewItemThatAnotherExtensionOverrides() {
+    put("cart.yml", "pool: 1");
+    String change = "{\"changes\": [{\"item\": \"cart.yaml\", \"content\": \"pool: 2\"}]}";
+    String warning = "cart.yml takes precedence";
+    assertWarns(send("POST", "change-requests?author=ci&dryRun=true", change), warning);
+    assertWarns(send("PUT", "configs/cart.yaml", "pool: 2"), warning);
+
+    send("PUT", "configs/cart.yaml", "pool: 3").statusCode(200).body("warnings", nullValue());
+    send("PUT", "configs/cart.properties", "pool=4").statusCode(201).body("warnings", nullValue());
+  }
+
+  @Test
   void everyWayToChangeAnIncludedItemWarns() {
     put("shared/db.yml", "host: db1");
     send("PUT", "configs/cart/application.yml", "muster.include: shared/db.yml\nurl: ${host}")
