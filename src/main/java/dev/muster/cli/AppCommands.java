@@ -59,7 +59,7 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
     }
     text.append(new AppEvidence(connection, terminal, app).addTo((ObjectNode) detail));
     terminal.result(detail, text.toString());
-    noteHalts(detail.path("rollouts"));
+    noteHalts(detail.path("rollouts"), detail.at("/verdict/why").asText());
     int total = detail.at("/counts/total").asInt();
     if (total > processes.size()) {
       terminal.note("Showing %d of %d processes, worst first.".formatted(processes.size(), total));
@@ -142,7 +142,7 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
     terminal.note("Secrets are masked. Add --show-secrets to print them.");
   }
 
-  private void noteHalts(JsonNode items) throws IOException {
+  private void noteHalts(JsonNode items, String shownReason) throws IOException {
     if (items.isEmpty()) {
       return;
     }
@@ -151,8 +151,9 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
     for (JsonNode rollout : all.rows()) {
       String item = rollout.path("name").asText();
       if (contains(items, item) && rollout.path("state").asText().equals("halted")) {
+        String why = rollout.path("why").asText();
         terminal.note(
-            "The rollout of %s has halted. %s".formatted(item, rollout.path("why").asText()));
+            "The rollout of " + item + " has halted." + (why.equals(shownReason) ? "" : " " + why));
       }
     }
   }
