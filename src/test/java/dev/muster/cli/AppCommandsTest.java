@@ -96,9 +96,11 @@ class AppCommandsTest extends CliFixture {
   void namesAHaltedRollout() throws IOException {
     put("cart.yaml", "pool: 1");
     ok("rollout", "start", "cart.yaml", file("next.yaml", "pool: 2"), "--steps", "10:1h,100");
-    given().post(api("/rollouts/cart.yaml?state=halted")).then().statusCode(200);
+    given().post(api("/rollouts/cart.yaml?state=halted&message=slow")).then().statusCode(200);
 
-    assertContains("The rollout of cart.yaml has halted.", exits(3, "app", "status", "cart").err());
+    var status = exits(3, "app", "status", "cart");
+    assertEquals("The rollout of cart.yaml has halted.", status.err().strip());
+    assertContains("halted. slow", status.out());
   }
 
   @Test
