@@ -6,15 +6,18 @@ import dev.muster.config.traffic.Arrival.Role;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** An application's requests in the last hour, in steps of equal length. Thread-safe. */
 public final class Chart {
   private static final int STEPS = (int) (TrafficLimits.CHART_MILLIS / STEP_MILLIS);
 
-  private final Map<Role, Ring> rings = new EnumMap<>(Role.class);
+  private final Map<Role, Series> byRole = new EnumMap<>(Role.class);
 
   /**
    * One step. Counts are null if no such process has reported on it.
@@ -41,12 +44,12 @@ public final class Chart {
     if (length > TrafficLimits.SILENCE_MILLIS) {
       return;
     }
-    Ring ring = rings.computeIfAbsent(role, first -> new Ring());
-    long[] counts = interval.counts().toArray();
+    Series series = byRole.computeIfAbsent(role, first -> new Series());
+    long[] counts = interval.counts().toArray(0);
     for (long at = from; at < interval.toMillis(); ) {
       int step = stepAt(at);
       long end = Math.min(interval.toMillis(), (step + 1L) * STEP_MILLIS);
-      ring.add(step, counts, (float) (end - at) / length);
+      series.add(step, counts, (float) (end - at) / length);
       at = end;
     }
   }
@@ -54,10 +57,13 @@ public final class Chart {
   /** Returns all steps of the hour, oldest first. */
   synchronized List<Step> steps(long nowMillis, long completeUntilMillis) {
     List<Step> steps = new ArrayList<>();
+    Map<Integer, RequestCounts> ofCanaries = sums(Role.CANARY);
+    Map<Integer, RequestCounts> ofWithdrawn = sums(Role.WITHDRAWN);
+    Map<Integer, RequestCounts> ofPublished = sums(Role.NONE);
     for (int step = stepAt(nowMillis) - STEPS + 1; step <= stepAt(nowMillis); step++) {
-      RequestCounts canaries = get(Role.CANARY, step);
-      RequestCounts withdrawn = get(Role.WITHDRAWN, step);
-      RequestCounts published = get(Role.NONE, step);
+      RequestCounts canaries = ofCanaries.get(step);
+      RequestCounts withdrawn = ofWithdrawn.get(step);
+      RequestCounts published = ofPublished.get(step);
       RequestCounts others = sum(published, withdrawn);
       long from = step * STEP_MILLIS;
       boolean isComplete = from + STEP_MILLIS <= completeUntilMillis;
@@ -70,18 +76,18 @@ public final class Chart {
     return steps;
   }
 
-  private @Nullable RequestCounts get(Role role, int step) {
-    Ring ring = rings.get(role);
-    return ring == null ? null : ring.get(step);
+  private Map<Integer, RequestCounts> sums(Role role) {
+    Series series = byRole.get(role);
+    return series == null ? Map.of() : series.sums();
   }
 
   /** Frees the memory of trials that have left the chart. */
   synchronized void expire(long nowMillis) {
-    rings.values().removeIf(ring -> ring.lastWritten < stepAt(nowMillis) - STEPS);
+    byRole.values().removeIf(series -> series.lastWritten < stepAt(nowMillis) - STEPS);
   }
 
   synchronized boolean isEmpty() {
-    return rings.isEmpty();
+    return byRole.isEmpty();
   }
 
   private static int stepAt(long millis) {
@@ -95,37 +101,77 @@ public final class Chart {
     return b == null ? a : a.plus(b);
   }
 
-  /** The sums of one role. A step takes over the slot of the step an hour before it. */
-  private static final class Ring {
-    final int[] stepInSlot = new int[STEPS];
-    final float[] sums = new float[STEPS * RequestCounts.SIZE];
+  /**
+   * The sums of one role. Only the latest steps keep fractions; the others are rounded and packed.
+   */
+  private static final class Series {
+    /** The steps that the longest charted interval can cover. */
+    static final int OPEN_STEPS = (int) (TrafficLimits.SILENCE_MILLIS / STEP_MILLIS) + 2;
+
+    /** The rows that may be added until the old ones are dropped. */
+    static final int ROWS_PER_TRIM = 16;
+
+    final NavigableMap<Integer, float[]> open = new TreeMap<>();
+
+    /** A step relative to {@link #origin}, and its counts. A late report adds a second row. */
+    final PackedRows closed = new PackedRows(1 + RequestCounts.SIZE);
+
+    int origin;
+    int rowsSinceTrim;
     int lastWritten;
 
-    Ring() {
-      Arrays.fill(stepInSlot, Integer.MIN_VALUE);
-    }
-
     void add(int step, long[] counts, float share) {
-      int slot = Math.floorMod(step, STEPS);
-      int offset = slot * counts.length;
-      if (stepInSlot[slot] != step) {
-        stepInSlot[slot] = step;
-        Arrays.fill(sums, offset, offset + counts.length, 0);
-      }
+      float[] sums = open.computeIfAbsent(step, first -> new float[counts.length]);
       for (int i = 0; i < counts.length; i++) {
-        sums[offset + i] += share * (float) counts[i];
+        sums[i] += share * (float) counts[i];
       }
       lastWritten = step;
+      if (open.size() > OPEN_STEPS) {
+        // The farthest step is the oldest, unless the report is late or the clock has stepped back.
+        var farthest =
+            step - open.firstKey() > open.lastKey() - step
+                ? open.pollFirstEntry()
+                : open.pollLastEntry();
+        close(farthest.getKey(), rounded(farthest.getValue()));
+        if (++rowsSinceTrim == ROWS_PER_TRIM) {
+          trim();
+        }
+      }
     }
 
-    @Nullable RequestCounts get(int step) {
-      int slot = Math.floorMod(step, STEPS);
-      if (stepInSlot[slot] != step) {
-        return null;
+    Map<Integer, RequestCounts> sums() {
+      Map<Integer, RequestCounts> sums = closedSums();
+      open.forEach((step, counts) -> sums.merge(step, rounded(counts), RequestCounts::plus));
+      return sums;
+    }
+
+    private Map<Integer, RequestCounts> closedSums() {
+      Map<Integer, RequestCounts> sums = new HashMap<>();
+      for (long[] row : closed.toList()) {
+        sums.merge(origin + (int) row[0], RequestCounts.ofArray(row, 1), RequestCounts::plus);
       }
-      long[] counts = new long[RequestCounts.SIZE];
-      Arrays.setAll(counts, i -> Math.round((double) sums[slot * counts.length + i]));
-      return RequestCounts.ofArray(counts);
+      return sums;
+    }
+
+    private void close(int step, RequestCounts counts) {
+      long[] row = counts.toArray(1);
+      row[0] = (long) step - origin;
+      closed.add(row);
+    }
+
+    private void trim() {
+      Map<Integer, RequestCounts> kept = closedSums();
+      kept.keySet().removeIf(step -> Math.abs(step - lastWritten) > STEPS);
+      closed.clear();
+      origin = lastWritten;
+      rowsSinceTrim = 0;
+      kept.forEach(this::close);
+    }
+
+    private static RequestCounts rounded(float[] sums) {
+      long[] counts = new long[sums.length];
+      Arrays.setAll(counts, i -> Math.round((double) sums[i]));
+      return RequestCounts.ofArray(counts, 0);
     }
   }
 }

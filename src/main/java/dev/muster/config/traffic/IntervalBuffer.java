@@ -1,6 +1,5 @@
 package dev.muster.config.traffic;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,9 +8,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * One process's intervals in a fixed number of bytes. An interval is a row of variable-length
- * numbers, with its times relative to the previous row, and usually takes 15 to 20 bytes. When the
- * buffer is full, older intervals are merged and the oldest are dropped. Not thread-safe.
+ * One process's intervals in bounded memory. An interval is a row of numbers, with its times
+ * relative to the previous row, and usually takes about 10 bytes. When the buffer is full, older
+ * intervals are merged and the oldest are dropped. Not thread-safe.
  */
 final class IntervalBuffer {
   private static final int CAPACITY_BYTES = 1_200;
@@ -27,11 +26,14 @@ final class IntervalBuffer {
   /** Elsewhere, a merged interval may be as long as its age divided by this number. */
   private static final int AGE_DIVISOR = 3;
 
-  private final ByteBuffer rows = ByteBuffer.allocate(CAPACITY_BYTES);
+  private final PackedRows rows = new PackedRows(TIMES + RequestCounts.SIZE);
   private final long[] lastTimes = new long[TIMES];
 
+  /** A zero counts as one byte, although it takes none. That bounds an idle process's rows too. */
+  private int freeBytes = CAPACITY_BYTES;
+
   void add(Interval interval) {
-    if (rows.remaining() < ROW_BYTES_MAX) {
+    if (freeBytes < ROW_BYTES_MAX) {
       compact();
     }
     write(interval);
@@ -39,20 +41,18 @@ final class IntervalBuffer {
 
   void clear() {
     rows.clear();
+    freeBytes = CAPACITY_BYTES;
     Arrays.fill(lastTimes, 0);
   }
 
   /** Returns the intervals, oldest first. */
   List<Interval> toList() {
     List<Interval> intervals = new ArrayList<>();
-    ByteBuffer in = rows.duplicate().flip();
     long[] times = new long[TIMES];
-    long[] counts = new long[RequestCounts.SIZE];
-    while (in.hasRemaining()) {
-      Arrays.setAll(times, i -> times[i] + readNumber(in));
-      Arrays.setAll(counts, i -> readNumber(in));
+    for (long[] row : rows.toList()) {
+      Arrays.setAll(times, i -> times[i] + row[i]);
       intervals.add(
-          new Interval(times[0], times[1], times[2], times[3], RequestCounts.ofArray(counts)));
+          new Interval(times[0], times[1], times[2], times[3], RequestCounts.ofArray(row, TIMES)));
     }
     return intervals;
   }
@@ -69,7 +69,7 @@ final class IntervalBuffer {
     clear();
     for (Interval interval : intervals) {
       write(interval);
-      if (rows.remaining() < 2 * ROW_BYTES_MAX) {
+      if (freeBytes < 2 * ROW_BYTES_MAX) {
         return false;
       }
     }
@@ -112,34 +112,18 @@ final class IntervalBuffer {
         older.counts().plus(newer.counts()));
   }
 
-  private void write(Interval row) {
-    long[] times = {row.startedMillis(), row.appliedMillis(), row.fromMillis(), row.toMillis()};
+  private void write(Interval interval) {
+    long[] times = {
+      interval.startedMillis(), interval.appliedMillis(), interval.fromMillis(), interval.toMillis()
+    };
+    long[] row = interval.counts().toArray(TIMES);
     for (int i = 0; i < TIMES; i++) {
-      writeNumber(times[i] - lastTimes[i]);
+      row[i] = times[i] - lastTimes[i];
       lastTimes[i] = times[i];
     }
-    for (long count : row.counts().toArray()) {
-      writeNumber(count);
+    for (long number : row) {
+      freeBytes -= PackedRows.varintBytes(number);
     }
-  }
-
-  /** Writes a zigzag varint, as Protocol Buffers does. */
-  private void writeNumber(long value) {
-    long rest = (value << 1) ^ (value >> 63);
-    for (; (rest & ~0x7FL) != 0; rest >>>= 7) {
-      rows.put((byte) (rest | 0x80));
-    }
-    rows.put((byte) rest);
-  }
-
-  private static long readNumber(ByteBuffer in) {
-    long value = 0;
-    for (int shift = 0; ; shift += 7) {
-      byte next = in.get();
-      value |= (next & 0x7FL) << shift;
-      if (next >= 0) {
-        return (value >>> 1) ^ -(value & 1);
-      }
-    }
+    rows.add(row);
   }
 }

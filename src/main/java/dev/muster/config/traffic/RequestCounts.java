@@ -1,6 +1,5 @@
 package dev.muster.config.traffic;
 
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,23 +14,29 @@ public record RequestCounts(long all, long serverErrors, long clientErrors, List
   /** The latency buckets. Clients and stored baselines depend on these values. */
   public static final List<Integer> BOUNDS_MILLIS = List.of(15, 60, 250, 1_000, 2_500, 10_000);
 
-  /** The length of {@link #toArray}. */
+  /** The number of counts. */
   static final int SIZE = 3 + BOUNDS_MILLIS.size();
 
   public static final RequestCounts NONE =
       new RequestCounts(0, 0, 0, Collections.nCopies(BOUNDS_MILLIS.size(), 0L));
 
-  static RequestCounts ofArray(long[] values) {
+  static RequestCounts ofArray(long[] values, int offset) {
     Long[] slower = new Long[BOUNDS_MILLIS.size()];
-    Arrays.setAll(slower, i -> values[3 + i]);
-    return new RequestCounts(values[0], values[1], values[2], List.of(slower));
+    for (int i = 0; i < slower.length; i++) {
+      slower[i] = values[offset + 3 + i];
+    }
+    return new RequestCounts(
+        values[offset], values[offset + 1], values[offset + 2], List.of(slower));
   }
 
-  /** Returns all counts in the order of their declaration. */
-  long[] toArray() {
-    long[] values = Arrays.copyOf(new long[] {all, serverErrors, clientErrors}, SIZE);
+  /** Returns all counts in the order of their declaration, after {@code offset} zeros. */
+  long[] toArray(int offset) {
+    long[] values = new long[offset + SIZE];
+    values[offset] = all;
+    values[offset + 1] = serverErrors;
+    values[offset + 2] = clientErrors;
     for (int i = 0; i < slower.size(); i++) {
-      values[3 + i] = slower.get(i);
+      values[offset + 3 + i] = slower.get(i);
     }
     return values;
   }

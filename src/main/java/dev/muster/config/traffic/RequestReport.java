@@ -1,8 +1,8 @@
 package dev.muster.config.traffic;
 
 import dev.muster.store.namespace.NamespaceNodes;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -19,7 +19,7 @@ public record RequestReport(String namespace, long run, List<Snapshot> snapshots
   /** A report with this many changes may have left out earlier ones. */
   static final int CHANGES_MAX = 4;
 
-  private static final int NUMBERS = 1 + RequestCounts.SIZE;
+  static final int NUMBERS = 1 + RequestCounts.SIZE;
   private static final int DIGITS_MAX = 15;
   private static final Pattern RUN = Pattern.compile("\\p{XDigit}{1,16}");
   private static final String FORMAT =
@@ -30,48 +30,74 @@ public record RequestReport(String namespace, long run, List<Snapshot> snapshots
           .formatted(NUMBERS, DIGITS_MAX);
 
   /** The requests from the start of a run until a moment in it. */
-  public record Snapshot(long uptimeMillis, RequestCounts counts) {
+  public static final class Snapshot {
     static final Snapshot START = new Snapshot(0, RequestCounts.NONE);
 
-    public Snapshot {
+    /** The uptime, and then the counts. Most snapshots are only checked and passed on. */
+    final long[] numbers;
+
+    public Snapshot(long uptimeMillis, RequestCounts counts) {
+      this(counts.toArray(1));
+      numbers[0] = uptimeMillis;
+    }
+
+    Snapshot(long[] numbers) {
+      this.numbers = numbers;
+      long all = numbers[1];
       require(
-          counts.serverErrors() + counts.clientErrors() <= counts.all(),
-          "A snapshot must not have more errors than requests.");
-      long previous = counts.all();
-      for (long slower : counts.slower()) {
+          numbers[2] + numbers[3] <= all, "A snapshot must not have more errors than requests.");
+      long previous = all;
+      for (int i = 4; i < NUMBERS; i++) {
         require(
-            slower <= previous,
+            numbers[i] <= previous,
             "A slow request must also count in all lower bounds and in the total.");
-        previous = slower;
+        previous = numbers[i];
       }
+    }
+
+    long uptimeMillis() {
+      return numbers[0];
     }
 
     /** Returns the requests since an earlier snapshot. Fails if any number has decreased. */
     RequestCounts since(Snapshot earlier) {
-      long[] added = counts.toArray();
-      long[] before = earlier.counts.toArray();
-      for (int i = 0; i < added.length; i++) {
-        added[i] -= before[i];
-        require(
-            added[i] >= 0 && uptimeMillis >= earlier.uptimeMillis,
-            "The numbers must not decrease within a run.");
+      requireAfter(earlier);
+      long[] added = new long[NUMBERS];
+      for (int i = 0; i < NUMBERS; i++) {
+        added[i] = numbers[i] - earlier.numbers[i];
       }
-      return RequestCounts.ofArray(added);
+      return RequestCounts.ofArray(added, 1);
+    }
+
+    private void requireAfter(Snapshot earlier) {
+      for (int i = 0; i < NUMBERS; i++) {
+        require(numbers[i] >= earlier.numbers[i], "The numbers must not decrease within a run.");
+      }
     }
 
     private static Snapshot parse(String text) {
-      String[] fields = text.split(",", NUMBERS);
-      require(fields.length == NUMBERS, SNAPSHOT_FORMAT);
-      long[] counts = new long[NUMBERS - 1];
-      Arrays.setAll(counts, i -> parseNumber(fields[i + 1]));
-      return new Snapshot(parseNumber(fields[0]), RequestCounts.ofArray(counts));
+      long[] numbers = new long[NUMBERS];
+      int index = 0;
+      int digits = 0;
+      for (byte next : text.getBytes(StandardCharsets.ISO_8859_1)) {
+        if (next >= '0' && next <= '9' && digits < DIGITS_MAX) {
+          numbers[index] = 10 * numbers[index] + (next - '0');
+          digits++;
+        } else {
+          index++;
+          require(next == ',' && digits > 0 && index < NUMBERS, SNAPSHOT_FORMAT);
+          digits = 0;
+        }
+      }
+      require(digits > 0 && index == NUMBERS - 1, SNAPSHOT_FORMAT);
+      return new Snapshot(numbers);
     }
   }
 
   public RequestReport {
     require(!snapshots.isEmpty() && snapshots.size() <= CHANGES_MAX + 1, FORMAT);
     for (int i = 1; i < snapshots.size(); i++) {
-      var unused = snapshots.get(i).since(snapshots.get(i - 1));
+      snapshots.get(i).requireAfter(snapshots.get(i - 1));
     }
   }
 
@@ -93,14 +119,6 @@ public record RequestReport(String namespace, long run, List<Snapshot> snapshots
 
   Snapshot now() {
     return snapshots.get(snapshots.size() - 1);
-  }
-
-  private static long parseNumber(String text) {
-    require(!text.isEmpty() && text.length() <= DIGITS_MAX, SNAPSHOT_FORMAT);
-    for (int i = 0; i < text.length(); i++) {
-      require(text.charAt(i) >= '0' && text.charAt(i) <= '9', SNAPSHOT_FORMAT);
-    }
-    return Long.parseLong(text);
   }
 
   private static void require(boolean condition, String rule) {

@@ -12,6 +12,8 @@ import dev.muster.store.replicated.peer.Peers.Topic;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +35,7 @@ import org.jboss.logging.Logger;
 public final class TrafficRelay implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger(TrafficRelay.class);
   private static final int VERSION = 1;
+  private static final int SNAPSHOT_BYTES = RequestReport.NUMBERS * Long.BYTES;
   private static final Duration FLUSH_INTERVAL = Duration.ofMillis(500);
   private static final Duration EXPIRY_INTERVAL = Duration.ofSeconds(10);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -132,13 +135,12 @@ public final class TrafficRelay implements AutoCloseable {
     out.writeLong(arrival.receivedMillis());
     out.writeUTF(arrival.report().namespace());
     out.writeLong(arrival.report().run());
-    out.writeByte(arrival.report().snapshots().size());
-    for (Snapshot snapshot : arrival.report().snapshots()) {
-      out.writeLong(snapshot.uptimeMillis());
-      for (long count : snapshot.counts().toArray()) {
-        out.writeLong(count);
-      }
-    }
+    List<Snapshot> snapshots = arrival.report().snapshots();
+    ByteBuffer bytes = ByteBuffer.allocate(snapshots.size() * SNAPSHOT_BYTES);
+    LongBuffer numbers = bytes.asLongBuffer();
+    snapshots.forEach(snapshot -> numbers.put(snapshot.numbers));
+    out.writeByte(snapshots.size());
+    out.write(bytes.array());
   }
 
   private static List<Arrival> readAll(DataInputStream in) throws IOException {
@@ -158,13 +160,13 @@ public final class TrafficRelay implements AutoCloseable {
 
   private static List<Snapshot> readSnapshots(DataInputStream in) throws IOException {
     List<Snapshot> snapshots = new ArrayList<>();
-    for (int left = in.readUnsignedByte(); left > 0; left--) {
-      long uptimeMillis = in.readLong();
-      long[] counts = new long[RequestCounts.SIZE];
-      for (int i = 0; i < counts.length; i++) {
-        counts[i] = in.readLong();
-      }
-      snapshots.add(new Snapshot(uptimeMillis, RequestCounts.ofArray(counts)));
+    byte[] bytes = new byte[in.readUnsignedByte() * SNAPSHOT_BYTES];
+    in.readFully(bytes);
+    LongBuffer all = ByteBuffer.wrap(bytes).asLongBuffer();
+    while (all.hasRemaining()) {
+      long[] numbers = new long[RequestReport.NUMBERS];
+      all.get(numbers);
+      snapshots.add(new Snapshot(numbers));
     }
     return snapshots;
   }

@@ -10,6 +10,7 @@ import dev.muster.config.traffic.Arrival.Sender;
 import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.peer.MemoryPeers;
 import dev.muster.store.replicated.peer.Peers;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -221,6 +222,22 @@ class TrafficTest {
     assertEquals(List.of(90L, 90L, 90L), charted(Chart.Step::total));
     assertEquals(List.of(with), charted(Chart.Step::withChange));
     assertEquals(List.of(without), charted(Chart.Step::withoutChange));
+  }
+
+  @Test
+  void theChartKeepsAnHourAndAddsALateReportToItsStep() {
+    run(130 * MINUTE, process);
+    var late = new CountingProcess("cart-2", clock);
+    run(15_000, process);
+    late.serve(1_000_000, 0);
+    Arrival delayed = late.report();
+    run(5 * MINUTE, process);
+    traffic.record(delayed);
+    run(5 * MINUTE, process);
+
+    List<Long> expected = new ArrayList<>(Collections.nCopies(239, 30L));
+    expected.set(238 - 40, 1_000_030L);
+    assertEquals(expected, charted(Chart.Step::total));
   }
 
   @Test
