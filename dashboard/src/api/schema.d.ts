@@ -8923,6 +8923,8 @@ export interface components {
         };
     };
     parameters: {
+        /** @description Reports that the client named in `Muster-Client` has applied an item, as in `default application.yaml 42`. See docs/reference/api.md */
+        APPLIED: string;
         /** @description The client's labels for canaries, for example `zone=a,tier=gold` */
         CLIENT_LABELS: string;
         /** @description A unique client name, for subscriber lists, canaries and draining */
@@ -17209,6 +17211,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description Reports that the client named in `Muster-Client` has applied an item, as in `default application.yaml 42`. See docs/reference/api.md */
+                "Muster-Applied"?: components["parameters"]["APPLIED"];
                 /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md */
                 "Muster-Requests"?: components["parameters"]["REQUEST_COUNTS"];
             };

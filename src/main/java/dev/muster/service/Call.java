@@ -172,7 +172,7 @@ public final class Call {
   }
 
   /** Returns a call of the same caller that has not performed anything yet. */
-  Call copy() {
+  public Call copy() {
     Call copy = new Call(policy, caller);
     copy.credentials = credentials;
     copy.memory = memory;

@@ -84,13 +84,34 @@ final class JavaClientProcess extends SimulatedProcess {
 
   @Override
   void renew(Consumer<Response> then) {
-    call(LEASE, instance + "/lease", fleet.sendsCounts ? named + counts() : "", "", then);
+    String counts =
+        fleet.sendsCounts ? "Muster-Requests: " + counts(nowMillis() - createdMillis) + "\r\n" : "";
+    if (unreported.size() != 1 || reportFromMillis <= nowMillis()) {
+      call(LEASE, instance + "/lease", counts.isEmpty() ? "" : named + counts, "", then);
+      return;
+    }
+    String item = unreported.keySet().iterator().next();
+    String applied = unreported.remove(item);
+    reportsInFlight++;
+    call(
+        LEASE,
+        instance + "/lease",
+        named + counts + "Muster-Applied: default " + item + " " + applied + "\r\n",
+        "",
+        response -> {
+          reportsInFlight--;
+          if (!response.headers().contains("Muster-Applied-Recorded")) {
+            unreported.putIfAbsent(item, applied);
+            fleet.after(reportFromMillis - nowMillis(), this::report);
+          }
+          then.accept(response);
+        });
   }
 
   /** Returns the longest kind of header: that of a process that has applied four changes. */
-  private String counts() {
-    var header = new StringJoiner(" ", "Muster-Requests: default 9f3c01ab77e2d410 ", "\r\n");
-    long uptimeMillis = 5 * HOUR_MILLIS + nowMillis() - createdMillis;
+  static String counts(long ageMillis) {
+    var header = new StringJoiner(" ", "default 9f3c01ab77e2d410 ", "");
+    long uptimeMillis = 5 * HOUR_MILLIS + ageMillis;
     for (int i = 1; i <= 5; i++) {
       long millis = i < 5 ? i * HOUR_MILLIS : uptimeMillis;
       long all = millis / 50;

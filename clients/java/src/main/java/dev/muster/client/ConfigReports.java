@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -114,6 +115,48 @@ final class ConfigReports {
     latest
         .values()
         .removeIf(each -> each.report.verdict.needsRestart() && each.reporter.get() == reporter);
+  }
+
+  /**
+   * Sends a heartbeat, and with it a report of success that is waiting for the end of a pause. That
+   * saves a busy server a request. A report that the response does not confirm is queued again.
+   */
+  CompletableFuture<ApiResponse> sendWith(
+      Call heartbeat, Function<Call, CompletableFuture<ApiResponse>> sender) {
+    Report report = takePaused(heartbeat.cluster());
+    if (report == null) {
+      return sender.apply(heartbeat);
+    }
+    String applied =
+        context.namespace() + " " + ApiPaths.encode(report.item, "/") + " " + report.revision;
+    return sender
+        .apply(
+            heartbeat
+                .withHeader("Muster-Client", context.clientName())
+                .withHeader("Muster-Applied", applied))
+        .whenComplete(
+            (response, error) -> {
+              if (response != null
+                  && response.headers().firstValue("Muster-Applied-Recorded").isPresent()) {
+                finish(List.of(report), Map.of());
+              } else {
+                retry(List.of(report));
+              }
+            });
+  }
+
+  /** Takes the only queued report, if it is a plain success. Several need a request anyway. */
+  private synchronized @Nullable Report takePaused(@Nullable String cluster) {
+    if (unsent.size() != 1
+        || awaitsTurn
+        || !sending.isEmpty()
+        || context.calls().pauseLeftMillis() == 0) {
+      return null;
+    }
+    Report report = unsent.values().iterator().next();
+    return report.verdict.equals(Verdict.APPLIED) && report.cluster.equals(cluster)
+        ? take(true).get(0)
+        : null;
   }
 
   /** Sends the queued reports now, because the client is closing, and waits briefly for them. */

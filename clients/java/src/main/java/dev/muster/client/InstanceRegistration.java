@@ -10,6 +10,7 @@ import dev.muster.client.internal.transport.Call;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +23,15 @@ final class InstanceRegistration implements Registration {
 
   private static final int CREATED = 201;
 
+  /** The heartbeat of a shorter lease has no time to wait until a report is stored. */
+  private static final long REPORTING_LEASE_MILLIS_MIN = 10_000;
+
   private final String service;
   private final Instance instance;
   private final String path;
   private final String clientName;
   private final CallExecutor calls;
+  private final ConfigReports reports;
   private final Timer timer;
   private final RandomGenerator random;
   private final long closeTimeoutMillis;
@@ -67,6 +72,7 @@ final class InstanceRegistration implements Registration {
       Instance instance,
       String clientName,
       CallExecutor calls,
+      ConfigReports reports,
       Timer timer,
       RandomGenerator random,
       long closeTimeoutMillis,
@@ -76,6 +82,7 @@ final class InstanceRegistration implements Registration {
     this.path = ApiPaths.instance(namespace, service, instance.id());
     this.clientName = clientName;
     this.calls = calls;
+    this.reports = reports;
     this.timer = timer;
     this.random = random;
     this.closeTimeoutMillis = closeTimeoutMillis;
@@ -143,13 +150,16 @@ final class InstanceRegistration implements Registration {
     try {
       Call call = isRenewal ? renewalCall().inCluster(cluster) : registrationCall();
       long timeoutMillis = Math.max(Limits.LEASE_TRY_MILLIS_MIN, leaseMillis / 3);
+      boolean mayReport = isRenewal && leaseMillis >= REPORTING_LEASE_MILLIS_MIN;
+      Function<Call, CompletableFuture<ApiResponse>> sender =
+          sent -> calls.tryEachServer(sent, timeoutMillis);
       // The future includes the response handler, so that a deregistration waits for it too.
       inFlight =
           calls
               .turns()
               .take(
                   Math.min(Turns.PATIENCE_MILLIS, leaseMillis / 15),
-                  () -> calls.tryEachServer(call, timeoutMillis))
+                  () -> mayReport ? reports.sendWith(call, sender) : sender.apply(call))
               .whenComplete(
                   (response, failure) ->
                       onResponse(isRenewal ? sentHealth : null, response, failure));

@@ -13,11 +13,13 @@ final class InstanceRegistrations {
   private static final Logger LOG = System.getLogger(InstanceRegistrations.class.getName());
 
   private final Muster.ClientContext context;
+  private final ConfigReports reports;
   private final Map<String, InstanceRegistration> byName = new HashMap<>();
   private boolean closed;
 
-  InstanceRegistrations(Muster.ClientContext context) {
+  InstanceRegistrations(Muster.ClientContext context, ConfigReports reports) {
     this.context = context;
+    this.reports = reports;
     // The move may happen under the lock of one registration, so the others are told elsewhere.
     context.calls().cluster().onMove(() -> context.io().execute(this::onClusterMove));
   }
@@ -31,6 +33,7 @@ final class InstanceRegistrations {
             instance,
             context.clientName(),
             context.calls(),
+            reports,
             context.timer(),
             context.random(),
             context.closeTimeoutMillis(),

@@ -111,7 +111,7 @@ public final class Muster implements AutoCloseable {
     this.context = context;
     this.watches = new WatchRegistry(context);
     this.reports = new ConfigReports(context);
-    this.registrations = new InstanceRegistrations(context);
+    this.registrations = new InstanceRegistrations(context, reports);
     this.sessions = new SessionManager(context, watches);
   }
 

@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.client.FakeServer.Request;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the client reports whether its listeners applied each revision of an item. */
 @Timeout(60)
@@ -86,6 +89,47 @@ class ConfigReportsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aHeartbeatCarriesAPausedSuccessThatIsRepeatedUnlessConfirmed(boolean confirms)
+      throws Exception {
+    ManualTimer timer = new ManualTimer();
+    try (FakeServer server = new FakeServer();
+        Muster client =
+            Muster.builder().with(timer, new FixedRandom(0)).server(server.uri()).build()) {
+      client.listen("a", config -> {});
+      server.respondTo(Request::isBatch, busy(changed(7, "x")));
+      Await.until("the report waits", () -> timer.delays().contains(3_000L));
+      var lease = inCluster(ACKNOWLEDGED).with("Muster-Lease-Seconds", "15");
+      var registering =
+          CompletableFuture.supplyAsync(
+              () -> client.register("cart", Instance.of("i", "127.0.0.1", 80)));
+      server.respondTo(request -> request.path().endsWith("/instances/i"), lease);
+      Registration registration = registering.join();
+
+      registration.report(Health.CRITICAL, ""); // Sends a heartbeat at once.
+      Await.until(
+          "a heartbeat with the report",
+          () -> {
+            timer.advance(0);
+            return server.tryRespondTo(
+                request -> "default a 7".equals(request.header("Muster-Applied")),
+                confirms ? lease.with("Muster-Applied-Recorded", "true") : lease);
+          });
+      timer.advance(3_000);
+      if (!confirms) {
+        server.respondTo(ConfigReportsTest::isReport, inCluster(ACKNOWLEDGED));
+      }
+
+      server.respondTo(Request::isBatch, inCluster(changed(9, "y")));
+      server.respondTo(ConfigReportsTest::isReport, inCluster(ACKNOWLEDGED));
+      assertEquals(
+          confirms ? List.of("a?revision=9") : List.of("a?revision=7", "a?revision=9"),
+          reports(server));
+      server.always(inCluster(ACKNOWLEDGED));
+    }
+  }
+
   @Test
   void closingSendsWhatAPauseHasHeldBack() throws Exception {
     ManualTimer timer = new ManualTimer();
@@ -102,9 +146,11 @@ class ConfigReportsTest {
   }
 
   private static FakeServer.Response busy(FakeServer.Response response) {
-    return response
-        .with("Muster-Cluster", "0123456789abcdef")
-        .with("Muster-Report-Delay-Millis", "3000");
+    return inCluster(response).with("Muster-Report-Delay-Millis", "3000");
+  }
+
+  private static FakeServer.Response inCluster(FakeServer.Response response) {
+    return response.with("Muster-Cluster", "0123456789abcdef");
   }
 
   @Test

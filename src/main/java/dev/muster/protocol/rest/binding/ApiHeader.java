@@ -24,6 +24,9 @@ public enum ApiHeader {
   REQUEST_COUNTS(
       CountsHeader.NAME,
       "The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md"),
+  APPLIED(
+      AppliedHeader.NAME,
+      "Reports that the client named in `Muster-Client` has applied an item, as in `default application.yaml 42`. See docs/reference/api.md"),
   SESSION_SECRET("Muster-Session-Secret", "The secret returned when the session was created"),
   SESSION_SECRET_IF_BOUND("Muster-Session-Secret", "Required if the request names a session"),
   SESSION_SECRET_UNLESS_FORCED(

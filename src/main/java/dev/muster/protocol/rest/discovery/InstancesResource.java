@@ -16,6 +16,7 @@ import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
+import dev.muster.protocol.rest.binding.AppliedHeader;
 import dev.muster.protocol.rest.binding.CountsHeader;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
@@ -71,6 +72,7 @@ public class InstancesResource {
   private final DrainService drains;
   private final ResponseCache cache;
   private final CountsHeader counts;
+  private final AppliedHeader applied;
   private final ClusterClock clock;
 
   InstancesResource(
@@ -79,12 +81,14 @@ public class InstancesResource {
       DrainService drains,
       ResponseCache cache,
       CountsHeader counts,
+      AppliedHeader applied,
       ClusterClock clock) {
     this.catalog = catalog;
     this.registrations = registrations;
     this.drains = drains;
     this.cache = cache;
     this.counts = counts;
+    this.applied = applied;
     this.clock = clock;
   }
 
@@ -240,15 +244,16 @@ public class InstancesResource {
       summary = "Renew a lease and optionally report health; on 404, register again")
   @Performs(Action.INSTANCE_PUT)
   @Produces(HttpResult.JSON)
-  @Accepts(ApiHeader.REQUEST_COUNTS)
+  @Accepts({ApiHeader.REQUEST_COUNTS, ApiHeader.APPLIED})
   @APIResponseSchema(LeaseRenewed.class)
   public Uni<HttpResult> renew(@BeanParam InstancePath path, @Nullable Heartbeat body) {
     var health = body == null ? null : HealthReport.of(body.status(), body.output());
     InstanceKey key = path.key();
     counts.acceptWithHeartbeat(key);
-    return registrations
-        .renew(call(), key, health)
-        .map(result -> withLease(result, result.get().ttlSeconds()));
+    return applied.acceptAfter(
+        registrations
+            .renew(call(), key, health)
+            .map(result -> withLease(result, result.get().ttlSeconds())));
   }
 
   @GET

@@ -39,6 +39,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestCountsTest extends AccessFixture {
   private static final String COUNTS = "Muster-Requests";
   private static final String IGNORED = "Muster-Requests-Ignored";
+  private static final String APPLIED = "Muster-Applied";
+  private static final String RECORDED = "Muster-Applied-Recorded";
   private static final String SNAPSHOT = "10000,100,20,5,20,0,0,0,0,0";
 
   private String namespace;
@@ -99,6 +101,34 @@ class RequestCountsTest extends AccessFixture {
             as(admin).header(COUNTS, header(SNAPSHOT)).header("Muster-Client", "a b"))) {
       assertNotNull(request.put(lease).then().statusCode(200).extract().header(IGNORED));
     }
+  }
+
+  @Test
+  void aHeartbeatCarriesAReportThatItsCallerMaySend() {
+    String revision = write("/configs/till.yml", "a: 2").header("Muster-Revision");
+    String lease = register(base, "till");
+    String report = namespace + " till%2Eyml " + revision;
+    String team = tokenWithGrant("register", "/namespaces/" + namespace + "/services/till");
+    for (RequestSpecification refused :
+        List.of(
+            client(team).header(APPLIED, report),
+            as(admin).header(APPLIED, report),
+            client(admin).header(APPLIED, report + "000"),
+            client(admin).header(APPLIED, namespace + " %zz " + revision),
+            client(admin).header(APPLIED, namespace))) {
+      refused.put(lease).then().statusCode(200).header(RECORDED, nullValue());
+    }
+    as(admin).get(base + "/reports/till.yml").then().body("reports", empty());
+
+    // A heartbeat does not wait for a slow write.
+    Await.that("the report is confirmed")
+        .untilAsserted(
+            () -> client(admin).header(APPLIED, report).put(lease).then().header(RECORDED, "true"));
+    as(admin)
+        .get(base + "/reports/till.yml")
+        .then()
+        .body("reports.client", contains("till-1"))
+        .body("reports.result", contains("applied"));
   }
 
   @Test
