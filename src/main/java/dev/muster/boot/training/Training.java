@@ -1,16 +1,20 @@
 package dev.muster.boot.training;
 
+import dev.muster.access.token.BearerSecret;
+import dev.muster.access.token.Tokens;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 
 /**
  * Runs a short workload on a temporary cluster of two nodes and stops it, so that the first node's
@@ -30,6 +34,8 @@ public final class Training {
   private static final long RETRY_MILLIS = 100;
 
   private final Path jar;
+  private final String token =
+      BearerSecret.create(Tokens.PREFIX, "admin", new SecureRandom()).text();
   private final Path directory = Files.createTempDirectory("muster-training");
   private final List<Process> nodes = new ArrayList<>();
 
@@ -45,26 +51,30 @@ public final class Training {
   }
 
   private void run(List<String> options) throws IOException, InterruptedException {
-    List<Integer> ports = freePorts(3);
+    List<Integer> ports = freePorts(5);
     String members = "n1@127.0.0.1:%s,n2@127.0.0.1:%s".formatted(ports.get(1), ports.get(2));
+    SSLContext tls = TemporaryCertificate.create(directory);
     Process recorded =
         start(
             "n1",
             ports.get(0),
+            ports.get(3),
             members,
             Stream.concat(RECORDED_OPTIONS.stream(), options.stream()).toList());
-    start("n2", 0, members, PEER_OPTIONS);
-    Workload workload = new Workload(URI.create("http://127.0.0.1:" + ports.get(0)));
+    start("n2", 0, ports.get(4), members, PEER_OPTIONS);
+    Workload workload = new Workload(URI.create("http://127.0.0.1:" + ports.get(0)), token);
     for (String leader : List.of("n1", "n2")) {
       elect(leader, workload);
       workload.run();
+      new FleetWorkload(URI.create("https://127.0.0.1:" + ports.get(3)), tls, token, leader).run();
     }
     recorded.destroy();
     recorded.waitFor();
   }
 
   /** Starts a node in the temporary directory, where it finds no configuration file. */
-  private Process start(String name, int httpPort, String members, List<String> options)
+  private Process start(
+      String name, int httpPort, int httpsPort, String members, List<String> options)
       throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -75,6 +85,11 @@ public final class Training {
             "-Dmuster.data.dir=" + name,
             "-Dmuster.cluster.members=" + members,
             "-Dquarkus.http.port=" + httpPort,
+            "-Dquarkus.http.ssl-port=" + httpsPort,
+            "-Dquarkus.tls.key-store.pem.muster.cert=" + TemporaryCertificate.CERTIFICATE_FILE,
+            "-Dquarkus.tls.key-store.pem.muster.key=" + TemporaryCertificate.KEY_FILE,
+            "-Dmuster.access.tokens-on-loopback=true",
+            "-Dmuster.access.first-token=" + token,
             "-Dmuster.zookeeper.port=0",
             "-Dmuster.nacos.port=0",
             "-jar",

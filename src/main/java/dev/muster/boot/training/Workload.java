@@ -24,7 +24,9 @@ final class Workload {
   private static final int TIMEOUT_MILLIS = 30_000;
 
   /** Older JVMs cache only classes, so they need no repetition to find the hot methods. */
-  private static final int ROUNDS = Runtime.version().feature() >= 25 ? 80 : CLIENTS;
+  static final boolean FINDS_HOT_METHODS = Runtime.version().feature() >= 25;
+
+  private static final int ROUNDS = FINDS_HOT_METHODS ? 80 : CLIENTS;
 
   /** A method, a path and optionally a content type and a body. {@code #} is the round's number. */
   private static final String ROUND =
@@ -37,7 +39,6 @@ final class Workload {
       GET ~/configs/shop/application.yaml?consistency=linearizable
       PUT ~/services/payment/instances/r# application/json \
       {"address":"10.0.0.7","port":8443,"ttlSeconds":600}
-      PUT ~/services/payment/instances/r#/lease
       GET ~/services/payment/instances?health=passing
       PUT /v1/kv/keys/# text/plain third
       PUT /v1/kv/keys/# text/plain fourth
@@ -49,8 +50,6 @@ final class Workload {
       PUT /v1/catalog/register application/json \
       {"Node":"n#","Address":"10.0.0.7","Service":{"ID":"d#","Service":"s#","Port":8444}}
       GET /v1/health/service/s#?passing
-      GET ~/effective/shop?resolve=false
-      POST /api/v1/poll application/json {"watches":[{"path":"namespaces/default/effective/shop"}]}
       GET /spring/shop/default
       GET /eureka/apps/S#
       GET /nacos/v1/ns/instance/list?serviceName=s#
@@ -59,10 +58,12 @@ final class Workload {
           .replace("~", NAMESPACE);
 
   private final URI server;
+  private final String token;
   private final AtomicInteger round = new AtomicInteger();
 
-  Workload(URI server) {
+  Workload(URI server, String token) {
     this.server = server;
+    this.token = token;
   }
 
   /** Runs concurrent clients, so that the node batches. Fails if it rejects a request. */
@@ -98,6 +99,7 @@ final class Workload {
     connection.setRequestMethod(parts.get(0));
     connection.setRequestProperty("Accept", "*/*");
     connection.setRequestProperty("Accept-Encoding", "gzip");
+    connection.setRequestProperty("Authorization", "Bearer " + token);
     connection.setRequestProperty("Muster-Client", "training");
     connection.setRequestProperty("Prefer", "wait=1, return=minimal");
     connection.setReadTimeout(TIMEOUT_MILLIS);
