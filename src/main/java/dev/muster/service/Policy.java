@@ -53,7 +53,7 @@ public class Policy {
       return authorizer.hasAnyAccess(store.local(), identity, permission.resource());
     }
     return permission.orBelow()
-        ? effectivePermissions(identity).allowsAtOrBelow(verb, permission.resource())
+        ? authorizer.isAllowedAtOrBelow(store.local(), identity, verb, permission.resource())
         : authorizer.isAllowed(store.local(), identity, verb, permission.resource());
   }
 

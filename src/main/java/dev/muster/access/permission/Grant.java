@@ -21,6 +21,11 @@ public record Grant(Set<Verb> verbs, Address on) {
     return verbs.contains(verb) && on.covers(address);
   }
 
+  /** Returns whether the verb is granted on the address or on anything below it. */
+  public boolean allowsAtOrBelow(Verb verb, Address address) {
+    return verbs.contains(verb) && on.overlaps(address);
+  }
+
   /** Returns the stored form: the comma-separated verbs, a space and the address. */
   public String toLine() {
     return verbs.stream().map(Verb::text).collect(Collectors.joining(",")) + ' ' + on;

@@ -1,7 +1,5 @@
 package dev.muster.access.role;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Grant;
@@ -9,7 +7,9 @@ import dev.muster.access.permission.Verb;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +17,20 @@ import org.jspecify.annotations.Nullable;
  * Authorizes requests for all protocols. Denies whatever no role of the caller grants. Thread-safe.
  */
 public final class Authorizer {
-  /** Parsed roles by node identity. An entry is dropped once its node is unreachable. */
-  private final Cache<Node, Role> roles =
-      Caffeine.newBuilder().executor(Runnable::run).weakKeys().build();
+  private volatile ParsedRoles parsed = new ParsedRoles(null, new ConcurrentHashMap<>());
+
+  /** The roles that have been looked up in one version of their folder. */
+  private record ParsedRoles(@Nullable Node folder, Map<String, Role> byName) {}
 
   public record Decision(boolean allowed, String reason) {}
 
   public boolean isAllowed(State state, Identity identity, Verb verb, Address address) {
     return findGrant(state, identity, grant -> grant.allows(verb, address)) != null;
+  }
+
+  /** Returns whether the verb is allowed on the address or on anything below it. */
+  public boolean isAllowedAtOrBelow(State state, Identity identity, Verb verb, Address address) {
+    return findGrant(state, identity, grant -> grant.allowsAtOrBelow(verb, address)) != null;
   }
 
   /** Returns whether the identity has any grant at, above or below the address. */
@@ -81,9 +87,15 @@ public final class Authorizer {
 
   private @Nullable Role findRole(State state, String name) {
 
-    Node node = state.tree().find(Roles.PATH.child(name));
-    return node == null
-        ? Roles.find(state, name)
-        : roles.get(node, stored -> Role.of(name, stored));
+    Node folder = state.tree().find(Roles.PATH);
+    ParsedRoles current = parsed;
+    if (current.folder != folder) {
+      current = new ParsedRoles(folder, new ConcurrentHashMap<>());
+      parsed = current;
+    }
+    Role known = current.byName.get(name);
+    return known != null
+        ? known
+        : current.byName.computeIfAbsent(name, first -> Roles.find(state, name));
   }
 }

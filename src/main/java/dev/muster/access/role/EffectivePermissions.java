@@ -24,7 +24,6 @@ public record EffectivePermissions(List<Grant> grants) {
 
   /** Returns whether the verb is allowed on the address or on anything below it. */
   public boolean allowsAtOrBelow(Verb verb, Address address) {
-    return grants.stream()
-        .anyMatch(grant -> grant.verbs().contains(verb) && grant.on().overlaps(address));
+    return grants.stream().anyMatch(grant -> grant.allowsAtOrBelow(verb, address));
   }
 }

@@ -9,9 +9,9 @@ import dev.muster.access.permission.Verb;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.PlainText;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
@@ -51,7 +51,7 @@ public record Role(
   /** Holds service accounts separately, for the same reason. */
   private static final String SERVICE_ACCOUNT_HOLDERS = "service-account-holders";
 
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+  private static final int NAME_CHARS_MAX = 64;
 
   public Role {
     grants = List.copyOf(grants);
@@ -69,7 +69,7 @@ public record Role(
 
   /** Returns whether a role, token or user name satisfies {@link #NAME_RULE}. */
   public static boolean isValidName(String name) {
-    return NAME.matcher(name).matches();
+    return PlainText.isName(name, "._-", NAME_CHARS_MAX);
   }
 
   static Role of(String name, Node node) {

@@ -74,7 +74,7 @@ public final class Tokens {
     if (secret == null) {
       throw invalid();
     }
-    Path path = PATH.child(secret.name());
+    Path path = PATH.trustedChild(secret.name());
     Node node = store.local().tree().find(path);
     if (node == null || !secret.matches(node.attributes().getOrDefault(DIGEST, ""))) {
       throw invalid();
@@ -103,7 +103,7 @@ public final class Tokens {
       throw new MusterException(
           ErrorCode.INVALID_TOKEN, "The token '" + token.name() + "' has expired.");
     }
-    lastUse.record(PATH.child(name), node, now);
+    lastUse.record(PATH.trustedChild(name), node, now);
     return token;
   }
 

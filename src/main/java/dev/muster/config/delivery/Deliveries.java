@@ -175,8 +175,8 @@ public final class Deliveries {
    * Returns whether a client has reported that a revision failed, even if it has since succeeded.
    */
   public static boolean hasFailure(State state, String namespace, String item, long revision) {
-    return pages(state, namespace, item, revision).stream()
-        .flatMap(page -> page.failures().stream())
+    return pageNodes(state, namespace, item, revision).stream()
+        .flatMap(page -> ParsedPage.failuresOf(page).stream())
         .anyMatch(record -> record.revision == revision);
   }
 
@@ -191,15 +191,19 @@ public final class Deliveries {
 
   /** Returns all nodes' pages about an item that were written after a revision. */
   private static List<ParsedPage> pages(State state, String namespace, String item, long after) {
+    return pageNodes(state, namespace, item, after).stream().map(ParsedPage::of).toList();
+  }
+
+  private static List<Node> pageNodes(State state, String namespace, String item, long after) {
     Node itemNode = state.tree().find(of(namespace, item));
     Node namespaceNode = NamespaceNodes.find(state, namespace);
-    List<ParsedPage> pages = new ArrayList<>();
+    List<Node> pages = new ArrayList<>();
     if (itemNode != null && namespaceNode != null) {
       for (Node node : itemNode.children().values()) {
         for (Node page : node.children().values()) {
           if (belongsToCurrentNamespace(node, namespaceNode)
               && page.stat().createdRevision() > after) {
-            pages.add(ParsedPage.of(page));
+            pages.add(page);
           }
         }
       }

@@ -2,6 +2,7 @@ package dev.muster.config.delivery;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.muster.config.NodeCache;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.store.core.Node;
@@ -26,6 +27,16 @@ record ParsedPage(List<DeliveryRecord> records, List<DeliveryRecord> failures) {
               (Node page, ParsedPage parsed) ->
                   (int) page.subtreeBytes() + parsed.records.size() * RECORD_OVERHEAD_BYTES)
           .build(ParsedPage::parse);
+
+  private static final NodeCache<Boolean> MENTIONS_FAILURE =
+      new NodeCache<>(
+          Heap.scaled(10_000),
+          page -> page.data().utf8().contains(" " + Result.FAILED.text() + " "));
+
+  /** Returns a page's failures. Most pages have none, and are not parsed for this. */
+  static List<DeliveryRecord> failuresOf(Node page) {
+    return MENTIONS_FAILURE.get(page) ? of(page).failures : List.of();
+  }
 
   static ParsedPage of(Node page) {
     return CACHE.get(page);

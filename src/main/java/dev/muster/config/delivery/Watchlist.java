@@ -62,6 +62,11 @@ public final class Watchlist {
         samePaths, sameRevisions, samePaths != paths && sameRevisions != revisions);
   }
 
+  /** Returns this list for a further holder, to which it costs no memory. */
+  public Watchlist reused() {
+    return new Watchlist(paths, revisions, true);
+  }
+
   /** Returns whether both arrays came from earlier watchlists, and so cost no extra memory. */
   public boolean isShared() {
     return isShared;

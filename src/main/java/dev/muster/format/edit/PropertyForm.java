@@ -3,8 +3,10 @@ package dev.muster.format.edit;
 import dev.muster.format.Format;
 import dev.muster.format.Property;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The file formats in which merged properties are served and written, without their origins. */
@@ -14,6 +16,10 @@ public enum PropertyForm {
   FLAT(Format.JSON, "application.json"),
   TYPED(Format.JSON, "application.json"),
   ENV(Format.TEXT, ".env");
+
+  private static final Map<String, PropertyForm> BY_NAME =
+      Stream.of(values())
+          .collect(Collectors.toMap(form -> form.name().toLowerCase(Locale.ROOT), form -> form));
 
   private final Format format;
   private final String fileName;
@@ -25,9 +31,7 @@ public enum PropertyForm {
 
   /** Returns the form with this lower-case name, if there is one. */
   public static Optional<PropertyForm> named(String name) {
-    return Stream.of(values())
-        .filter(form -> form.name().toLowerCase(Locale.ROOT).equals(name))
-        .findFirst();
+    return Optional.ofNullable(BY_NAME.get(name));
   }
 
   public String contentType() {

@@ -35,7 +35,11 @@ public final class Gzip {
   }
 
   private static int size(List<byte[]> parts) {
-    return parts.stream().mapToInt(part -> part.length).sum();
+    int size = 0;
+    for (byte[] part : parts) {
+      size += part.length;
+    }
+    return size;
   }
 
   private static List<byte[]> assemble(List<byte[]> parts, UnaryOperator<byte[]> deflate) {

@@ -31,6 +31,10 @@ final class GzipCache {
 
   /** Starts the compression on the executor, unless another request already has. */
   CompletableFuture<byte[]> compress(byte[] plain, Supplier<byte[]> gzip, Executor executor) {
+    CompletableFuture<byte[]> known = find(plain);
+    if (known != null) {
+      return known;
+    }
     var started = new CompletableFuture<byte[]>();
     var running = compressed.asMap().putIfAbsent(plain, started);
     return running != null ? running : started.completeAsync(gzip, executor);

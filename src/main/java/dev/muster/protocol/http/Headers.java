@@ -4,6 +4,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.RequestLimits;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.util.AsciiString;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class Headers {
   private static final String WANTS_EVENTS = Headers.class.getName() + ".wantsEvents";
   private static final String WAIT_LIMIT = Headers.class.getName() + ".waitLimit";
+
+  private static final AsciiString PREFER = AsciiString.cached("Prefer");
 
   public static final String MIN_REVISION = "Muster-Min-Revision";
   public static final String LAST_EVENT_ID = "Last-Event-ID";
@@ -88,17 +91,21 @@ public final class Headers {
 
   /** Returns whether the request has {@code Prefer: return=minimal}. */
   public static boolean prefersMinimal(RoutingContext context) {
-    return String.join(",", context.request().headers().getAll("Prefer"))
-        .contains("return=minimal");
+    return preferences(context).contains("return=minimal");
+  }
+
+  private static String preferences(RoutingContext context) {
+    List<String> values = context.request().headers().getAll(PREFER);
+    return values.size() == 1 ? values.get(0) : String.join(",", values);
   }
 
   private static long requestedSeconds(RoutingContext context) {
-    String prefer = context.request().headers().get("Prefer");
-    if (prefer == null) {
+    String prefer = preferences(context);
+    if (prefer.isEmpty()) {
       return 0;
     }
-    for (String preference :
-        String.join(",", context.request().headers().getAll("Prefer")).split("[,;]", -1)) {
+    // Splitting at one character needs no regular expression.
+    for (String preference : prefer.replace(';', ',').split(",", -1)) {
       String[] parts = preference.trim().toLowerCase(Locale.ROOT).split("=", 2);
       if (parts[0].trim().equals("wait")) {
         long seconds =

@@ -39,6 +39,10 @@ public record HttpResult(
   public static final String PROBLEM_JSON = "application/problem+json";
 
   private static final byte[] LINE_END = {'\n'};
+
+  /** Up to this size, a copy costs less than a composite buffer. */
+  private static final int COPIED_BYTES_MAX = 1 << 10;
+
   private static final List<CharSequence> CONTENT_HEADERS =
       List.of(
           AsciiString.cached("X-Content-Type-Options"),
@@ -173,6 +177,11 @@ public record HttpResult(
 
   @SuppressWarnings("deprecation") // No other public API avoids a copy.
   static Buffer wrap(byte[]... parts) {
-    return Buffer.buffer(Unpooled.wrappedBuffer(parts));
+    long size = 0;
+    for (byte[] part : parts) {
+      size += part.length;
+    }
+    boolean copies = parts.length > 1 && size <= COPIED_BYTES_MAX;
+    return Buffer.buffer(copies ? Unpooled.copiedBuffer(parts) : Unpooled.wrappedBuffer(parts));
   }
 }

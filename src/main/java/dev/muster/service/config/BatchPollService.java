@@ -92,6 +92,10 @@ public class BatchPollService {
       boolean withContent,
       ReadOptions options,
       Renderer<ChangedItem, R> renderer) {
+    if (known.isEmpty()) {
+      return call.perform(Action.BROWSE, Address.ALL)
+          .run(() -> queries.awaitEnd(call, options, new Batch<R>(List.of(), false)));
+    }
     Poll<R> poll = new Poll<>(call, tracker.share(Watchlist.of(known)), withContent, renderer);
     return call.perform(Action.BROWSE, Address.ALL).run(() -> poll.run(options));
   }
@@ -175,7 +179,7 @@ public class BatchPollService {
       checkedRevision = state.revision();
       Uni<Versioned<Batch<R>>> result =
           found.isEmpty() && !timeout.isZero() ? start(timeout) : respond(state, found);
-      if (list.size() == 0 || (timeout.isZero() && list.newestRevision() == Watchlist.ABSENT)) {
+      if (timeout.isZero() && list.newestRevision() == Watchlist.ABSENT) {
         return result; // A one-off read is not a subscription.
       }
       return Uni.createFrom()

@@ -1,5 +1,6 @@
 package dev.muster.service.config;
 
+import dev.muster.config.application.process.Reading;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.delivery.SharedPaths;
 import dev.muster.config.delivery.Watchlist;
@@ -16,8 +17,6 @@ import dev.muster.subscription.SubscriptionRegistry;
 import dev.muster.subscription.WatchKind;
 import dev.muster.subscription.WatchTargets;
 import jakarta.inject.Singleton;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +50,11 @@ public class DeliveryTracker {
   }
 
   /** Records that a named client received the layers of an effective configuration. */
-  public void delivered(Call call, ClientSpec client, SortedMap<String, Long> layers) {
+  public void delivered(Call call, ClientSpec client, Reading layers) {
     processes.effectiveRead(call, client, layers, true);
-    layers.forEach((item, revision) -> recordSent(call, client.namespace(), item, 0, revision));
+    layers
+        .revisions()
+        .forEach((item, revision) -> recordSent(call, client.namespace(), item, 0, revision));
   }
 
   /** Completes when it is decided whether a client that is starting gets a canary. */
@@ -94,14 +95,11 @@ public class DeliveryTracker {
 
   /** Like {@link #poll(Call, String, Watchlist)}, for the layers of an effective configuration. */
   public Subscription poll(
-      Call call, String view, ClientSpec client, SortedMap<String, Long> layers) {
+      Call call, String view, ClientSpec client, Reading layers, Watchlist items) {
     processes.effectiveRead(call, client, layers, false);
-    SortedMap<Path, Long> revisions = new TreeMap<>();
-    layers.forEach(
-        (item, revision) -> revisions.put(Configs.path(client.namespace(), item), revision));
-    return revisions.isEmpty()
+    return items.size() == 0
         ? Subscription.NONE
-        : register(call, WatchKind.POLL, view, new WatchedItems(share(Watchlist.of(revisions))));
+        : register(call, WatchKind.POLL, view, new WatchedItems(items));
   }
 
   /** Registers a read as a subscriber, if it is conditional or a long poll. */

@@ -29,7 +29,6 @@ import io.quarkus.runtime.Startup;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -83,11 +82,10 @@ public class ProcessTracker {
    *
    * @param wasSent false if the caller has confirmed them
    */
-  void effectiveRead(
-      Call call, ClientSpec client, SortedMap<String, Long> layers, boolean wasSent) {
+  void effectiveRead(Call call, ClientSpec client, Reading layers, boolean wasSent) {
     Identity identity = identify(call, client.namespace(), client.app());
     if (identity != null) {
-      record(client.namespace(), identity, Reading.ofEffective(client, layers), wasSent);
+      record(client.namespace(), identity, layers, wasSent);
     }
   }
 
@@ -190,14 +188,21 @@ public class ProcessTracker {
   /** Records that the caller has reported on an item, which it may have read in any way. */
   public void reported(Call call, ItemKey key, long revision) {
     Identity identity = identify(call, key.namespace(), null);
-    if (identity != null) {
+    if (identity == null) {
+      return;
+    }
+    if (recorder.covers(key.namespace(), identity.client(), key.name())) {
+      recorder.markHeard(identity);
+    } else {
       recorder.recordReport(
           key.namespace(), restrict(key.namespace(), identity, false), key.name(), revision);
     }
   }
 
   private void record(String namespace, Identity identity, Reading reading, boolean isStart) {
-    recorder.record(namespace, restrict(namespace, identity, isStart), reading, isStart);
+    if (!recorder.confirm(namespace, identity, reading, isStart)) {
+      recorder.record(namespace, restrict(namespace, identity, isStart), reading, isStart);
+    }
   }
 
   private Identity restrict(String namespace, Identity claim, boolean isStart) {

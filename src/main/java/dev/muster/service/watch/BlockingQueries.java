@@ -104,14 +104,32 @@ public class BlockingQueries {
                 });
   }
 
-  private <T> Uni<Versioned<T>> start(LongPoll.Request<T> request) {
-    ReadOptions options = request.options();
+  /** Yields a value at the timeout, at a shutdown, or when the waits of the call's group end. */
+  public <T> Uni<Versioned<T>> awaitEnd(Call call, ReadOptions options, T value) {
+    Function<State, Uni<Versioned<T>>> wait =
+        state -> {
+          Versioned<T> result = Versioned.at(state.revision(), value);
+          return options.timeout().isZero()
+              ? Uni.createFrom().item(result)
+              : new EmptyWait<>(this, call, result).start(options.timeout());
+        };
     State local = store.local();
-    if (!options.linearizable() && local.revision() >= options.minRevision()) {
+    return satisfies(local, options)
+        ? wait.apply(local)
+        : ReleasingFlatten.flatten(storedState(call, options).map(wait));
+  }
+
+  private <T> Uni<Versioned<T>> start(LongPoll.Request<T> request) {
+    State local = store.local();
+    if (satisfies(local, request.options())) {
       return LongPoll.run(this, request, local);
     }
-    Uni<State> state = storedState(request.call(), options);
+    Uni<State> state = storedState(request.call(), request.options());
     return request.flatMap(state, reached -> LongPoll.run(this, request, reached));
+  }
+
+  private static boolean satisfies(State local, ReadOptions options) {
+    return !options.linearizable() && local.revision() >= options.minRevision();
   }
 
   /** Returns a state that satisfies the options' consistency and minimum revision. */

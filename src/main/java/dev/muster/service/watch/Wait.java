@@ -91,8 +91,8 @@ public abstract class Wait<T> {
     Runnable timeOut = () -> onLoop(this::timeOut);
     // A wait with watches first handles the changes that are already queued for it.
     call.whenGroupWaitsEnd(watches.isEmpty() ? () -> nowOrOnLoop(this::expire) : timeOut);
-    if (call.isEntry()) {
-      return; // It ends with the wait of its request.
+    if (call.isEntry() || ended) {
+      return; // An entry ends with the wait of its request.
     }
     double jitter = ThreadLocalRandom.current().nextDouble(RequestLimits.WAIT_JITTER);
     long millis = Math.max(1, (long) (timeout.toMillis() * (1 - jitter)));

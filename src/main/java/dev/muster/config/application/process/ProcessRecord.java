@@ -145,7 +145,15 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
   /** Returns the nodes of a client's records. */
   public static Stream<Node> nodesOf(State state, String namespace, String client) {
     var all = state.tree().children(NamespaceNodes.processes(namespace));
-    return all.subMap(client + SEPARATOR, client + (char) (SEPARATOR + 1)).values().stream();
+    // A submap of a persistent map is a new tree, which costs more than these lookups.
+    String prefix = client + SEPARATOR;
+    List<Node> nodes = new ArrayList<>(1);
+    for (var next = all.ceilingEntry(prefix);
+        next != null && next.getKey().startsWith(prefix);
+        next = all.higherEntry(next.getKey())) {
+      nodes.add(next.getValue());
+    }
+    return nodes.stream();
   }
 
   boolean reads(String item) {

@@ -90,19 +90,25 @@ public final class ProcessRecorder implements AutoCloseable {
    * @param isStart whether the client was sent the content, instead of confirming that it has it
    */
   public void record(String namespace, Identity identity, Reading reading, boolean isStart) {
+    if (!confirm(namespace, identity, reading, isStart)) {
+      enqueue(List.of(new Sighting(namespace, identity, reading, isStart)));
+    }
+  }
+
+  /** Notes that a client still runs, and returns whether its read leaves nothing to record. */
+  public boolean confirm(String namespace, Identity identity, Reading reading, boolean isStart) {
     State state = store.local();
     if (!state.settings().has(Feature.PROCESSES)) {
-      return;
+      return true;
     }
     markHeard(identity);
     Node node = state.tree().find(ProcessRecord.path(namespace, identity));
-    if (node == null
-        || ProcessRecord.isEnded(node)
-        || !ProcessRecord.of(node).covers(reading)
-        || hasNewCredential(ProcessRecord.of(node).identity(), identity)
-        || (isStart && !hasSameTraits(ProcessRecord.of(node).identity(), identity))) {
-      enqueue(List.of(new Sighting(namespace, identity, reading, isStart)));
-    }
+    ProcessRecord known =
+        node == null || ProcessRecord.isEnded(node) ? null : ProcessRecord.of(node);
+    return known != null
+        && known.covers(reading)
+        && !hasNewCredential(known.identity(), identity)
+        && (!isStart || hasSameTraits(known.identity(), identity));
   }
 
   /**
@@ -148,10 +154,15 @@ public final class ProcessRecorder implements AutoCloseable {
   }
 
   private boolean isCovered(Sighting report) {
-    String item = report.reading.revisions().firstKey();
+    return covers(
+        report.namespace, report.identity.client(), report.reading.revisions().firstKey());
+  }
+
+  /** Returns whether a client's report on an item leaves nothing to record. */
+  public boolean covers(String namespace, String client, String item) {
     State state = store.local();
     return !state.settings().has(Feature.PROCESSES)
-        || ProcessRecord.nodesOf(state, report.namespace, report.identity.client())
+        || ProcessRecord.nodesOf(state, namespace, client)
             .map(ProcessRecord::of)
             .anyMatch(record -> record.isPartial() || record.reads(item));
   }

@@ -89,7 +89,9 @@ public record EffectiveConfig(
                   layer,
                   isLiteral ? null : written.value(),
                   resolved.keys(),
-                  definition.overridden().stream().map(Overridden::of).toList(),
+                  definition.below() == null
+                      ? List.of()
+                      : definition.overridden().stream().map(Overridden::of).toList(),
                   key.equals(written.key()) ? null : written.key(),
                   resolved.isSecret()));
           for (String reference : resolved.unresolved()) {

@@ -80,6 +80,8 @@ public final class Merge {
   /** The highest {@link Layer#prefixRank} so far of each key or list. */
   private final Map<String, Integer> prefixRanks = new HashMap<>();
 
+  private boolean hasLists;
+
   private Merge() {}
 
   static NavigableMap<String, Definition> of(List<Layer> lowestFirst) {
@@ -116,11 +118,14 @@ public final class Merge {
             });
     for (String key : replaced) {
       merged.remove(key);
-      merged
-          .subMap(key + "[0", key + '[' + (char) ('9' + 1))
-          .keySet()
-          .removeIf(below -> outermostList(below).equals(key));
+      if (hasLists) {
+        merged
+            .subMap(key + "[0", key + '[' + (char) ('9' + 1))
+            .keySet()
+            .removeIf(below -> outermostList(below).equals(key));
+      }
     }
+    hasLists |= !replaced.equals(added.keySet());
     merged.putAll(added);
   }
 

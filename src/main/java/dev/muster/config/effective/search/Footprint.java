@@ -24,15 +24,18 @@ public final class Footprint {
 
   private final int[] sortedHashes;
 
-  private Footprint(IntStream hashes) {
-    sortedHashes = hashes.sorted().distinct().toArray();
+  private Footprint(int[] hashes) {
+    Arrays.sort(hashes);
+    sortedHashes = hashes;
   }
 
   /** Returns the footprint of a search that looked for these stems and item names. */
   public static Footprint ofSearch(Collection<String> stems) {
     return new Footprint(
         Stream.concat(stems.stream(), Stream.of(RepositoryLayout.ITEM))
-            .mapToInt(stem -> normalize(stem).hashCode()));
+            .mapToInt(stem -> normalize(stem).hashCode())
+            .distinct()
+            .toArray());
   }
 
   private static String normalize(String stem) {
@@ -56,7 +59,7 @@ public final class Footprint {
         }
       }
     }
-    return new Footprint(hashes.build());
+    return new Footprint(hashes.build().toArray());
   }
 
   private static String fileName(String name) {

@@ -2,11 +2,11 @@ package dev.muster.service.config.effective;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.NodeCache;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.EffectiveException;
-import dev.muster.config.effective.layer.Layer;
 import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.merge.EffectiveConfig;
@@ -35,13 +35,12 @@ import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.watch.Changes;
 import dev.muster.subscription.Subscription;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -59,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   /** Callers choose the keys, so those are limited by their size in characters. */
-  private static final Caffeine<List<?>, Search> SEARCH_CACHES =
+  private static final Caffeine<List<?>, SharedSearch> SEARCH_CACHES =
       Caffeine.newBuilder()
           .executor(Runnable::run)
           .softValues()
@@ -67,11 +66,8 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
           .weigher((key, search) -> key.toString().length());
 
   /** The searches in each version of a namespace's items. None has met a secret. */
-  private static final NodeCache<Cache<List<?>, Search>> SEARCHES =
+  private static final NodeCache<Cache<List<?>, SharedSearch>> SEARCHES =
       new NodeCache<>(64, items -> SEARCH_CACHES.build());
-
-  /** The result of a layer search, and the items that a caller must be allowed to read for it. */
-  private record Search(Layers layers, Set<String> items, Footprint footprint, String inputs) {}
 
   private final EffectiveConfigs configs;
   private final DeliveryTracker tracker;
@@ -96,6 +92,8 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   private @Nullable Footprint footprint;
 
   private State evaluated = State.EMPTY;
+  private long rolloutRevision;
+  private boolean hasRollouts;
   private @Nullable Subscription subscription;
 
   EffectivePoll(
@@ -129,12 +127,12 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   public void checkRead(String item) {
     stems.add(item);
     items.add(item);
-    use(item);
+    use(item, Addresses.item(namespace, item));
   }
 
-  private void use(String item) {
-    call.require(Verb.READ, Addresses.item(namespace, item));
-    Rollout rollout = acceptsCanaries ? Rollouts.find(evaluated, namespace, item) : null;
+  private void use(String item, Address address) {
+    call.require(Verb.READ, address);
+    Rollout rollout = hasRollouts ? Rollouts.find(evaluated, namespace, item) : null;
     if (rollout != null && receives(rollout)) {
       canaries.put(item, rollout);
     }
@@ -147,11 +145,18 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
 
   @Override
   public boolean mayBeAffectedBy(Changes.Batch changes) {
+    if (footprint == null) {
+      return true;
+    }
     int rootDepth = NamespaceNodes.configs(namespace).depth();
-    List<Path> paths = changes.events().stream().map(Event::path).toList();
-    return footprint == null
-        || paths.stream().anyMatch(path -> path.depth() <= rootDepth)
-        || footprint.overlaps(Footprint.ofItems(paths.stream().map(Configs::name).toList()));
+    List<String> names = new ArrayList<>();
+    for (Event event : changes.events()) {
+      if (event.path().depth() <= rootDepth) {
+        return true;
+      }
+      names.add(Configs.name(event.path()));
+    }
+    return footprint.overlaps(Footprint.ofItems(names));
   }
 
   @Override
@@ -177,9 +182,10 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   public @Nullable Observation<Resolved<R>> observeInline(State state) {
     begin(state);
     try {
-      var searches = SEARCHES.get(root(state));
+      Node root = root(state);
+      var searches = SEARCHES.get(root);
       List<?> key = searchKey(state);
-      Search search = searches.getIfPresent(key);
+      SharedSearch search = searches.getIfPresent(key);
       if (search == null) {
         Layers layers = configs.tryLayersInline(state, query.client(), this);
         if (layers == null || !layers.withheld().isEmpty()) {
@@ -189,7 +195,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
         searches.put(key, search);
       }
       search.items.forEach(this::use);
-      return observation(state, search);
+      return observation(state, root, search);
     } catch (MusterException e) {
       return null; // Retries on a worker, which checks whether a canary is the cause.
     }
@@ -203,7 +209,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
       if (!layers.withheld().isEmpty()) {
         reportFailingCanaries(state, ErrorCode.NOT_ALLOWED, layers.withheld());
       }
-      return observation(state, endSearch(layers));
+      return observation(state, root(state), endSearch(layers));
     } catch (SecretException keyFailure) {
       throw keyFailure;
     } catch (MusterException e) {
@@ -214,6 +220,9 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   private void begin(State state) {
     NamespaceChecks.requireExists(state, namespace);
     evaluated = state;
+    // The version must also change when a canary is withdrawn, which changes no item.
+    rolloutRevision = acceptsCanaries ? Rollouts.lastChanged(state, namespace) : 0;
+    hasRollouts = acceptsCanaries && !state.tree().children(Rollouts.path(namespace)).isEmpty();
     canaries.clear();
     items.clear();
   }
@@ -225,58 +234,54 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   /** Returns what a search depends on besides the items, including the caller's canaries. */
   private List<?> searchKey(State state) {
     Node settings = Objects.requireNonNull(NamespaceNodes.find(state, namespace));
+    if (!hasRollouts) {
+      return List.of(query, settings.stat().modifiedRevision(), rolloutRevision);
+    }
     return Arrays.asList(
-        query.client(),
+        query,
         settings.stat().modifiedRevision(),
-        Rollouts.lastChanged(state, namespace),
+        rolloutRevision,
         ChangeRollout.list(state, namespace).stream().map(each -> receives(each.first())).toList(),
         Withdrawals.items(state, namespace).isEmpty() ? null : client());
   }
 
-  private Search endSearch(Layers layers) {
-    Search search = new Search(layers, items, Footprint.ofSearch(stems), layers.fingerprint());
+  private SharedSearch endSearch(Layers layers) {
+    var search =
+        new SharedSearch(
+            query, layers.dependingOn(rolloutRevision), items, Footprint.ofSearch(stems));
     stems = new HashSet<>(0); // A waiting poll keeps only the footprint.
     items = new LinkedHashSet<>(0);
     return search;
   }
 
-  private Observation<Resolved<R>> observation(State state, Search found) {
+  private Observation<Resolved<R>> observation(State state, Node root, SharedSearch found) {
     footprint = canaries.isEmpty() ? found.footprint : null;
-    // The version must also change when a canary is withdrawn, which changes no item.
-    Layers layers =
-        found
-            .layers
-            .filterIgnored(item -> call.isAllowed(Verb.READ, Addresses.item(namespace, item)))
-            .dependingOn(acceptsCanaries ? Rollouts.lastChanged(state, namespace) : 0);
+    SharedSearch search =
+        found.visibleTo(query, item -> call.isAllowed(Verb.READ, Addresses.item(namespace, item)));
+    Layers layers = search.layers;
     if (tracked && knownRevisions.contains(layers.revision())) {
-      subscribe(layers);
+      subscribe(search);
     }
-    String inputs = found.layers.ignored().isEmpty() ? found.inputs : layers.fingerprint();
-    String request = query.cacheKey();
-    CacheKey key = new CacheKey(request + '\n' + layers.revision() + inputs, root(state));
-    return Observation.of(layers.revision(), () -> deliver(state, layers, key))
+    CacheKey key = new CacheKey(search.responseKey, root);
+    return Observation.of(layers.revision(), () -> deliver(state, search, key))
         .slowIf((layers.size().isLarge() || !canaries.isEmpty()) && !renderer.isCached(key))
-        .cachedAs(hasSecret(layers) ? null : request)
-        .withFingerprint(() -> inputs.getBytes(StandardCharsets.UTF_8));
+        .cachedAs(search.hasSecret ? null : search.request)
+        .withFingerprint(() -> search.fingerprint);
   }
 
-  private Resolved<R> deliver(State state, Layers layers, CacheKey key) {
-
+  private Resolved<R> deliver(State state, SharedSearch search, CacheKey key) {
     try {
       R rendered =
           renderer.render(
-              hasSecret(layers) ? null : key, () -> EffectiveConfig.of(layers, query.resolve()));
+              search.hasSecret ? null : key,
+              () -> EffectiveConfig.of(search.layers, query.resolve()));
       if (tracked) {
-        tracker.delivered(call, query.client(), layers.revisions());
+        tracker.delivered(call, query.client(), search.reading);
       }
       return new Resolved<>(rendered, !canaries.isEmpty());
     } catch (EffectiveException e) {
       throw failure(state, e.at(state.revision()));
     }
-  }
-
-  private static boolean hasSecret(Layers layers) {
-    return layers.layers().stream().anyMatch(Layer::isSecret);
   }
 
   private MusterException failure(State state, MusterException problem) {
@@ -324,9 +329,10 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   }
 
   /** Registers the client as a listener of the layers that it has confirmed. */
-  private synchronized void subscribe(Layers layers) {
+  private synchronized void subscribe(SharedSearch search) {
     if (subscription == null) {
-      subscription = tracker.poll(call, view, query.client(), layers.revisions());
+      subscription =
+          tracker.poll(call, view, query.client(), search.reading, search.watchlist(tracker));
     }
   }
 
