@@ -93,7 +93,7 @@ public final class ApplicationBench {
       bench.load(repository, daemon.url(repository.name()));
       bench.run(repository);
     }
-    LoadBench.delete(directory); // A failed run keeps its logs.
+    Benchmarks.delete(directory); // A failed run keeps its logs.
   }
 
   /** Gives two namespaces the same files. Only one follows the repository. */

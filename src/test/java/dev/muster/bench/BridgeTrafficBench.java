@@ -86,7 +86,7 @@ public final class BridgeTrafficBench {
         }
       }
     } finally {
-      LoadBench.delete(directory);
+      Benchmarks.delete(directory);
     }
   }
 

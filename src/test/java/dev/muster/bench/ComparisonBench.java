@@ -90,7 +90,7 @@ public final class ComparisonBench {
       for (int i = 0; i < subjects.size(); i++) {
         Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "bench-");
         subjects.get((round + i) % subjects.size()).measure(directory, results);
-        LoadBench.delete(directory); // A failed run keeps its logs.
+        Benchmarks.delete(directory); // A failed run keeps its logs.
       }
     }
     results.print();

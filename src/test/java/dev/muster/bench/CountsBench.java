@@ -2,12 +2,17 @@ package dev.muster.bench;
 
 import dev.muster.bench.FleetServer.Subject;
 import dev.muster.cluster.MusterCluster;
+import dev.muster.config.traffic.Arrival;
+import dev.muster.config.traffic.RequestReport;
+import dev.muster.config.traffic.Traffic;
+import dev.muster.config.traffic.TrafficLimits;
 import dev.muster.store.raft.tls.MemberTlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Measures what request counts add to the CPU time and the heap of three nodes with an idle fleet.
@@ -21,6 +26,7 @@ public final class CountsBench {
   private static final long SETTLE_MILLIS = 600;
 
   private static final int WARM_UP_TURNS = 6;
+  private static final int MODEL_APPLICATIONS = 20;
 
   private final List<FleetServer> servers = new ArrayList<>();
   private final List<Fleet> fleets = new ArrayList<>();
@@ -31,6 +37,11 @@ public final class CountsBench {
     int size = arguments.length == 0 ? 1_000 : Integer.parseInt(arguments[0]);
     Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "bench-");
     MemberTlsFiles tls = FleetServer.trustedCertificate(directory);
+    int perApplication = Math.max(1, 3 * size / Fleet.APPLICATIONS);
+    long youngBytes = modelBytes(perApplication, WARM_UP_TURNS * TURN_MILLIS);
+    long growth =
+        modelBytes(perApplication, TrafficLimits.CHART_MILLIS + TrafficLimits.HISTORY_MILLIS)
+            - youngBytes;
     var bench = new CountsBench();
     try (var cluster = new MusterCluster(3, directory, directory.resolve("logs"))) {
       cluster
@@ -38,12 +49,12 @@ public final class CountsBench {
           .forEach(node -> bench.servers.add(new FleetServer(Subject.JAVA_CLIENT, node, tls)));
       cluster.nodes().forEach(node -> node.start());
       bench.startFleets(size);
-      bench.measureHeap(3 * size);
+      bench.measureHeap(3 * size, growth);
       bench.measureCpu();
     } finally {
       bench.fleets.forEach(Fleet::close);
     }
-    LoadBench.delete(directory); // A failed run keeps the logs.
+    Benchmarks.delete(directory); // A failed run keeps the logs.
   }
 
   private void startFleets(int size) throws IOException {
@@ -62,8 +73,7 @@ public final class CountsBench {
     fleets.forEach(Fleet::load);
   }
 
-  /** A history and a chart have their full size from the first report on. */
-  private void measureHeap(int processes) throws Exception {
+  private void measureHeap(int processes, long growth) throws Exception {
     long pid = servers.get(0).node.pid();
     long[] bytes = new long[2];
     for (int i = 0; i < bytes.length; i++) {
@@ -72,7 +82,40 @@ public final class CountsBench {
       }
       bytes[i] = Jvm.liveHeapBytes(pid);
     }
-    System.out.printf("Heap per process: %d bytes%n", (bytes[1] - bytes[0]) / processes);
+    long early = (bytes[1] - bytes[0]) / processes;
+
+    System.out.printf(
+        "Heap per process: %d bytes now, %d with full charts%n", early, early + growth);
+  }
+
+  /**
+   * Returns the heap per process after some time, which a simulated clock lets pass in this JVM.
+   */
+  private static long modelBytes(int perApplication, long durationMillis) throws Exception {
+    var now = new AtomicLong(System.currentTimeMillis());
+    List<Traffic> held = new ArrayList<>(List.of(new Traffic(now::get)));
+    var sender = new Arrival.Sender("token", true);
+    int processes = MODEL_APPLICATIONS * perApplication;
+    for (long age = 0; age < durationMillis; age += TURN_MILLIS) {
+      var report = RequestReport.parse(JavaClientProcess.counts(age));
+      now.addAndGet(TURN_MILLIS);
+      for (int i = 0; i < processes; i++) {
+        held.get(0)
+            .record(
+                new Arrival(
+                    "app-" + i / perApplication,
+                    "process-" + i,
+                    sender,
+                    Arrival.Role.NONE,
+                    now.get(),
+                    report));
+      }
+    }
+    long pid = ProcessHandle.current().pid();
+    Jvm.liveHeapBytes(pid); // The first measurement leaves objects of its own.
+    long with = Jvm.liveHeapBytes(pid);
+    held.clear();
+    return (with - Jvm.liveHeapBytes(pid)) / processes;
   }
 
   /** Alternates in the order ABBA, so that a trend such as the JIT's progress cancels out. */

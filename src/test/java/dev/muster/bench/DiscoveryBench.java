@@ -1,7 +1,7 @@
 package dev.muster.bench;
 
+import static dev.muster.bench.Benchmarks.print;
 import static dev.muster.bench.Latencies.median;
-import static dev.muster.bench.LoadBench.print;
 
 import dev.muster.bench.Load.Requests;
 import dev.muster.cluster.MusterClient;
@@ -71,7 +71,7 @@ public final class DiscoveryBench {
         new MillionInstances(bench.directory, bench.quick).run();
       }
     } finally {
-      LoadBench.delete(bench.directory);
+      Benchmarks.delete(bench.directory);
     }
   }
 

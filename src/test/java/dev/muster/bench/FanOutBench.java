@@ -53,7 +53,7 @@ public final class FanOutBench {
         new FanOutBench(cluster, nacosPort, load).measure(protocol);
       }
     }
-    LoadBench.delete(directory); // A failed run keeps its logs.
+    Benchmarks.delete(directory); // A failed run keeps its logs.
   }
 
   private void measure(String protocol) throws Exception {

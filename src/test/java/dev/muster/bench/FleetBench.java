@@ -44,6 +44,9 @@ public final class FleetBench {
     var tls = FleetServer.trustedCertificate(directory);
     ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
     List<Subject> subjects = new ArrayList<>(List.of(Subject.values()));
+    if (System.getProperty("bench.release") == null) {
+      subjects.remove(Subject.RELEASE);
+    }
     String selected = System.getProperty("bench.subjects");
     if (selected == null) {
       try (var server = new FleetServer(Subject.JAVA_CLIENT, directory.resolve("check"), tls)) {
@@ -63,6 +66,7 @@ public final class FleetBench {
           bench.run(size);
           int lost = fleet.read(() -> fleet.lostLeases);
           if (subject != Subject.CONSUL
+              && subject != Subject.RELEASE
               && (lost > 0 || fleet.hasLeaseExpired || !bench.isRecovered)) {
             failures.add(
                 "%s: %d lost leases, any expired: %s, recovered: %s"
@@ -75,12 +79,13 @@ public final class FleetBench {
     if (!failures.isEmpty()) {
       throw new AssertionError(String.join("\n", failures));
     }
-    LoadBench.delete(directory); // A failed run keeps the logs.
+    Benchmarks.delete(directory); // A failed run keeps the logs.
   }
 
   private void run(int size) throws Exception {
     server.start();
     server.addApplications(Fleet.APPLICATIONS);
+    fleet.sendsCounts = subject == Subject.JAVA_CLIENT;
     for (int i = 0; i < size; i++) {
       fleet.processes.add(server.newProcess(fleet, i));
     }

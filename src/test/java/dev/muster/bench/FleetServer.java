@@ -53,12 +53,18 @@ final class FleetServer implements AutoCloseable {
   enum Subject {
     CONSUL("Consul"),
     CONSUL_API("Muster, Consul's API"),
-    JAVA_CLIENT("Muster, Java client");
+    JAVA_CLIENT("Muster, Java client"),
+    /** The jar in the property {@code bench.release}, with the Java client's requests. */
+    RELEASE("Release, Java client");
 
     final String title;
 
     Subject(String title) {
       this.title = title;
+    }
+
+    boolean usesJavaClient() {
+      return this == JAVA_CLIENT || this == RELEASE;
     }
   }
 
@@ -78,6 +84,9 @@ final class FleetServer implements AutoCloseable {
   FleetServer(Subject subject, MusterProcess node, MemberTlsFiles tls) {
     this.subject = subject;
     this.node = node;
+    if (subject == Subject.RELEASE) {
+      node.build(Path.of(System.getProperty("bench.release")).toAbsolutePath());
+    }
     if (subject == Subject.CONSUL) {
       String settings =
           CONSUL_SETTINGS.formatted(
@@ -170,7 +179,7 @@ final class FleetServer implements AutoCloseable {
 
   SimulatedProcess newProcess(Fleet fleet, int number) {
     String token = tokens.get(number % tokens.size());
-    return subject == Subject.JAVA_CLIENT
+    return subject.usesJavaClient()
         ? new JavaClientProcess(fleet, number, token)
         : new ConsulProcess(fleet, number, token);
   }
@@ -199,10 +208,7 @@ final class FleetServer implements AutoCloseable {
   }
 
   private void write(String item, String content) throws IOException {
-    send(
-            "PUT",
-            (subject == Subject.JAVA_CLIENT ? NAMESPACE + "/configs/" : "/v1/kv/") + item,
-            content)
+    send("PUT", (subject.usesJavaClient() ? NAMESPACE + "/configs/" : "/v1/kv/") + item, content)
         .expect(200, 201);
   }
 

@@ -89,13 +89,17 @@ final class HttpWorkloads {
     }
   }
 
-  /**
-   * Runs writes, lists and registrations, each in a row per API, to compare two builds of Muster.
-   */
+  /** Runs the selected workloads, each in a row per API, to compare two builds of Muster. */
   void runForRegressions() throws Exception {
     results.add(Row.cost("Three nodes ready, ms"), subject, cluster.readyMillis());
     wrk.run(leader, HttpApi.CONSUL.write(), ComparisonBench.WARM_SECONDS);
     measureInRows("writes", "Writes", api -> rate(api.write()));
+    for (HttpApi api : apisFor("polls")) {
+      results.add(
+          Row.cost("Publish to 5,000 long polls (" + api.name() + "), ms"),
+          subject,
+          deliveryMillis(api));
+    }
     measureInRows("hot", "Writes to one key", api -> rate(api.write("hot")));
     measureInRows("lists", "Instance lists", this::listRate);
     measureInRows("registrations", "Registrations", api -> rate(api.registration()));

@@ -1,6 +1,6 @@
 package dev.muster.bench;
 
-import static dev.muster.bench.LoadBench.print;
+import static dev.muster.bench.Benchmarks.print;
 
 import dev.muster.cluster.MusterClient;
 import dev.muster.cluster.MusterCluster;

@@ -1,7 +1,6 @@
 package dev.muster.bench;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,15 +64,20 @@ final class Jvm {
   }
 
   private static String jcmd(long pid, String command) throws IOException, InterruptedException {
+    // A JVM that inspects itself is paused, and could not empty a pipe.
+    Path file = Files.createTempFile("jcmd", ".txt");
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
                 Long.toString(pid),
                 command)
             .redirectErrorStream(true)
+            .redirectOutput(file.toFile())
             .start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
+    int exitCode = process.waitFor();
+    String output = Files.readString(file);
+    Files.delete(file);
+    if (exitCode != 0) {
       throw new IOException("jcmd " + pid + " " + command + ": " + output);
     }
     return output;

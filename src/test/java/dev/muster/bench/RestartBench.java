@@ -89,7 +89,7 @@ public final class RestartBench {
         bench.run(fleet, size, faults);
       }
     }
-    LoadBench.delete(directory); // A failed run keeps the logs.
+    Benchmarks.delete(directory); // A failed run keeps the logs.
   }
 
   private void run(RestartFleet fleet, int size, List<Fault> faults) throws Exception {

@@ -77,7 +77,7 @@ public final class StormBench {
         bench.eureka();
       }
     } finally {
-      LoadBench.delete(directory);
+      Benchmarks.delete(directory);
     }
   }
 

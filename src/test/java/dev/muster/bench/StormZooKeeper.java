@@ -4,8 +4,12 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.parsetools.RecordParser;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.proto.ConnectRequest;
 import org.apache.zookeeper.proto.GetChildren2Request;
@@ -41,7 +45,7 @@ final class StormZooKeeper {
     this.socket = socket;
     this.path = "/services/default/" + storm.service;
     this.getChildren =
-        ZooKeeperWatchers.frame(
+        frame(
             new RequestHeader(CHILDREN_XID, OpCode.getChildren2),
             new GetChildren2Request(path, true));
     this.frames = RecordParser.newFixed(Integer.BYTES, socket);
@@ -66,8 +70,7 @@ final class StormZooKeeper {
           }
         });
     socket.closeHandler(closed -> storm.fail(new IOException("The server closed a connection")));
-    socket.write(
-        ZooKeeperWatchers.frame(new ConnectRequest(0, 0, SESSION_MILLIS, 0, new byte[16], false)));
+    socket.write(frame(new ConnectRequest(0, 0, SESSION_MILLIS, 0, new byte[16], false)));
   }
 
   private void receive(Buffer frame) {
@@ -103,9 +106,22 @@ final class StormZooKeeper {
         return;
       }
       socket.write(
-          ZooKeeperWatchers.frame(
+          frame(
               new RequestHeader(DATA_XID, OpCode.getData),
               new GetDataRequest(path + "/" + id, false)));
     }
+  }
+
+  /** Serializes the records with a length prefix. */
+  private static Buffer frame(Record... records) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try {
+      for (Record each : records) {
+        each.serialize(BinaryOutputArchive.getArchive(bytes), "");
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return Buffer.buffer().appendInt(bytes.size()).appendBytes(bytes.toByteArray());
   }
 }

@@ -38,8 +38,7 @@ public final class MusterProcess implements AutoCloseable {
       new Scanner(System.getProperty("muster.jvm", "")).tokens().toList();
 
   /** The script that starts users' nodes, and so those of benchmarks. It reads JAVA_HOME. */
-  private static final String LAUNCH =
-      Path.of("src/main/dist/jvm/launch").toAbsolutePath().toString();
+  private static final Path LAUNCH = Path.of("src/main/dist/jvm/launch");
 
   private static final HttpClient HTTP =
       HttpClient.newBuilder()
@@ -167,12 +166,19 @@ public final class MusterProcess implements AutoCloseable {
       return command;
     }
     Path build = jar == null ? jar() : jar;
-    command.addAll(JVM_OPTIONS.isEmpty() ? List.of(LAUNCH, build.toString()) : testJvm(build));
+    command.addAll(JVM_OPTIONS.isEmpty() ? launcher(build) : testJvm(build));
     command.addAll(jvmOptions);
     properties.forEach((property, value) -> command.add("-D" + property + "=" + value));
     command.add("-jar");
     command.add(build.toString());
     return command;
+  }
+
+  /** Prefers the script of the build's own checkout, which has that version's JVM options. */
+  private static List<String> launcher(Path build) {
+    Path own = build.getParent().getParent().resolveSibling(LAUNCH);
+    return List.of(
+        (Files.exists(own) ? own : LAUNCH).toAbsolutePath().toString(), build.toString());
   }
 
   /** Returns this JVM, with the checkout's options and cache if they exist. It never trains. */
