@@ -42,6 +42,9 @@ public final class CountsBench {
     long growth =
         modelBytes(perApplication, TrafficLimits.CHART_MILLIS + TrafficLimits.HISTORY_MILLIS)
             - youngBytes;
+    if (youngBytes <= 0 || growth <= 0) {
+      throw new IllegalStateException("Cannot measure this heap. Set -XX:MarkSweepDeadRatio=0.");
+    }
     var bench = new CountsBench();
     try (var cluster = new MusterCluster(3, directory, directory.resolve("logs"))) {
       cluster
