@@ -83,8 +83,6 @@ final class FleetRequests {
     server.publish(version);
     await(requests, "/poll", 2);
     await(requests, "/lease", 1);
-    // The configuration waits alone only if the first read of the service happens to be slow.
-    requests.removeIf(request -> request.startsWith("GET") && request.contains("wait=30"));
     return new TreeSet<>(requests);
   }
 

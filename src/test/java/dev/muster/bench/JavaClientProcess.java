@@ -138,14 +138,18 @@ final class JavaClientProcess extends SimulatedProcess {
           CompletableFuture<Void> loaded = new CompletableFuture<>();
           joined.thenRunAsync(this::poll, fleet.loop);
           fleet.after(
-              GATHER_MILLIS,
+              fleet.tls == null ? 0 : GATHER_MILLIS,
               () -> {
                 if (loaded.isDone()) {
                   joined.complete(null);
                   return;
                 }
                 var alone =
-                    tryEachServer(READ.waiting(30), target, MINIMAL + ifNoneMatch(configEtag), "");
+                    tryEachServer(
+                        READ.waiting(30),
+                        target,
+                        MINIMAL + "If-None-Match: " + config.headers().get("ETag") + "\r\n",
+                        "");
                 joined.thenRun(() -> alone.cancel(true));
                 loaded.thenRun(() -> fleet.after(GATHER_MILLIS, () -> joined.complete(null)));
               });

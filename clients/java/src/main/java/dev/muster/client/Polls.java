@@ -25,7 +25,7 @@ final class Polls {
 
   Polls(CallExecutor calls, Timer timer) {
     this.calls = calls;
-    this.longPoll = new SharedLongPoll(timer, this::exchange);
+    this.longPoll = new SharedLongPoll(timer, calls.connections().usesTls(), this::exchange);
   }
 
   /** Sends a GET like {@link CallExecutor#tryEachServer}. Cancelling the future withdraws it. */

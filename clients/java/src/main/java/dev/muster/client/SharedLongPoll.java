@@ -26,6 +26,7 @@ final class SharedLongPoll {
   private static final int PARTS_PER_MILLISECOND = 5;
 
   private final Timer timer;
+  private final boolean usesTls;
   private final Function<List<Part>, CompletableFuture<List<Share>>> exchange;
   private final Set<Part> parts = new LinkedHashSet<>();
 
@@ -43,8 +44,10 @@ final class SharedLongPoll {
   private Timer.@Nullable Task next;
   private long nextMillis;
 
-  SharedLongPoll(Timer timer, Function<List<Part>, CompletableFuture<List<Share>>> exchange) {
+  SharedLongPoll(
+      Timer timer, boolean usesTls, Function<List<Part>, CompletableFuture<List<Share>>> exchange) {
     this.timer = timer;
+    this.usesTls = usesTls;
     this.exchange = exchange;
   }
 
@@ -69,7 +72,7 @@ final class SharedLongPoll {
   /** Sends a new poll for the current watches, now or after gathering further changes. */
   void schedule() {
     synchronized (this) {
-      boolean gathers = open != null || isStarting || expected > 0;
+      boolean gathers = open != null || (isStarting && usesTls) || expected > 0;
       long delayMillis = gathers ? GATHER_MILLIS : parts.size() / PARTS_PER_MILLISECOND;
       if (delayMillis > 0 && !parts.isEmpty()) {
         long dueMillis = timer.nowMillis() + delayMillis;

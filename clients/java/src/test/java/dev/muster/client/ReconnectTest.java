@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.client.internal.transport.Call;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -178,6 +182,25 @@ class ReconnectTest {
           client.timer.advance(60_000);
           assertAtMost(13_000, client.longestGapMillis());
         });
+  }
+
+  @Test
+  void theWatchesOfAStartShareTheFirstPoll() {
+    ManualTimer timer = new ManualTimer();
+    List<Integer> sizes = new ArrayList<>();
+    var poll =
+        new SharedLongPoll(
+            timer,
+            true,
+            parts -> {
+              sizes.add(parts.size());
+              return new CompletableFuture<>();
+            });
+    for (String path : List.of("a", "b")) {
+      poll.add(new CombinedPoll.Part(Call.poll(path, 1, 30), null));
+      timer.advance(SharedLongPoll.GATHER_MILLIS / 2);
+    }
+    assertEquals(List.of(2), sizes);
   }
 
   @Test

@@ -42,9 +42,6 @@ class RequestReportsTest extends ClientFixture {
         "the next poll",
         () -> {
           server.tryRespondTo(request -> isPoll(request, previous), response);
-          if (previous == null && timer.delays().contains(SharedLongPoll.GATHER_MILLIS)) {
-            timer.advance(SharedLongPoll.GATHER_MILLIS);
-          }
           return polls().findAny().isPresent();
         });
     return polls().findFirst().orElseThrow();

@@ -54,8 +54,6 @@ class ServerChoiceTest {
     first.enqueue(
         FakeServer.batch(7, FakeServer.changed("a", 7, "seven")).with("Muster-Cluster", "east"));
     client.listen("a", config -> seen.add(config.text() + " " + config.isStale()));
-    Await.until("the poll is due", () -> timer.delays().contains(SharedLongPoll.GATHER_MILLIS));
-    timer.advance(SharedLongPoll.GATHER_MILLIS);
     assertEquals("east", first.awaitRequest(1).header("Muster-Cluster"));
     Await.until("the first value", () -> seen.size() == 1);
 

@@ -30,9 +30,6 @@ class SharedPollTest extends ClientFixture {
         client.watch(
             "cart", Selection.all(), instances -> seen.add("cart@" + instances.revision()));
     respond(get("cart", false), FakeServer.json(200, 5, list(5)));
-    Await.until(
-        "cart is about to wait", () -> timer.delays().contains(SharedLongPoll.GATHER_MILLIS));
-    timer.advance(SharedLongPoll.GATHER_MILLIS);
     Await.until("cart waits", () -> last().path().contains("cart") && isWaiting(last()));
     pay =
         client.watch("pay", Selection.all(), instances -> seen.add("pay@" + instances.revision()));

@@ -89,6 +89,10 @@ public final class Connections {
     this.connectTimeoutMillis = connectTimeoutMillis;
   }
 
+  public boolean usesTls() {
+    return servers.keySet().stream().anyMatch(HttpTransport::usesTls);
+  }
+
   public ServerSelector selector() {
     return selector;
   }
