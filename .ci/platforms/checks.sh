@@ -81,7 +81,10 @@ serve() {
 
 # stop_server SIGNAL signals the process that listens, which is not the one that "serve" has started.
 stop_server() {
-  kill -s "$1" "$(ss -Hltnp 'sport = 8080' | grep -oP '"(java|muster)[^"]*",pid=\K\d+' | head -n 1)"
+  local pid
+  # Wine holds the sockets of its programs, so there it is the oldest JVM in the check's namespace.
+  pid=$(ss -Hltnp 'sport = 8080' | grep -oP '\(\("(java|muster)[^"]*",pid=\K\d+' || pgrep --oldest --full 'java\.exe')
+  kill -s "$1" "$pid"
   wait "$server_job" || true
 }
 
