@@ -338,7 +338,8 @@ class OverloadIT {
   private Socket flood(int connections, IntFunction<String> request) throws IOException {
     for (int i = 1; i < connections; i++) {
       send(request.apply(i));
-      if (i % 100 == 0 || i == connections - 1) {
+      // In a backlog, the node would serve the newest connection first.
+ if (i % 10 == 0 || i == connections - 1) {
         awaitEventLoops();
       }
     }

@@ -16,8 +16,7 @@ import java.util.function.LongSupplier;
  * <p>A listener accepts much faster than that. If a reconnecting fleet queued up inside the event
  * loops, it would delay the heartbeats on established connections, and every handshake would end
  * only after its client had timed out and connected again. The node would never catch up. So a
- * connection needs one of a few slots for its {@link Handshake}, and the excess waits here. The
- * newest goes first, because its client is still waiting. This is known as adaptive LIFO.
+ * connection needs one of a few slots for its {@link Handshake}, and the excess waits here. Once there is a backlog, the newest goes first, because its client is still waiting. This is known as adaptive LIFO.
  *
  * <p>Runs on the listener's thread.
  */
@@ -112,17 +111,21 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     }
     while (freeSlots > 0 && !lateHellos.isEmpty()) {
       freeSlots--;
-      lateHellos.removeLast().resume.run();
+      takeNext(lateHellos, now).resume.run();
     }
     while (freeSlots > 0 && !oldestFirst.isEmpty()) {
       freeSlots--;
-      Channel connection = oldestFirst.removeLast().connection;
+      Channel connection = takeNext(oldestFirst, now).connection;
       connection.pipeline().addFirst(new Handshake(connection, new ListenerSlots(listener)));
       passOn(listener, connection);
     }
   }
 
-  private boolean hasBacklog(long now) {
+  private <T> T takeNext(Deque<T> queue, long now) {
+ return hasBacklog(now) ? queue.removeLast() : queue.removeFirst();
+ }
+
+ private boolean hasBacklog(long now) {
     return hasWaited(BACKLOG_NANOS, now)
         || (!lateHellos.isEmpty() && now - lateHellos.getFirst().sinceNanos >= BACKLOG_NANOS);
   }
