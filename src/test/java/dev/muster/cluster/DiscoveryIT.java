@@ -97,7 +97,7 @@ class DiscoveryIT {
     Set<FleetInstance> silent = new HashSet<>(fleet.silence(instance -> instance.number % 5 == 0));
     assertEquals(size.total() / 5, silent.size());
     long since = System.nanoTime();
-    awaitRemoved(silent, size.ttl().plus(size.grace()));
+    awaitRemoved(cluster, silent, size.ttl().plus(size.grace()));
     System.out.printf(
         "%s: %d gone %.1f s after the last heartbeat%n", size, silent.size(), seconds(since));
     assertLiveInstancesUnchanged(fleet, cluster, silent);
@@ -115,8 +115,7 @@ class DiscoveryIT {
           () -> cluster.uris().stream().allMatch(node -> sessions(node) == MASS_EXPIRY.total()));
       fleet.silenceTogether();
       long silent = System.nanoTime();
-      Await.until(
-          MASS_EXPIRY.ttl().plus(ALL_REMOVED_WITHIN),
+      cluster.awaitWithinOneTerm(MASS_EXPIRY.ttl().plus(ALL_REMOVED_WITHIN),
           () -> "all leases have expired",
           () -> cluster.uris().stream().allMatch(node -> sessions(node) == 0));
       System.out.printf("%s: gone %.1f s after the last heartbeat%n", MASS_EXPIRY, seconds(silent));
@@ -178,11 +177,10 @@ class DiscoveryIT {
   }
 
   /** Waits until the instances are removed, and checks that none was removed early. */
-  private void awaitRemoved(Set<FleetInstance> silent, Duration lifetime) {
+  private void awaitRemoved(MusterCluster cluster, Set<FleetInstance> silent, Duration lifetime) throws IOException {
     Map<String, FleetInstance> byName =
         silent.stream().collect(Collectors.toMap(DiscoveryIT::name, Function.identity()));
-    Await.until(
-        lifetime.plus(REMOVED_WITHIN),
+    cluster.awaitWithinOneTerm(lifetime.plus(REMOVED_WITHIN),
         () -> "all of " + silent.size() + " are gone; " + removed().size() + " are",
         () -> removed().keySet().containsAll(byName.keySet()));
     List<String> early = new ArrayList<>();

@@ -1,5 +1,7 @@
 package dev.muster.cluster;
 
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import dev.muster.cluster.MusterClient.Response;
 import java.io.IOException;
 import java.net.URI;
@@ -14,6 +16,7 @@ import java.util.stream.Collectors;
 public final class MusterCluster implements AutoCloseable {
   private static final Duration LEADER_WITHIN = Duration.ofSeconds(60);
   private static final Duration AGREED_WITHIN = Duration.ofSeconds(60);
+ private static final int TERMS_MAX = 8;
 
   private final List<MusterProcess> nodes;
   private final MusterClient client = new MusterClient(Duration.ofSeconds(5));
@@ -77,6 +80,28 @@ public final class MusterCluster implements AutoCloseable {
           return !found.isEmpty();
         });
     return found.get(0);
+  }
+
+  /**
+   * Waits for the effect of a leader's timer, such as a lease. A pause of the machine can cause an
+   * election, which restarts those timers, so the limit applies to each term.
+   */
+  public void awaitWithinOneTerm(Duration limit, Supplier<String> description, Callable<Boolean> condition) throws IOException {
+    for (int tries = 1; ; tries++) {
+      long term = term();
+      try {
+        Await.until(limit, description, condition);
+        return;
+      } catch (AssertionError late) {
+        if (tries == TERMS_MAX || term() == term) {
+          throw late;
+        }
+      }
+    }
+  }
+
+  private long term() throws IOException {
+    return new MusterClient(LEADER_WITHIN).get(leader().uri(), "/api/v1/cluster").expect(200).json().required("term").asLong();
   }
 
   private String leaderSeenBy(MusterProcess node) {
