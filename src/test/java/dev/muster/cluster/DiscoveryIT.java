@@ -115,7 +115,8 @@ class DiscoveryIT {
           () -> cluster.uris().stream().allMatch(node -> sessions(node) == MASS_EXPIRY.total()));
       fleet.silenceTogether();
       long silent = System.nanoTime();
-      cluster.awaitWithinOneTerm(MASS_EXPIRY.ttl().plus(ALL_REMOVED_WITHIN),
+      cluster.awaitWithinOneTerm(
+          MASS_EXPIRY.ttl().plus(ALL_REMOVED_WITHIN),
           () -> "all leases have expired",
           () -> cluster.uris().stream().allMatch(node -> sessions(node) == 0));
       System.out.printf("%s: gone %.1f s after the last heartbeat%n", MASS_EXPIRY, seconds(silent));
@@ -177,10 +178,12 @@ class DiscoveryIT {
   }
 
   /** Waits until the instances are removed, and checks that none was removed early. */
-  private void awaitRemoved(MusterCluster cluster, Set<FleetInstance> silent, Duration lifetime) throws IOException {
+  private void awaitRemoved(MusterCluster cluster, Set<FleetInstance> silent, Duration lifetime)
+      throws IOException {
     Map<String, FleetInstance> byName =
         silent.stream().collect(Collectors.toMap(DiscoveryIT::name, Function.identity()));
-    cluster.awaitWithinOneTerm(lifetime.plus(REMOVED_WITHIN),
+    cluster.awaitWithinOneTerm(
+        lifetime.plus(REMOVED_WITHIN),
         () -> "all of " + silent.size() + " are gone; " + removed().size() + " are",
         () -> removed().keySet().containsAll(byName.keySet()));
     List<String> early = new ArrayList<>();

@@ -1,7 +1,5 @@
 package dev.muster.cluster;
 
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import dev.muster.cluster.MusterClient.Response;
 import java.io.IOException;
 import java.net.URI;
@@ -10,13 +8,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** A cluster of server processes on this machine. Not thread-safe. */
 public final class MusterCluster implements AutoCloseable {
   private static final Duration LEADER_WITHIN = Duration.ofSeconds(60);
   private static final Duration AGREED_WITHIN = Duration.ofSeconds(60);
- private static final int TERMS_MAX = 8;
+  private static final int TERMS_MAX = 8;
 
   private final List<MusterProcess> nodes;
   private final MusterClient client = new MusterClient(Duration.ofSeconds(5));
@@ -86,7 +86,9 @@ public final class MusterCluster implements AutoCloseable {
    * Waits for the effect of a leader's timer, such as a lease. A pause of the machine can cause an
    * election, which restarts those timers, so the limit applies to each term.
    */
-  public void awaitWithinOneTerm(Duration limit, Supplier<String> description, Callable<Boolean> condition) throws IOException {
+  public void awaitWithinOneTerm(
+      Duration limit, Supplier<String> description, Callable<Boolean> condition)
+      throws IOException {
     for (int tries = 1; ; tries++) {
       long term = term();
       try {
@@ -101,7 +103,12 @@ public final class MusterCluster implements AutoCloseable {
   }
 
   private long term() throws IOException {
-    return new MusterClient(LEADER_WITHIN).get(leader().uri(), "/api/v1/cluster").expect(200).json().required("term").asLong();
+    return new MusterClient(LEADER_WITHIN)
+        .get(leader().uri(), "/api/v1/cluster")
+        .expect(200)
+        .json()
+        .required("term")
+        .asLong();
   }
 
   private String leaderSeenBy(MusterProcess node) {

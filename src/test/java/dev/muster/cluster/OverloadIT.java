@@ -339,7 +339,7 @@ class OverloadIT {
     for (int i = 1; i < connections; i++) {
       send(request.apply(i));
       // In a backlog, the node would serve the newest connection first.
- if (i % 10 == 0 || i == connections - 1) {
+      if (i % 10 == 0 || i == connections - 1) {
         awaitEventLoops();
       }
     }

@@ -16,7 +16,9 @@ import java.util.function.LongSupplier;
  * <p>A listener accepts much faster than that. If a reconnecting fleet queued up inside the event
  * loops, it would delay the heartbeats on established connections, and every handshake would end
  * only after its client had timed out and connected again. The node would never catch up. So a
- * connection needs one of a few slots for its {@link Handshake}, and the excess waits here. Once there is a backlog, the newest goes first, because its client is still waiting. This is known as adaptive LIFO.
+ * connection needs one of a few slots for its {@link Handshake}, and the excess waits here. Once
+ * there is a backlog, the newest goes first, because its client is still waiting. This is known as
+ * adaptive LIFO.
  *
  * <p>Runs on the listener's thread.
  */
@@ -122,10 +124,10 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
   }
 
   private <T> T takeNext(Deque<T> queue, long now) {
- return hasBacklog(now) ? queue.removeLast() : queue.removeFirst();
- }
+    return hasBacklog(now) ? queue.removeLast() : queue.removeFirst();
+  }
 
- private boolean hasBacklog(long now) {
+  private boolean hasBacklog(long now) {
     return hasWaited(BACKLOG_NANOS, now)
         || (!lateHellos.isEmpty() && now - lateHellos.getFirst().sinceNanos >= BACKLOG_NANOS);
   }

@@ -45,13 +45,13 @@ class AcceptGateTest {
 
   @Test
   void aShortQueueIsServedInOrder() {
- accept(3).forEach(connection -> assertSame(connection, serveNext()));
- }
+    accept(3).forEach(connection -> assertSame(connection, serveNext()));
+  }
 
- @Test
- void aBacklogIsServedAtTheEventLoopsPaceAndNewestFirst() {
- List<EmbeddedChannel> burst = accept(3);
- nowNanos += AcceptGate.BACKLOG_NANOS;
+  @Test
+  void aBacklogIsServedAtTheEventLoopsPaceAndNewestFirst() {
+    List<EmbeddedChannel> burst = accept(3);
+    nowNanos += AcceptGate.BACKLOG_NANOS;
     assertSame(burst.get(0), serveNext());
     EmbeddedChannel heartbeat = accept(1).get(0);
     assertSame(burst.get(2), serveNext());
