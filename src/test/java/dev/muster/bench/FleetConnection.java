@@ -138,7 +138,10 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
         (response, failure) -> {
           timeout.cancel(false);
           if (failure != null) {
-            fleet.count(result.isCancelled() ? "abandoned" : "no response");
+            String outcome = failure instanceof HttpTimeoutException ? "timed out " : "failed ";
+            fleet.count(
+                (result.isCancelled() ? "abandoned " : outcome)
+                    + target.substring(0, target.indexOf(' ')));
             channel.close();
           }
         });

@@ -31,6 +31,7 @@ final class JavaClientProcess extends SimulatedProcess {
   private static final long LEASE_MILLIS = 15_000;
   private static final long PATIENCE_MILLIS = 1_000;
   private static final long GATHER_MILLIS = 200;
+  private static final long READS_MILLIS_MAX = 5_000;
   private static final long HOUR_MILLIS = 3_600_000;
   private static final Pattern RESULT =
       Pattern.compile("\\{\"status\":(200|304)(?:,\"revision\":\\d+)?,\"etag\":(\\d+)");
@@ -130,18 +131,17 @@ final class JavaClientProcess extends SimulatedProcess {
     call(
         READ,
         target,
-        MINIMAL + ifNoneMatch(configEtag),
+        MINIMAL,
         "",
         config -> {
           configEtag = config.number("ETag");
           CompletableFuture<Void> joined = new CompletableFuture<>();
-          CompletableFuture<Void> loaded = new CompletableFuture<>();
+
           joined.thenRunAsync(this::poll, fleet.loop);
           fleet.after(
-              fleet.tls == null ? 0 : GATHER_MILLIS,
+              fleet.tls == null ? 0 : GATHER_MILLIS + READS_MILLIS_MAX,
               () -> {
-                if (loaded.isDone()) {
-                  joined.complete(null);
+                if (serviceEtag != 0) {
                   return;
                 }
                 var alone =
@@ -151,43 +151,49 @@ final class JavaClientProcess extends SimulatedProcess {
                         MINIMAL + "If-None-Match: " + config.headers().get("ETag") + "\r\n",
                         "");
                 joined.thenRun(() -> alone.cancel(true));
-                loaded.thenRun(() -> fleet.after(GATHER_MILLIS, () -> joined.complete(null)));
               });
-          if (config.status() == 200) {
-            onConfiguration(config.text());
-          }
+          onConfiguration(config.text());
           call(
-              serviceEtag == 0 ? READ : Call.poll("", serviceEtag, 0),
+              READ,
               "GET /api/v1/" + servicePath,
-              ifNoneMatch(serviceEtag),
+              "",
               "",
               service -> {
                 onService(service.number("ETag"));
-                loaded.complete(null);
+                fleet.after(GATHER_MILLIS, () -> joined.complete(null));
                 then.run();
               });
         });
   }
 
-  private static String ifNoneMatch(long etag) {
-    return etag == 0 ? "" : "If-None-Match: \"" + etag + "\"\r\n";
-  }
-
-  private void poll() {
+  private String pollBody() {
     String config = watch(configPath, configEtag);
     String service = watch(servicePath, serviceEtag);
     String watches = isConfigLast ? service + "," + config : config + "," + service;
-    String body = "{\"content\":true,\"items\":[],\"watches\":[" + watches + "]}";
+    return "{\"content\":true,\"items\":[],\"watches\":[" + watches + "]}";
+  }
+
+  /** After a failed poll, one that does not wait shows that the watches are current again. */
+  private void resume() {
+    call(
+        POLL.immediate(),
+        "POST /api/v1/poll",
+        JSON + MINIMAL,
+        pollBody(),
+        response -> onResults(response.text(), () -> fleet.after(GATHER_MILLIS, this::poll)));
+  }
+
+  private void poll() {
     isPolling = true;
     exchange(
         POLL,
         "POST /api/v1/poll",
         JSON + MINIMAL,
-        body,
-        response -> onResults(response.text()),
+        pollBody(),
+        response -> onResults(response.text(), this::poll),
         minMillis -> {
           isPolling = false;
-          retry(POLL, newBackoff().nextMillis(minMillis), () -> load(() -> {}));
+          retry(POLL, newBackoff().nextMillis(minMillis), this::resume);
         });
   }
 
@@ -195,14 +201,14 @@ final class JavaClientProcess extends SimulatedProcess {
     return "{\"path\":\"" + path + "\",\"etag\":" + etag + "}";
   }
 
-  private void onResults(String text) {
+  private void onResults(String text, Runnable nextPoll) {
     Matcher first = result(text, 0);
     Matcher second = result(text, first.end());
     Matcher config = isConfigLast ? second : first;
     configEtag = Long.parseLong(config.group(2));
     onService(Long.parseLong((isConfigLast ? first : second).group(2)));
     isConfigLast |= config.group(1).equals("200");
-    poll();
+    nextPoll.run();
     if (config.group(1).equals("200")) {
       onConfiguration(text);
     }
@@ -312,8 +318,7 @@ final class JavaClientProcess extends SimulatedProcess {
       retry(0, 0, again);
     } else if (kind == LEASE) {
       long leftMillis = renewedMillis + LEASE_MILLIS - nowMillis();
-      transport.connections.retry(
-          delayMillis, Backoff.leaseMaxMillis(LEASE_MILLIS, leftMillis), again);
+      transport.connections.retryHeartbeat(delayMillis, LEASE_MILLIS, leftMillis, again);
     } else {
       transport.connections.retry(delayMillis, again);
     }

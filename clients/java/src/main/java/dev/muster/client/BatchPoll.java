@@ -350,6 +350,6 @@ final class BatchPoll {
 
   private synchronized void pause(long atLeastMillis) {
     phase = Phase.PAUSING;
-    retryTask = options.calls.connections().retry(backoff.nextMillis(atLeastMillis), this::poll);
+    retryTask = options.polls.retry(backoff, atLeastMillis, this::poll);
   }
 }

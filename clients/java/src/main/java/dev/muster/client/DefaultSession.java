@@ -199,9 +199,12 @@ final class DefaultSession implements Session {
               : Futures.toMusterException(failure);
       LOG.log(Level.DEBUG, () -> this + " could not be kept alive: " + cause.getMessage());
       long delayMillis = backoff.nextMillis(Math.min(cause.retryAfterMillis(), ttlMillis / 6));
-      long maxMillis =
-          Backoff.leaseMaxMillis(ttlMillis, renewedMillis + ttlMillis - timer.nowMillis());
-      next = context.calls().connections().retry(delayMillis, maxMillis, this::sendHeartbeat);
+      long leftMillis = renewedMillis + ttlMillis - timer.nowMillis();
+      next =
+          context
+              .calls()
+              .connections()
+              .retryHeartbeat(delayMillis, ttlMillis, leftMillis, this::sendHeartbeat);
     }
   }
 

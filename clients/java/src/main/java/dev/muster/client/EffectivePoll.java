@@ -188,7 +188,7 @@ final class EffectivePoll {
 
   private void pause(long minMillis) {
     if (!closed) {
-      pending = context.calls().connections().retry(backoff.nextMillis(minMillis), this::poll);
+      pending = context.polls().retry(backoff, minMillis, this::poll);
     }
   }
 

@@ -296,10 +296,8 @@ final class InstanceRegistration implements Registration {
     next =
         calls
             .connections()
-            .retry(
-                delayMillis,
-                Backoff.leaseMaxMillis(leaseMillis, leftMillis),
-                () -> sendHeartbeat(expectedSequence));
+            .retryHeartbeat(
+                delayMillis, leaseMillis, leftMillis, () -> sendHeartbeat(expectedSequence));
   }
 
   private void schedule(long delayMillis) {

@@ -4,6 +4,7 @@ import dev.muster.client.CombinedPoll.Part;
 import dev.muster.client.CombinedPoll.Share;
 import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.ApiResponse;
+import dev.muster.client.internal.transport.Backoff;
 import dev.muster.client.internal.transport.Call;
 import dev.muster.client.internal.transport.HttpTransport;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Polls {
   private final CallExecutor calls;
   private final SharedLongPoll longPoll;
+  private final WatchRetries retries;
 
   /** The reads that wait for the next turn. Guarded by this. */
   private List<Part> due = new ArrayList<>();
@@ -26,6 +28,7 @@ final class Polls {
   Polls(CallExecutor calls, Timer timer) {
     this.calls = calls;
     this.longPoll = new SharedLongPoll(timer, calls.connections().usesTls(), this::exchange);
+    this.retries = new WatchRetries(calls.connections(), calls.turns(), timer);
   }
 
   /** Sends a GET like {@link CallExecutor#tryEachServer}. Cancelling the future withdraws it. */
@@ -44,12 +47,20 @@ final class Polls {
         return calls.tryEachServer(part.call);
       }
       longPoll.add(part);
-    } else if (part.items != null) {
+      return part.response;
+    }
+    longPoll.awaitRead(part);
+    if (part.items != null) {
       sendAlone(part); // A new item may be forbidden, which fails a whole poll.
     } else {
       queue(part);
     }
     return part.response;
+  }
+
+  /** Schedules the next poll of a watch that has to pause for at least {@code minMillis}. */
+  Timer.Task retry(Backoff backoff, long minMillis, Runnable poll) {
+    return retries.schedule(backoff, minMillis, poll);
   }
 
   /** Replaces the open long poll, if there is one. */

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,9 @@ final class SharedLongPoll {
    * connection. For the same reason, the next poll waits this long for the watches that got news.
    */
   static final long GATHER_MILLIS = 200;
+
+  /** How long a poll over TLS waits for the watches that are still reading. */
+  static final long READS_MILLIS_MAX = 5_000;
 
   /** Spaces out large polls, which name all watches again after each change. */
   private static final int PARTS_PER_MILLISECOND = 5;
@@ -41,6 +45,12 @@ final class SharedLongPoll {
    */
   private boolean isStarting = true;
 
+  /** The watches that will join once a read has returned. */
+  private final AtomicInteger reading = new AtomicInteger();
+
+  /** How long the next poll has waited for those. */
+  private long heldMillis;
+
   private Timer.@Nullable Task next;
   private long nextMillis;
 
@@ -60,6 +70,12 @@ final class SharedLongPoll {
     schedule();
   }
 
+  /** Notes that a watch is reading, and will then join. */
+  void awaitRead(Part read) {
+    reading.incrementAndGet();
+    var unused = read.response.whenComplete((response, failure) -> reading.decrementAndGet());
+  }
+
   private void withdraw(Part part) {
     synchronized (this) {
       if (!parts.remove(part)) {
@@ -77,10 +93,32 @@ final class SharedLongPoll {
       if (delayMillis > 0 && !parts.isEmpty()) {
         long dueMillis = timer.nowMillis() + delayMillis;
         if (next == null || dueMillis - nextMillis < 0) {
-          cancelNext();
-          nextMillis = dueMillis;
-          next = timer.after(delayMillis, this::poll);
+          pollAfter(delayMillis);
         }
+        return;
+      }
+    }
+    poll();
+  }
+
+  private void pollAfter(long delayMillis) {
+    cancelNext();
+    nextMillis = timer.nowMillis() + delayMillis;
+    next = timer.after(delayMillis, this::pollUnlessReading);
+  }
+
+  /**
+   * At a busy server, the watches of a start join seconds apart, and each would cost a handshake. A
+   * poll that merely follows the previous one is not delayed.
+   */
+  private void pollUnlessReading() {
+    synchronized (this) {
+      if (usesTls
+          && (isStarting || open != null)
+          && reading.get() > 0
+          && heldMillis < READS_MILLIS_MAX) {
+        heldMillis += GATHER_MILLIS;
+        pollAfter(GATHER_MILLIS);
         return;
       }
     }
@@ -101,6 +139,7 @@ final class SharedLongPoll {
     CompletableFuture<@Nullable Void> end = new CompletableFuture<>();
     synchronized (this) {
       cancelNext();
+      heldMillis = 0;
       expected = 0;
       sent = List.copyOf(parts);
       isStarting = sent.isEmpty();

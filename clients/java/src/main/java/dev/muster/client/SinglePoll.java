@@ -193,7 +193,7 @@ final class SinglePoll {
 
   private synchronized void pause(long atLeastMillis) {
     if (!closed) {
-      retryTask = calls.connections().retry(backoff.nextMillis(atLeastMillis), this::poll);
+      retryTask = polls.retry(backoff, atLeastMillis, this::poll);
     }
   }
 }

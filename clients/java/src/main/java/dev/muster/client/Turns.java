@@ -44,6 +44,18 @@ final class Turns {
     return result;
   }
 
+  /** Starts no request until the action has queued all of its own. */
+  void holdDuring(Runnable action) {
+    synchronized (this) {
+      inFlight++;
+    }
+    try {
+      action.run();
+    } finally {
+      onEnd();
+    }
+  }
+
   private void startEarly(Runnable turn) {
     synchronized (this) {
       if (queue.remove(turn) == null) {

@@ -1,6 +1,5 @@
 package dev.muster.client;
 
-import dev.muster.client.internal.transport.Backoff;
 import dev.muster.client.internal.transport.Call;
 import dev.muster.client.internal.transport.Connections;
 import dev.muster.client.internal.transport.Failover;
@@ -79,7 +78,7 @@ final class ModelClient {
         },
         () -> {
           long leftMillis = renewedMillis + leaseMillis - timer.nowMillis();
-          connections.retry(100, Backoff.leaseMaxMillis(leaseMillis, leftMillis), this::renew);
+          connections.retryHeartbeat(100, leaseMillis, leftMillis, this::renew);
         });
   }
 

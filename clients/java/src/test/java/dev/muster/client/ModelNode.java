@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 final class ModelNode {
   long handshakeMillis = 20;
   long responseMillis = 5;
+  long pollDelayMillis;
   boolean closesConnections;
   int connections;
   int refusals;
@@ -36,7 +37,7 @@ final class ModelNode {
 
   CompletableFuture<Boolean> send(Call call, long timeoutMillis) {
     return call.waitSeconds() > 0
-        ? exchange(1, call.waitSeconds() * 1_000L, timeoutMillis, true)
+        ? exchange(1, call.waitSeconds() * 1_000L + pollDelayMillis, timeoutMillis, true)
         : exchange(0, responseMillis, timeoutMillis, false);
   }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what the loss of nodes costs in TLS connections and in time, on a simulated clock. */
@@ -188,19 +189,89 @@ class ReconnectTest {
   void theWatchesOfAStartShareTheFirstPoll() {
     ManualTimer timer = new ManualTimer();
     List<Integer> sizes = new ArrayList<>();
-    var poll =
-        new SharedLongPoll(
-            timer,
-            true,
-            parts -> {
-              sizes.add(parts.size());
-              return new CompletableFuture<>();
-            });
+    SharedLongPoll poll = recordingPoll(timer, sizes);
     for (String path : List.of("a", "b")) {
       poll.add(new CombinedPoll.Part(Call.poll(path, 1, 30), null));
       timer.advance(SharedLongPoll.GATHER_MILLIS / 2);
     }
     assertEquals(List.of(2), sizes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3000, 2", "60000, 1"})
+  void theFirstPollWaitsForASlowReadButNotForever(long readMillis, int watches) {
+    ManualTimer timer = new ManualTimer();
+    List<Integer> sizes = new ArrayList<>();
+    SharedLongPoll poll = recordingPoll(timer, sizes);
+    var read = new CombinedPoll.Part(Call.get("b"), null);
+    read.response.thenRun(() -> poll.add(new CombinedPoll.Part(Call.poll("b", 1, 30), null)));
+    timer.after(readMillis, () -> read.response.complete(null));
+
+    poll.add(new CombinedPoll.Part(Call.poll("a", 1, 30), null));
+    poll.awaitRead(read);
+    timer.advance(SharedLongPoll.READS_MILLIS_MAX + SharedLongPoll.GATHER_MILLIS);
+
+    assertEquals(List.of(watches), sizes);
+  }
+
+  private static SharedLongPoll recordingPoll(ManualTimer timer, List<Integer> sizes) {
+    return new SharedLongPoll(
+        timer,
+        true,
+        parts -> {
+          sizes.add(parts.size());
+          return new CompletableFuture<>();
+        });
+  }
+
+  @Test
+  void aLatePollKeepsItsConnectionOnlyAtASlowServer() {
+    forEachSeed(
+        3,
+        15_000,
+        client -> {
+          client.nodes.forEach(node -> node.pollDelayMillis = 20_000);
+          client.nodes.forEach(node -> node.responseMillis = 2_000);
+          client.timer.advance(120_000);
+          assertEquals(0, client.newConnections());
+
+          client.nodes.forEach(node -> node.responseMillis = 5);
+          client.timer.advance(120_000);
+          assertTrue(client.newConnections() > 0);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void attemptsThatWereLostInTheNetworkDoNotCostALease(int nodes) {
+    forEachSeed(
+        nodes,
+        15_000,
+        client -> {
+          client.nodes.forEach(ModelNode::kill);
+          client.nodes.forEach(node -> node.handshakeMillis = 600_000);
+          client.nodes.forEach(ModelNode::start);
+          client.timer.advance(client.renewedMillis + 13_600 - client.timer.nowMillis());
+          client.nodes.forEach(node -> node.handshakeMillis = 20);
+          client.timer.advance(10_000);
+          assertAtMost(15_000, client.longestGapMillis());
+        });
+  }
+
+  @Test
+  void leavesAStoppingNodeAgainAfterItHasWonARace() {
+    forEachSeed(
+        2,
+        15_000,
+        client -> {
+          ModelNode stopping = client.polledNode();
+          client.nodes.forEach(node -> node.handshakeMillis = node == stopping ? 20 : 3_000);
+          stopping.drain();
+          client.timer.advance(2_000);
+          client.nodes.forEach(node -> node.handshakeMillis = 20);
+          client.timer.advance(40_000);
+          assertNotSame(stopping, client.polledNode());
+        });
   }
 
   @Test

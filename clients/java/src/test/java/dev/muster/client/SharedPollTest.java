@@ -132,6 +132,23 @@ class SharedPollTest extends ClientFixture {
   }
 
   @Test
+  void oneRequestResumesAllWatchesWithTheirEtags() throws InterruptedException {
+    String body = last().body();
+    int before = server.requests().size();
+    respond(Request::isBatch, FakeServer.problem(503, "unavailable", ""));
+    Await.until("both are stale", () -> cart.instances().isStale() && pay.instances().isStale());
+
+    timer.advanceScheduled(Limits.BACKOFF_MAX_MILLIS);
+
+    Request resumed = server.awaitRequest(before);
+    assertEquals(body, resumed.body());
+    assertFalse(isWaiting(resumed));
+    respond(Request::isBatch, results(UNCHANGED, UNCHANGED));
+    Await.until(
+        "both are current", () -> !cart.instances().isStale() && !pay.instances().isStale());
+  }
+
+  @Test
   void aClosedWatchLeavesThePoll() throws InterruptedException {
     pay.close();
     timer.advance(SharedLongPoll.GATHER_MILLIS);

@@ -31,7 +31,7 @@ public final class Backoff {
   }
 
   /** Returns the longest delay for a heartbeat's retry. It shrinks as the lease runs out. */
-  public static long leaseMaxMillis(long leaseMillis, long leftMillis) {
+  static long leaseMaxMillis(long leaseMillis, long leftMillis) {
     return leftMillis <= 0
         ? leaseMillis / 3
         : Math.min(leaseMillis / 3, Math.max(BASE_MILLIS, leftMillis / 2));

@@ -14,16 +14,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the client connects to which server, like gRPC's {@code pick_first}. Thread-safe.
+ * Gives each request a connection to one of the servers, like gRPC's {@code pick_first}.
+ * Thread-safe.
  *
  * <p>A TLS connection attempt belongs to the server's state, and not to a request. All requests
  * wait for the same attempt, and it outlives their timeouts, so that it keeps its place in the
- * queue of a busy server. A frozen server looks the same, so a slow attempt is joined by one to the
- * next server. The first to succeed ends the others.
+ * queue of a busy server. {@link ConnectSchedule} adds further attempts, and the first to succeed
+ * ends the others.
  *
  * <p>Long polls have their own pool, which connects second. They can therefore never take the
  * connection that the heartbeats need. Without TLS a connection is cheap, and no request waits.
@@ -32,16 +34,8 @@ public final class Connections {
   /** How long a TLS connection attempt may take. */
   public static final long ATTEMPT_MILLIS_MAX = 45_000;
 
-  /** The connect timeouts until the second and the third attempt at a client's only URL. */
-  private static final List<Integer> REPEAT_FACTORS = List.of(3, 12);
-
-  /** The connect timeouts until a further server is tried, once most servers have an attempt. */
-  private static final int MAJORITY_FACTOR = 10;
-
-  /** How long a request keeps its TLS connection after its call has given up. */
+  /** How long an overdue request may keep its TLS connection. */
   private static final long LINGER_MILLIS = 30_000;
-
-  private static final long NEVER = Long.MAX_VALUE;
 
   /** Opens TLS connections. */
   @FunctionalInterface
@@ -59,6 +53,7 @@ public final class Connections {
   private final ServerSelector selector;
   private final RetryGate gate;
   private final Latency latency;
+  private final ConnectSchedule schedule;
   private final Dialer dialer;
   private final Timer timer;
   private final long connectTimeoutMillis;
@@ -84,6 +79,8 @@ public final class Connections {
     this.selector = new ServerSelector(uris, timer, random);
     this.gate = new RetryGate(timer, random);
     this.latency = new Latency(timer);
+    this.schedule =
+        new ConnectSchedule(servers.values(), latency, connectTimeoutMillis, this::connect);
     this.dialer = dialer;
     this.timer = timer;
     this.connectTimeoutMillis = connectTimeoutMillis;
@@ -102,17 +99,32 @@ public final class Connections {
    * backoff that all requests share, and runs as soon as any of them gets through.
    *
    * @param delayMillis the delay if a server is reachable, and so has failed only this request
-   * @param maxMillis the longest delay in either case
    */
-  public synchronized Timer.Task retry(long delayMillis, long maxMillis, Runnable task) {
+  public Timer.Task retry(long delayMillis, Runnable task) {
+    return retryWithin(delayMillis, Long.MAX_VALUE, task);
+  }
+
+  /** Like {@link #retry}, but in time for a lease that ends after {@code leftMillis}. */
+  public Timer.Task retryHeartbeat(
+      long delayMillis, long leaseMillis, long leftMillis, Runnable task) {
+    long untilLastMillis = leftMillis - ConnectSchedule.LAST_ATTEMPT_MILLIS;
+    if (untilLastMillis > 0 && usesTls()) {
+      var unused = timer.after(untilLastMillis, () -> update(this::attemptBeforeExpiry));
+    }
+    return retryWithin(delayMillis, Backoff.leaseMaxMillis(leaseMillis, leftMillis), task);
+  }
+
+  private synchronized Timer.Task retryWithin(long delayMillis, long maxMillis, Runnable task) {
     return servers.values().stream().allMatch(server -> server.isDown)
         ? gate.await(maxMillis, task)
         : timer.after(Math.min(delayMillis, maxMillis), task);
   }
 
-  /** Schedules the retry of a request that has no lease to keep. */
-  public Timer.Task retry(long delayMillis, Runnable task) {
-    return retry(delayMillis, NEVER, task);
+  private void attemptBeforeExpiry() {
+    if (servers.values().stream().anyMatch(server -> server.requests.attempts() > 0)) {
+      List<Server> order = selector.order(Call.Category.LEASE).stream().map(this::server).toList();
+      schedule.attemptBeforeExpiry(order, timer.nowMillis());
+    }
   }
 
   /** Stays with a server that has given a useful response, unless it is sending clients away. */
@@ -129,7 +141,7 @@ public final class Connections {
   public void close() {
     update(
         () -> {
-          servers.values().forEach(Server::abandonAttempts);
+          servers.values().forEach(this::abandonAttempts);
           slots.forEach(Slot::abort);
         });
   }
@@ -143,13 +155,13 @@ public final class Connections {
   CompletableFuture<Slot> acquire(
       List<URI> order, Call call, long patienceMillis, long timeoutMillis) {
     Waiter waiter = new Waiter(order, call, patienceMillis, timeoutMillis);
-    update(() -> waiters.add(waiter.isHeartbeat() ? 0 : waiters.size(), waiter));
+    update(() -> waiters.add(waiter.request.isHeartbeat() ? 0 : waiters.size(), waiter));
     return waiter.result;
   }
 
   /** Returns whether the server seems to be merely slow. */
   synchronized boolean isBusy(URI uri) {
-    return latency.isSlow() && server(uri).isConnected();
+    return latency.isSlow() && server(uri).isConnected(timer.nowMillis());
   }
 
   long connectTimeoutMillis() {
@@ -179,126 +191,68 @@ public final class Connections {
     losers.remove(winner);
     for (Waiter waiter : waiters) {
       List<Server> order = waiter.order;
-      if (!order.get(0).isConnected() && order.remove(winner)) {
+      if (!order.get(0).isConnected(timer.nowMillis()) && order.remove(winner)) {
         order.add(0, winner);
       }
       order.stream().takeWhile(server -> server != winner).forEach(losers::remove);
     }
-    losers.forEach(Server::abandonAttempts);
+    losers.forEach(this::abandonAttempts);
   }
 
-  /**
-   * Returns when another server may get an attempt. If the cluster works, one of a majority will
-   * respond, so further attempts are likely only to add to its load.
-   */
-  private long nextServerMillis(long now) {
-    List<Pool> trying =
-        servers.values().stream()
-            .map(server -> server.requests)
-            .filter(pool -> pool.attempts() > 0)
-            .toList();
-    return trying.size() <= servers.size() / 2
-        ? now
-        : trying.stream().mapToLong(Pool::attemptedMillis).max().orElse(now)
-            + MAJORITY_FACTOR * connectTimeoutMillis;
+  private void connect(Server server, Pool pool) {
+    long startMillis = timer.nowMillis();
+    CompletableFuture<?> attempt = dialer.connect(server.uri, pool == server.polls);
+    pool.addAttempt(attempt, startMillis);
+    Consumer<@Nullable Throwable> onEnd =
+        failure -> {
+          if (pool.removeAttempt(attempt)) {
+            onAttemptEnd(server, pool, startMillis, failure);
+          }
+        };
+    effects.add(
+        () -> {
+          var unused =
+              attempt.whenComplete((ignored, failure) -> update(() -> onEnd.accept(failure)));
+        });
   }
 
-  private final class Server {
-    final URI uri;
-    final Pool requests = new Pool();
-    final Pool polls = new Pool();
-
-    /** Whether the server was unreachable or silent when the client last tried it. */
-    boolean isDown;
-
-    /** Whether its last response closed the connection, as those of a stopping node do. */
-    boolean isClosing;
-
-    private URI address;
-
-    Server(URI uri) {
-      this.address = uri;
-      this.uri = uri;
-    }
-
-    Pool poolFor(Call call) {
-      return call.waitSeconds() > 0 ? polls : requests;
-    }
-
-    boolean isConnected() {
-      return !isDown && (requests.isInUse() || requests.hasIdle(timer.nowMillis()));
-    }
-
-    void connect(Pool pool) {
-      long startMillis = timer.nowMillis();
-      CompletableFuture<?> attempt = dialer.connect(uri, pool == polls);
-      pool.addAttempt(attempt, startMillis);
-      effects.add(
-          () -> {
-            var unused =
-                attempt.whenComplete(
-                    (ignored, failure) ->
-                        update(() -> onAttemptEnd(pool, attempt, startMillis, failure)));
-          });
-    }
-
-    private void onAttemptEnd(
-        Pool pool, CompletableFuture<?> attempt, long startMillis, @Nullable Throwable failure) {
-      if (!pool.removeAttempt(attempt)) {
-        return;
+  private void onAttemptEnd(
+      Server server, Pool pool, long startMillis, @Nullable Throwable failure) {
+    if (failure == null) {
+      server.useAddress(dialer.address(server.uri));
+      pool.onConnected(startMillis, timer.nowMillis());
+      effects.add(pool.abandonAttempts());
+      markUp(server);
+      if (pool == server.requests) {
+        server.isClosing = false; // If it still is, its next response sends the client away again.
+        prefer(server);
       }
-      if (failure == null) {
-        checkAddress();
-        pool.onConnected(startMillis, timer.nowMillis());
-        effects.add(pool.abandonAttempts());
-        markUp();
-        if (pool == requests) {
-          prefer(this);
-        }
-      } else if (pool.attempts() == 0) {
-        markDown();
-        waiters.forEach(waiter -> waiter.skip(this, Failures.unwrap(failure)));
-      }
+    } else if (pool.attempts() == 0) {
+      markDown(server);
+      waiters.forEach(waiter -> waiter.skip(server, Failures.unwrap(failure)));
     }
+  }
 
-    void markUp() {
-      isDown = false;
-      gate.open();
-    }
+  private void markUp(Server server) {
+    server.isDown = false;
+    gate.open();
+  }
 
-    void markDown() {
-      isDown = true;
-      forgetIdle();
-      selector.avoid(uri);
-    }
+  private void markDown(Server server) {
+    server.isDown = true;
+    server.forgetIdle();
+    selector.avoid(server.uri);
+  }
 
-    /** Forgets the connections to an address that is no longer in use. */
-    void checkAddress() {
-      URI current = dialer.address(uri);
-      if (!current.equals(address)) {
-        address = current;
-        forgetIdle();
-      }
-    }
-
-    void forgetIdle() {
-      requests.forgetIdle();
-      polls.forgetIdle();
-    }
-
-    void abandonAttempts() {
-      effects.add(requests.abandonAttempts());
-      effects.add(polls.abandonAttempts());
-    }
+  private void abandonAttempts(Server server) {
+    effects.add(server.requests.abandonAttempts());
+    effects.add(server.polls.abandonAttempts());
   }
 
   /** One request's use of a connection. It ends with exactly one of the {@code on} methods. */
   final class Slot {
     /** Completes if the request should be given up. */
     final CompletableFuture<@Nullable Void> aborted = new CompletableFuture<>();
-
-    /** Extends the timeout of a long poll while responses are slow. */
-    final long graceMillis;
 
     final long lingerMillis;
     private final long sinceMillis = timer.nowMillis();
@@ -307,9 +261,7 @@ public final class Connections {
     private boolean isOverdue;
 
     private Slot(Server server, Call call) {
-      boolean waits = call.waitSeconds() > 0;
-      this.graceMillis = waits ? Math.min(latency.toleranceMillis(), LINGER_MILLIS) : 0;
-      this.lingerMillis = !waits && HttpTransport.usesTls(server.uri) ? LINGER_MILLIS : 0;
+      this.lingerMillis = HttpTransport.usesTls(server.uri) ? LINGER_MILLIS : 0;
       this.server = server;
       this.call = call;
     }
@@ -324,7 +276,7 @@ public final class Connections {
           () -> {
             if (slots.contains(this) && !isOverdue && !latency.isSlow()) {
               isOverdue = true;
-              server.markDown();
+              markDown(server);
             }
           });
     }
@@ -336,8 +288,8 @@ public final class Connections {
     void onResponse(boolean closesConnection, boolean isServerError) {
       release(
           () -> {
-            server.markUp();
-            if (lingerMillis > 0 && !isServerError) {
+            markUp(server);
+            if (lingerMillis > 0 && call.waitSeconds() == 0 && !isServerError) {
               latency.record(timer.nowMillis() - sinceMillis);
             }
             hasSeenKeepAlive |= !closesConnection;
@@ -371,7 +323,7 @@ public final class Connections {
               server.forgetIdle();
             } else if ((failure instanceof HttpTimeoutException && !isOverdue)
                 || HttpTransport.isUnsent(failure)) {
-              server.markDown();
+              markDown(server);
             }
           });
     }
@@ -390,7 +342,7 @@ public final class Connections {
             slots.remove(this);
             server.poolFor(call).release();
             change.run();
-            server.checkAddress();
+            server.useAddress(dialer.address(server.uri));
           });
     }
   }
@@ -398,18 +350,15 @@ public final class Connections {
   private final class Waiter {
     final CompletableFuture<Slot> result = new CompletableFuture<>();
     final List<Server> order = new ArrayList<>();
-    private final Call call;
-    private final long sinceMillis = timer.nowMillis();
-    private final long patienceMillis;
+    final ConnectSchedule.Request request;
     private final long deadlineMillis;
     private Timer.Task alarm = () -> {};
     private boolean isDone;
 
     Waiter(List<URI> uris, Call call, long patienceMillis, long timeoutMillis) {
       uris.forEach(uri -> order.add(server(uri)));
-      this.call = call;
-      this.patienceMillis = patienceMillis;
-      this.deadlineMillis = sinceMillis + timeoutMillis;
+      this.request = new ConnectSchedule.Request(call, timer.nowMillis(), patienceMillis);
+      this.deadlineMillis = request.sinceMillis() + timeoutMillis;
     }
 
     /**
@@ -424,17 +373,18 @@ public final class Connections {
       long nextMillis = now;
       for (int i = 0; i < order.size() && nextMillis <= now; i++) {
         Server server = order.get(i);
-        if (!HttpTransport.usesTls(server.uri) || server.poolFor(call).hasIdle(now)) {
+        if (!HttpTransport.usesTls(server.uri) || server.poolFor(request.call()).hasIdle(now)) {
           take(server);
           return true;
         }
-        nextMillis = connectTo(server, now);
+        nextMillis = schedule.advance(request, server, order.size() > 1, now);
       }
       if (now >= deadlineMillis) {
         order.forEach(
-            server -> server.isDown |= server.requests.attempts() > 0 && !server.isConnected());
+            server -> server.isDown |= server.requests.attempts() > 0 && !server.isConnected(now));
         fail(
-            new HttpConnectTimeoutException("no connection within " + (now - sinceMillis) + " ms"));
+            new HttpConnectTimeoutException(
+                "no connection within " + (now - request.sinceMillis()) + " ms"));
         return true;
       }
       long dueMillis = nextMillis > now ? Math.min(nextMillis, deadlineMillis) : deadlineMillis;
@@ -442,62 +392,9 @@ public final class Connections {
       return false;
     }
 
-    /** Starts an attempt if one is due, and returns until when to wait for this server alone. */
-    private long connectTo(Server server, long now) {
-      Pool pool = server.isConnected() ? server.poolFor(call) : server.requests;
-      boolean isBusy = pool == server.requests && server.isConnected();
-      if (pool.attempts() == 0) {
-        boolean isSlow = isBusy && (latency.isSlow() || pool.isStalled(now));
-        long dueMillis =
-            isSlow
-                ? slowMillis(pool)
-                : isBusy ? pool.growthMillis(sinceMillis, patienceMillis) : nextServerMillis(now);
-        if (dueMillis > now || (isSlow && order.size() > 1)) {
-          return dueMillis;
-        }
-        server.connect(pool);
-      }
-      if (pool == server.polls && call.category() == Call.Category.POLL) {
-        return NEVER; // Short polls stand in for it until then.
-      }
-      long stepMillis =
-          Math.min(Math.max(connectTimeoutMillis, latency.toleranceMillis()), patienceMillis);
-      if (servers.size() > 1) {
-        return Math.max(
-            pool.attemptedMillis() + stepMillis, isBusy ? sinceMillis + patienceMillis : now);
-      }
-      // The only URL may be a load balancer, which can give the next attempt to another node.
-      if (repeatMillis(pool, stepMillis) <= now) {
-        server.connect(pool);
-      }
-      return repeatMillis(pool, stepMillis);
-    }
-
-    /** Returns until when to wait behind a slow request. In an overload, only a lease ends that. */
-    private long slowMillis(Pool pool) {
-      if (!latency.isSlow()) {
-        return pool.impatientMillis(sinceMillis, patienceMillis);
-      }
-      // A heartbeat's patience is at most a sixth of its lease, so this is half of the lease.
-      return isHeartbeat() ? pool.takenMillis() + 3 * patienceMillis : NEVER;
-    }
-
-    private long repeatMillis(Pool pool, long stepMillis) {
-      if (pool.attempts() > REPEAT_FACTORS.size()) {
-        return NEVER;
-      }
-      long delayMillis = stepMillis * REPEAT_FACTORS.get(pool.attempts() - 1);
-      return pool.attemptedMillis()
-          + (isHeartbeat() ? Math.min(delayMillis, patienceMillis) : delayMillis);
-    }
-
-    boolean isHeartbeat() {
-      return call.category() == Call.Category.LEASE;
-    }
-
     private void take(Server server) {
-      Slot slot = new Slot(server, call);
-      server.poolFor(call).take(timer.nowMillis());
+      Slot slot = new Slot(server, request.call());
+      server.poolFor(request.call()).take(timer.nowMillis());
       slots.add(slot);
       effects.add(
           () -> {

@@ -160,11 +160,10 @@ public abstract class Failover<R> {
     tried.add(slot.server());
     awaited = outcome;
     inFlight++;
-    long limitMillis =
-        Math.min(
-            requestTimeoutMillis + call.waitSeconds() * 1_000L + slot.graceMillis, timeoutMillis);
+    long limitMillis = Math.min(requestTimeoutMillis + call.waitSeconds() * 1_000L, timeoutMillis);
     long dueMillis = Math.min(leftMillis.getAsLong(), limitMillis);
-    boolean lingers = slot.lingerMillis > 0;
+    boolean waits = call.waitSeconds() > 0;
+    boolean lingers = slot.lingerMillis > 0 && !waits;
     Timer.Task overdue = lingers ? timer.after(limitMillis, slot::markOverdue) : () -> {};
     if (lingers || dueMillis < limitMillis) {
       unlessDone(
@@ -179,7 +178,13 @@ public abstract class Failover<R> {
           Math.max(dueMillis / 2, LEASE_TRY_MILLIS_MIN),
           () -> step(() -> stopAwaiting(outcome)));
     }
-    CompletableFuture<R> request = send(slot.server(), call, limitMillis + slot.lingerMillis);
+    long graceMillis =
+        waits ? Math.min(slot.lingerMillis, timeoutMillis - limitMillis) : slot.lingerMillis;
+    CompletableFuture<R> request = send(slot.server(), call, limitMillis + graceMillis);
+    if (waits && graceMillis > 0) {
+      unlessDone(
+          request, limitMillis, () -> timeOutUnlessBusy(slot.server(), request, limitMillis));
+    }
     var unused =
         request.whenComplete(
             (response, failure) -> {
@@ -200,7 +205,6 @@ public abstract class Failover<R> {
             (response, failure) ->
                 step(() -> onOutcome(slot.server(), outcome, response, failure)));
     var unusedAbort = slot.aborted.thenRun(() -> request.cancel(true));
-    boolean waits = call.waitSeconds() > 0;
     var unusedAfter =
         result.whenComplete(
             (ignored, failure) -> {
@@ -208,6 +212,13 @@ public abstract class Failover<R> {
                 request.cancel(true);
               }
             });
+  }
+
+  /** A server that is slow for other requests is also late in ending a long poll. */
+  private void timeOutUnlessBusy(URI server, CompletableFuture<R> poll, long limitMillis) {
+    if (!connections.isBusy(server)) {
+      poll.completeExceptionally(HttpTransport.timeout(limitMillis));
+    }
   }
 
   private void onOutcome(
