@@ -90,29 +90,42 @@ public final class FleetBench {
       fleet.processes.add(server.newProcess(fleet, i));
     }
     measure("Start", fleet::start);
-    double idle = -server.cpuMillis();
-    Thread.sleep(IDLE_MILLIS);
-    add("CPU per idle second, ms", (idle + server.cpuMillis()) * 1_000 / IDLE_MILLIS);
+
     measurePublishes(size);
     add("Resident memory, MiB", (double) (Jvm.residentBytes(server.node.pid()) >> 20));
     measureRestart();
   }
 
-  /** The CPU time includes the next polls, the reports, and the heartbeats during them. */
+  /**
+   * The CPU time lasts until all reports are stored, and so includes seconds of heartbeats. Their
+   * share is measured afterwards, when it is smallest because the JVM is warm.
+   */
   private void measurePublishes(int size) throws Exception {
     double cpu = server.cpuMillis();
+    long startMillis = SimulatedProcess.nowMillis();
     long bytes = fleet.read(() -> fleet.receivedBytes);
     for (int i = 1; i <= 3; i++) {
       add("Publish " + i + ", ms", publish());
       settle();
     }
-    add("CPU per publish, ms", (server.cpuMillis() - cpu) / 3);
+    double cpuPerPublish = (server.cpuMillis() - cpu) / 3;
+    double millisPerPublish = (SimulatedProcess.nowMillis() - startMillis) / 3.0;
+    add("CPU per publish, ms", cpuPerPublish);
     add(
         "Bytes per publish and process",
         (fleet.read(() -> fleet.receivedBytes) - bytes) / 3.0 / size);
     publish();
     add("Correction, ms", publish());
     settle();
+    double idleCores = idleCores();
+    add("CPU per idle second, ms", idleCores * 1_000);
+    add("CPU per publish above idle, ms", cpuPerPublish - idleCores * millisPerPublish);
+  }
+
+  private double idleCores() throws InterruptedException {
+    double cpu = server.cpuMillis();
+    Thread.sleep(IDLE_MILLIS);
+    return (server.cpuMillis() - cpu) / IDLE_MILLIS;
   }
 
   /** Returns the milliseconds from sending a write until the last process has its content. */

@@ -112,9 +112,18 @@ public final class DeliveryRecorder implements AutoCloseable {
     thread.setRejectedExecutionHandler(new DiscardPolicy());
     Timer timer =
         (task, delayMillis) -> {
-          var unused = thread.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
+          long aligned = alignedDelayMillis(clock.monotonicMillis(), delayMillis);
+          var unused = thread.schedule(task, aligned, TimeUnit.MILLISECONDS);
         };
     return new DeliveryRecorder(store, node, clock, timer, thread::shutdownNow, failures);
+  }
+
+  /** Rounds a deadline, so that the writes for different items share a round of replication. */
+  static long alignedDelayMillis(long nowMillis, long delayMillis) {
+    long latestMillis = delayMillis + REPORT_DELAY_MILLIS / 2;
+    return delayMillis == 0
+        ? 0
+        : latestMillis - Math.floorMod(nowMillis + latestMillis, REPORT_DELAY_MILLIS);
   }
 
   public DeliveryRecorder(

@@ -27,6 +27,7 @@ import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.impl.ContextInternal;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -78,7 +79,7 @@ class DirectRoutes {
     add(items, "get", READ, uri -> items.get(item(uri), null, null, null, poll(uri), noStream));
     add(items, "put", ITEM, uri -> json(items.put(item(uri), metadata, publication)));
     add(polls, "poll", "/api/v1/()poll", uri -> polls.poll(new ReadParams(null)));
-    add(instances, "renew", LEASE, uri -> resumeOnEventLoop(instances.renew(instance(uri), null)));
+    add(instances, "renew", LEASE, uri -> onEventLoop(instances.renew(instance(uri), null)));
     add(
         reports,
         "put",
@@ -104,6 +105,12 @@ class DirectRoutes {
 
   private static Uni<HttpResult> json(Uni<? extends Versioned<?>> write) {
     return resumeOnEventLoop(write).flatMap(HttpResult::json);
+  }
+
+  /** Unlike {@code resumeOnEventLoop}, does not queue a ready result behind other requests. */
+  private static Uni<HttpResult> onEventLoop(Uni<HttpResult> result) {
+    ContextInternal loop = ContextInternal.current();
+    return result.emitOn(task -> loop.emit(task, Runnable::run));
   }
 
   void register(@Observes Filters filters) {

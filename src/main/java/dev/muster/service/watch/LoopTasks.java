@@ -49,6 +49,11 @@ final class LoopTasks implements Executor {
     }
   }
 
+  /** Grows with the time that the I/O took, so that a flood of requests cannot starve the tasks. */
+  private static long laterBatchNanos(long ioNanos) {
+    return Math.min(FIRST_BATCH_NANOS, Math.max(LATER_BATCH_NANOS, ioNanos / 4));
+  }
+
   private void runBatch(long batchNanos) {
     long startNanos = clockNanos.getAsLong();
     boolean isTimeUp = false;
@@ -59,7 +64,8 @@ final class LoopTasks implements Executor {
       }
     } finally {
       if (isTimeUp) {
-        loopAfterIo.execute(() -> runBatch(LATER_BATCH_NANOS));
+        long endNanos = clockNanos.getAsLong();
+        loopAfterIo.execute(() -> runBatch(laterBatchNanos(clockNanos.getAsLong() - endNanos)));
       } else {
         scheduled.set(false);
         if (!tasks.isEmpty()) {

@@ -36,6 +36,12 @@ import org.jspecify.annotations.Nullable;
 public final class HeartbeatRelay implements Heartbeats {
   static final int BATCH_MAX = Peers.REQUEST_BYTES_MAX / Long.BYTES;
 
+  /**
+   * A batch costs both nodes more than a renewal does. After a smaller one than this, the next
+   * therefore gathers for as long as a retry waits. A single renewal never causes that delay.
+   */
+  private static final int SMALL_BATCH = 32;
+
   /** A renewal is retried for a third of its TTL, within these bounds, so it outlasts elections. */
   static final long RETRY_WINDOW_MILLIS_MIN = 1_000;
 
@@ -166,7 +172,8 @@ public final class HeartbeatRelay implements Heartbeats {
       var response = CompletableFuture.completedFuture(batch).thenCompose(this::send);
       boolean inFlight = !response.isDone();
       if (inFlight) {
-        response = response.whenComplete((unrecorded, failure) -> sendQueued());
+        Executor pause = batch.size() > 1 && batch.size() < SMALL_BATCH ? retries : Runnable::run;
+        response = response.whenComplete((unrecorded, failure) -> pause.execute(this::sendQueued));
       }
       var unused =
           response.whenComplete((unrecorded, failure) -> completeOrRetry(batch, unrecorded));

@@ -37,10 +37,18 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how deliveries and reports are validated, batched and stored. */
 class DeliveryRecorderTest extends DeliveryFixture {
   private final DeliveryRecorder two = recorder("two");
+
+  @ParameterizedTest
+  @CsvSource({"7, 0, 7", "-20, 50, 50", "20, 50, 50", "30, 50, 100", "20, 500, 500"})
+  void nearbyDeadlinesCoincideButAFailureIsNotDelayed(long now, long delay, long deadline) {
+    assertEquals(deadline, now + DeliveryRecorder.alignedDelayMillis(now, delay));
+  }
 
   @Test
   void storesANeededRestartOnlyOnceAllMembersCanReadIt() {

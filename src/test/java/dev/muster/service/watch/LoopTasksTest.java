@@ -19,7 +19,7 @@ class LoopTasksTest {
 
   @Test
   void runsInOrderAndYieldsToIoBetweenBatches() {
-    List<Integer> all = IntStream.range(0, 115).boxed().toList();
+    List<Integer> all = IntStream.range(0, 165).boxed().toList();
     for (int each : all) {
       tasks.execute(
           () -> {
@@ -32,6 +32,9 @@ class LoopTasksTest {
     assertEquals(100, done.size());
     afterIo.remove().run();
     assertEquals(110, done.size());
+    nowNanos += 2_000_000_000;
+    afterIo.remove().run();
+    assertEquals(160, done.size(), "slow I/O lengthens the next batch");
     afterIo.remove().run();
     assertEquals(all, done);
     assertEquals(0, loop.size() + afterIo.size());

@@ -205,6 +205,21 @@ class HeartbeatRelayTest {
   }
 
   @Test
+  void aSteadyStreamOfRenewalsIsGatheredIntoFewBatches() {
+    renew(1);
+    renew(1);
+    renew(1);
+    network.deliver();
+    List<CompletableFuture<Void>> later = List.of(renew(1), renew(1), renew(1));
+    retry();
+    later.forEach(this::assertAcknowledged);
+
+    retry(); // The stream has ended.
+    renew(1);
+    assertEquals(List.of(1, 2, 3, 1), network.batchSizes);
+  }
+
+  @Test
   void fallsBackToOneWayMessageForOlderLeader() {
     network.failure = PeerRequestException.Reason.UNSUPPORTED;
     expiry.tick(TTL - 500);

@@ -25,6 +25,11 @@ import org.jspecify.annotations.Nullable;
 public final class Endpoint {
   private final Method method;
   private final String httpMethod;
+  private final String template;
+
+  /** The template up to its first variable. It rules out most paths faster than the pattern. */
+  private final String prefix;
+
   private final Pattern path;
   private final Map<String, QueryParameter> query = new HashMap<>();
   private final Set<ApiHeader> headers = EnumSet.noneOf(ApiHeader.class);
@@ -36,7 +41,9 @@ public final class Endpoint {
   private Endpoint(Method method, String httpMethod) {
     this.method = method;
     this.httpMethod = httpMethod;
-    this.path = pathPattern(template());
+    this.template = templateOf(method);
+    this.prefix = template.replaceFirst("/\\{.*", "");
+    this.path = pathPattern(template);
     addHeaders(method);
     for (Parameter parameter : method.getParameters()) {
       if (parameter.getType().isRecord() && !parameter.isAnnotationPresent(BeanParam.class)) {
@@ -93,7 +100,8 @@ public final class Endpoint {
 
   boolean matches(String rawPath) {
     // A multi-segment variable may be empty.
-    return path.matcher(rawPath).matches() || path.matcher(rawPath + "/").matches();
+    return rawPath.startsWith(prefix)
+        && (path.matcher(rawPath).matches() || path.matcher(rawPath + "/").matches());
   }
 
   /** Returns where the multi-segment variable starts in the path, or -1 if there is none. */
@@ -103,6 +111,10 @@ public final class Endpoint {
   }
 
   public String template() {
+    return template;
+  }
+
+  private static String templateOf(Method method) {
     Path methodPath = method.getAnnotation(Path.class);
     return (method.getDeclaringClass().getAnnotation(Path.class).value()
             + (methodPath == null ? "" : "/" + methodPath.value()))
