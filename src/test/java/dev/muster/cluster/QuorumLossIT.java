@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -147,6 +148,21 @@ class QuorumLossIT {
       assertEquals(1, nacos.nextPush().orElseThrow().size(), "a reset has only a request id");
       assertEquals("pool=8", nacos.request("ConfigQuery", NACOS_ITEM).path("content").asText());
       assertFalse(write.isDone());
+    }
+  }
+
+  @Test
+  @Order(5)
+  void aStoppingNodeSendsNacosClientsAwayOneByOne() {
+    var clients = Stream.generate(() -> new NacosTestClient(NACOS_PORT, "")).limit(51).toList();
+    try {
+      long startNanos = System.nanoTime();
+      var stopped = CompletableFuture.runAsync(node::stop);
+      clients.forEach(client -> assertTrue(client.nextPush().isEmpty()));
+      assertTrue(System.nanoTime() - startNanos >= 1_000_000_000, "50 gaps of 20 ms");
+      stopped.join();
+    } finally {
+      clients.forEach(NacosTestClient::close);
     }
   }
 

@@ -48,7 +48,7 @@ final class SharedLongPoll {
   /** The watches that will join once a read has returned. */
   private final AtomicInteger reading = new AtomicInteger();
 
-  /** How long the next poll has waited for those. */
+  /** How long the next poll has waited for the reading watches. */
   private long heldMillis;
 
   private Timer.@Nullable Task next;

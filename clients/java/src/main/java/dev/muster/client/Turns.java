@@ -44,7 +44,7 @@ final class Turns {
     return result;
   }
 
-  /** Starts no request until the action has queued all of its own. */
+  /** Counts as a request in flight while the action runs, so that its requests queue up. */
   void holdDuring(Runnable action) {
     synchronized (this) {
       inFlight++;

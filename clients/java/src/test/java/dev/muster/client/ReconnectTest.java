@@ -242,19 +242,16 @@ class ReconnectTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 3})
-  void attemptsThatWereLostInTheNetworkDoNotCostALease(int nodes) {
-    forEachSeed(
-        nodes,
-        15_000,
-        client -> {
+  @CsvSource({"1, 0, 15000, 13600", "3, 0, 15000, 13600", "3, 1, 15000, 13600", "1, 0, 3000, 2100"})
+  void attemptsThatWereLostInTheNetworkDoNotCostALease(int nodes, int refusing, long leaseMillis, long outageMillis) {
+    forEachSeed(nodes, leaseMillis, client -> {
           client.nodes.forEach(ModelNode::kill);
           client.nodes.forEach(node -> node.handshakeMillis = 600_000);
-          client.nodes.forEach(ModelNode::start);
-          client.timer.advance(client.renewedMillis + 13_600 - client.timer.nowMillis());
+          client.nodes.stream().skip(refusing).forEach(ModelNode::start);
+          client.timer.advance(client.renewedMillis + outageMillis - client.timer.nowMillis());
           client.nodes.forEach(node -> node.handshakeMillis = 20);
           client.timer.advance(10_000);
-          assertAtMost(15_000, client.longestGapMillis());
+          assertAtMost(leaseMillis, client.longestGapMillis());
         });
   }
 

@@ -22,12 +22,17 @@ public final class Backoff {
 
   /** Counts a failure and returns the next delay, which is at least the server's Retry-After. */
   public long nextMillis(long retryAfterMillis) {
-    long bound = Math.min(maxMillis, BASE_MILLIS << Math.min(failures, 20));
+    long bound = jitterMaxMillis();
     failures++;
     // Jitter is added to Retry-After, or all clients that received it would retry together.
     return Math.min(retryAfterMillis, RETRY_AFTER_MILLIS_MAX)
         + 1
         + random.nextLong(Math.max(1, bound));
+  }
+
+  /** Returns the most that the next delay can add to a Retry-After. */
+  public long jitterMaxMillis() {
+    return Math.min(maxMillis, BASE_MILLIS << Math.min(failures, 20));
   }
 
   /** Returns the longest delay for a heartbeat's retry. It shrinks as the lease runs out. */

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a request without a connection may cause another TLS connection attempt. A server
@@ -87,17 +88,12 @@ final class ConnectSchedule {
   }
 
   /**
-   * Starts one more attempt for a lease that is about to end, if only old attempts are pending.
-   * Those may have lost their packets in an outage that is over, and TCP repeats ever more slowly.
+   * Returns the server that gets one more attempt for a lease that is about to end, or null unless only old attempts are pending. Those may have lost their packets in an outage that is over, and TCP repeats packets ever more slowly.
    */
-  void attemptBeforeExpiry(List<Server> candidates, long now) {
-    if (servers.stream()
-        .noneMatch(server -> server.isConnected(now) || hasRecentAttempt(server.requests, now))) {
-      Server leastTried =
-          Collections.min(
-              candidates, Comparator.comparingInt(server -> server.requests.attempts()));
-      connect.accept(leastTried, leastTried.requests);
-    }
+  static @Nullable Server lastResort(List<Server> candidates, long now) {
+    boolean isStuck = candidates.stream().anyMatch(server -> server.requests.attempts() > 0)
+      && candidates.stream().noneMatch(server -> server.isConnected(now) || hasRecentAttempt(server.requests, now));
+    return isStuck ? Collections.min(candidates, Comparator.comparingInt(server -> server.requests.attempts())) : null;
   }
 
   private static boolean hasRecentAttempt(Pool pool, long now) {

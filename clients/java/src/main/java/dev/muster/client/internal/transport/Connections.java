@@ -80,7 +80,7 @@ public final class Connections {
     this.gate = new RetryGate(timer, random);
     this.latency = new Latency(timer);
     this.schedule =
-        new ConnectSchedule(servers.values(), latency, connectTimeoutMillis, this::connect);
+        new ConnectSchedule(servers.values(), latency, connectTimeoutMillis, (server, pool) -> connect(server, pool, () -> {}));
     this.dialer = dialer;
     this.timer = timer;
     this.connectTimeoutMillis = connectTimeoutMillis;
@@ -107,9 +107,11 @@ public final class Connections {
   /** Like {@link #retry}, but in time for a lease that ends after {@code leftMillis}. */
   public Timer.Task retryHeartbeat(
       long delayMillis, long leaseMillis, long leftMillis, Runnable task) {
-    long untilLastMillis = leftMillis - ConnectSchedule.LAST_ATTEMPT_MILLIS;
-    if (untilLastMillis > 0 && usesTls()) {
-      var unused = timer.after(untilLastMillis, () -> update(this::attemptBeforeExpiry));
+    long leadMillis = Math.min(ConnectSchedule.LAST_ATTEMPT_MILLIS, leaseMillis / 4);
+    if (leftMillis > leadMillis && usesTls()) {
+      long expiryMillis = timer.nowMillis() + leftMillis;
+      List<Server> order = selector.order(Call.Category.LEASE).stream().map(this::server).toList();
+      var unused = timer.after(leftMillis - leadMillis, () -> update(() -> attemptBefore(expiryMillis, order)));
     }
     return retryWithin(delayMillis, Backoff.leaseMaxMillis(leaseMillis, leftMillis), task);
   }
@@ -120,10 +122,12 @@ public final class Connections {
         : timer.after(Math.min(delayMillis, maxMillis), task);
   }
 
-  private void attemptBeforeExpiry() {
-    if (servers.values().stream().anyMatch(server -> server.requests.attempts() > 0)) {
-      List<Server> order = selector.order(Call.Category.LEASE).stream().map(this::server).toList();
-      schedule.attemptBeforeExpiry(order, timer.nowMillis());
+  /** Makes the last attempt for a lease. If its server refuses, the next candidate follows. */
+  private void attemptBefore(long expiryMillis, List<Server> candidates) {
+    Server chosen = ConnectSchedule.lastResort(candidates, timer.nowMillis());
+    if (chosen != null && timer.nowMillis() < expiryMillis) {
+      List<Server> others = candidates.stream().filter(server -> server != chosen).toList();
+      connect(chosen, chosen.requests, () -> attemptBefore(expiryMillis, others));
     }
   }
 
@@ -199,7 +203,7 @@ public final class Connections {
     losers.forEach(this::abandonAttempts);
   }
 
-  private void connect(Server server, Pool pool) {
+  private void connect(Server server, Pool pool, Runnable onFailure) {
     long startMillis = timer.nowMillis();
     CompletableFuture<?> attempt = dialer.connect(server.uri, pool == server.polls);
     pool.addAttempt(attempt, startMillis);
@@ -207,6 +211,7 @@ public final class Connections {
         failure -> {
           if (pool.removeAttempt(attempt)) {
             onAttemptEnd(server, pool, startMillis, failure);
+if (failure != null) { onFailure.run(); }
           }
         };
     effects.add(
@@ -224,7 +229,8 @@ public final class Connections {
       effects.add(pool.abandonAttempts());
       markUp(server);
       if (pool == server.requests) {
-        server.isClosing = false; // If it still is, its next response sends the client away again.
+        // If the server is still stopping, its next response sends the client away again.
+server.isClosing = false;
         prefer(server);
       }
     } else if (pool.attempts() == 0) {
