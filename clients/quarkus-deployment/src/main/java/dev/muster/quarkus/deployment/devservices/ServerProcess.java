@@ -33,7 +33,9 @@ final class ServerProcess implements AutoCloseable {
   private static final Pattern INHERITED_VARIABLE =
       Pattern.compile("(?i)PATH|HOME|JAVA_HOME|LANG|LC_\\w+|TZ|TEMP|TMP|SystemRoot");
 
+  /** On Windows, this path is relative to the current drive, and must not be run. */
   private static final Path SHELL = Path.of("/bin/sh");
+
   private static final int LINES_RETAINED = 30;
   private static final long STOP_TIMEOUT_SECONDS = 10;
 
@@ -77,7 +79,7 @@ final class ServerProcess implements AutoCloseable {
       Files.copy(Objects.requireNonNull(code), copy);
     }
     List<String> command = new ArrayList<>();
-    if (Files.isExecutable(SHELL)) {
+    if (SHELL.isAbsolute() && Files.isExecutable(SHELL)) {
       // Ctrl-C signals the whole process group, but the application needs the server to deregister.
       command.addAll(List.of(SHELL.toString(), "-c", "trap '' INT; exec \"$@\"", "sh"));
     }
