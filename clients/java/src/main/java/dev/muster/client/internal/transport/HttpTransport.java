@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends one request to one server asynchronously, trying each address of its name. */
 public final class HttpTransport implements Connections.Dialer {
   public static final int RESPONSE_BYTES_MAX = 32 << 20;
-  private static final String USER_AGENT = "muster-java/0.5.0";
+  private static final String USER_AGENT = "muster-java/0.6.0";
   private static final Set<Integer> NOT_ROUTED = Set.of(400, 403, 404, 421);
 
   private final HttpClients clients;
