@@ -37,7 +37,8 @@ public final class HeartbeatRelay implements Heartbeats {
   static final int BATCH_MAX = Peers.REQUEST_BYTES_MAX / Long.BYTES;
 
   /**
-   * A batch costs both nodes more than a renewal does. After a batch of several renewals, but fewer than this, the relay therefore waits for {@link #RETRY_MILLIS} to collect more.
+   * A batch costs both nodes more than a renewal does. After a batch of several renewals, but fewer
+   * than this, the relay therefore waits for {@link #RETRY_MILLIS} to collect more.
    */
   private static final int SMALL_BATCH = 32;
 

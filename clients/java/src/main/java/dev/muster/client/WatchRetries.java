@@ -23,16 +23,18 @@ final class WatchRetries {
     final long createdMillis = timer.nowMillis();
     final List<Runnable> polls = new ArrayList<>();
     final long minMillis;
-final long delayMillis;
+    final long delayMillis;
     Timer.Task scheduled = () -> {};
 
     Round(long minMillis, long delayMillis) {
-this.delayMillis = delayMillis;
+      this.delayMillis = delayMillis;
       this.minMillis = minMillis;
     }
 
     /** A watch that keeps failing must not impose its long delay on the others. */
-boolean accepts(long otherMinMillis, long otherMaxMillis) { return minMillis == otherMinMillis && delayMillis <= otherMaxMillis
+    boolean accepts(long otherMinMillis, long otherMaxMillis) {
+      return minMillis == otherMinMillis
+          && delayMillis <= otherMaxMillis
           && timer.nowMillis() - createdMillis < SharedLongPoll.GATHER_MILLIS;
     }
   }
@@ -46,8 +48,11 @@ boolean accepts(long otherMinMillis, long otherMaxMillis) { return minMillis == 
   /** Schedules a watch's next poll. The backoff of a round's first watch decides for all. */
   synchronized Timer.Task schedule(Backoff backoff, long minMillis, Runnable poll) {
     long maxMillis = minMillis + backoff.jitterMaxMillis();
-long delayMillis = backoff.nextMillis(minMillis);
-    Round round = open != null && open.accepts(minMillis, maxMillis) ? open : new Round(minMillis, delayMillis);
+    long delayMillis = backoff.nextMillis(minMillis);
+    Round round =
+        open != null && open.accepts(minMillis, maxMillis)
+            ? open
+            : new Round(minMillis, delayMillis);
     round.polls.add(poll);
     if (round != open) {
       open = round;

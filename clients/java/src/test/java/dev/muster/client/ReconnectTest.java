@@ -243,8 +243,12 @@ class ReconnectTest {
 
   @ParameterizedTest
   @CsvSource({"1, 0, 15000, 13600", "3, 0, 15000, 13600", "3, 1, 15000, 13600", "1, 0, 3000, 2100"})
-  void attemptsThatWereLostInTheNetworkDoNotCostALease(int nodes, int refusing, long leaseMillis, long outageMillis) {
-    forEachSeed(nodes, leaseMillis, client -> {
+  void attemptsThatWereLostInTheNetworkDoNotCostALease(
+      int nodes, int refusing, long leaseMillis, long outageMillis) {
+    forEachSeed(
+        nodes,
+        leaseMillis,
+        client -> {
           client.nodes.forEach(ModelNode::kill);
           client.nodes.forEach(node -> node.handshakeMillis = 600_000);
           client.nodes.stream().skip(refusing).forEach(ModelNode::start);

@@ -12,7 +12,13 @@ import org.junit.jupiter.api.Test;
 
 class WatchRetriesTest {
   private final ManualTimer timer = new ManualTimer();
-  private final Connections connections = new Connections(List.of(URI.create("http://node")), (server, isForPolls) -> new CompletableFuture<>(), timer, new FixedRandom(0), 1_000);
+  private final Connections connections =
+      new Connections(
+          List.of(URI.create("http://node")),
+          (server, isForPolls) -> new CompletableFuture<>(),
+          timer,
+          new FixedRandom(0),
+          1_000);
   private final WatchRetries retries = new WatchRetries(connections, new Turns(timer), timer);
   private final List<String> polled = new ArrayList<>();
 

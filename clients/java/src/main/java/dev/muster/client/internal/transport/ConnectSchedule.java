@@ -88,12 +88,19 @@ final class ConnectSchedule {
   }
 
   /**
-   * Returns the server that gets one more attempt for a lease that is about to end, or null unless only old attempts are pending. Those may have lost their packets in an outage that is over, and TCP repeats packets ever more slowly.
+   * Returns the server that gets one more attempt for a lease that is about to end, or null unless
+   * only old attempts are pending. Those may have lost their packets in an outage that is over, and
+   * TCP repeats packets ever more slowly.
    */
   static @Nullable Server lastResort(List<Server> candidates, long now) {
-    boolean isStuck = candidates.stream().anyMatch(server -> server.requests.attempts() > 0)
-      && candidates.stream().noneMatch(server -> server.isConnected(now) || hasRecentAttempt(server.requests, now));
-    return isStuck ? Collections.min(candidates, Comparator.comparingInt(server -> server.requests.attempts())) : null;
+    boolean isStuck =
+        candidates.stream().anyMatch(server -> server.requests.attempts() > 0)
+            && candidates.stream()
+                .noneMatch(
+                    server -> server.isConnected(now) || hasRecentAttempt(server.requests, now));
+    return isStuck
+        ? Collections.min(candidates, Comparator.comparingInt(server -> server.requests.attempts()))
+        : null;
   }
 
   private static boolean hasRecentAttempt(Pool pool, long now) {

@@ -80,7 +80,11 @@ public final class Connections {
     this.gate = new RetryGate(timer, random);
     this.latency = new Latency(timer);
     this.schedule =
-        new ConnectSchedule(servers.values(), latency, connectTimeoutMillis, (server, pool) -> connect(server, pool, () -> {}));
+        new ConnectSchedule(
+            servers.values(),
+            latency,
+            connectTimeoutMillis,
+            (server, pool) -> connect(server, pool, () -> {}));
     this.dialer = dialer;
     this.timer = timer;
     this.connectTimeoutMillis = connectTimeoutMillis;
@@ -111,7 +115,9 @@ public final class Connections {
     if (leftMillis > leadMillis && usesTls()) {
       long expiryMillis = timer.nowMillis() + leftMillis;
       List<Server> order = selector.order(Call.Category.LEASE).stream().map(this::server).toList();
-      var unused = timer.after(leftMillis - leadMillis, () -> update(() -> attemptBefore(expiryMillis, order)));
+      var unused =
+          timer.after(
+              leftMillis - leadMillis, () -> update(() -> attemptBefore(expiryMillis, order)));
     }
     return retryWithin(delayMillis, Backoff.leaseMaxMillis(leaseMillis, leftMillis), task);
   }
@@ -211,7 +217,9 @@ public final class Connections {
         failure -> {
           if (pool.removeAttempt(attempt)) {
             onAttemptEnd(server, pool, startMillis, failure);
-if (failure != null) { onFailure.run(); }
+            if (failure != null) {
+              onFailure.run();
+            }
           }
         };
     effects.add(
@@ -230,7 +238,7 @@ if (failure != null) { onFailure.run(); }
       markUp(server);
       if (pool == server.requests) {
         // If the server is still stopping, its next response sends the client away again.
-server.isClosing = false;
+        server.isClosing = false;
         prefer(server);
       }
     } else if (pool.attempts() == 0) {

@@ -217,8 +217,8 @@ public abstract class Failover<R> {
   /** A server that is slow for other requests is also late in ending a long poll. */
   private void timeOutUnlessBusy(URI server, CompletableFuture<R> poll, long limitMillis) {
     if (connections.isBusy(server)) {
-unlessDone(poll, Latency.SLOW_MILLIS, () -> timeOutUnlessBusy(server, poll, limitMillis));
-} else {
+      unlessDone(poll, Latency.SLOW_MILLIS, () -> timeOutUnlessBusy(server, poll, limitMillis));
+    } else {
       poll.completeExceptionally(HttpTransport.timeout(limitMillis));
     }
   }
