@@ -119,9 +119,13 @@ class ReleasedClientsIT {
   /** Lets a canary fail and lose its change. The retest then waits ten minutes for a recovery. */
   private void startRetest(ReleasedApplication application) throws IOException {
     application.preventRecovery();
-    application.failWith("new");
     String rollout = NS + "/rollouts/" + application.name() + ".yaml";
-    client.put(api, rollout + "?steps=10:1h,100", "value: new").expect(201);
+    long revision =
+        client.put(api, rollout + "?steps=10:1h,100", "value: new").expect(201).revision();
+    // The release replaces a canary that fails before its delivery is recorded.
+    String reports = "/reports/" + application.name() + ".yaml?revision=" + revision;
+    await("the canary has the change", () -> assertEquals(1, get(reports).path("reports").size()));
+    application.failWith("new");
     await("the canary loses its change", () -> assertEquals(WITHDRAWN, application.values()));
   }
 

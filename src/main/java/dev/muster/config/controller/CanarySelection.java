@@ -198,12 +198,22 @@ final class CanarySelection {
       case SETTLING, STARTING -> true; // Dropping it would hide its failure.
       // Rounding up keeps a canary while a deployment changes the number of processes.
       case TRYING -> process.member().readsOnce() || better < share(running, RoundingMode.CEILING);
-      case UNWELL -> !hasSubstitute && better < share(running, RoundingMode.FLOOR);
+      case UNWELL ->
+          mayAwaitItsRecord(process.member())
+              || (!hasSubstitute && better < share(running, RoundingMode.FLOOR));
       case SILENT ->
           !(process.isUnreachable() && hasSubstitute)
               && better < share(running, RoundingMode.FLOOR);
       default -> better < share(running, RoundingMode.FLOOR);
     };
+  }
+
+  /**
+   * Deliveries are recorded in batches, so a quick failure can be known before the delivery that
+   * caused it. Replacing that canary would give the change to a second process.
+   */
+  private static boolean mayAwaitItsRecord(Member canary) {
+    return canary.use() == Use.NONE && canary.condition() == Member.Condition.SETTLING;
   }
 
   private int share(int running, RoundingMode rounding) {

@@ -171,6 +171,34 @@ class CanaryEvidenceTest {
   }
 
   @Test
+  void aCanaryThatFailsBeforeItsDeliveryIsRecordedIsNotReplaced() {
+    Pod canary = failBeforeTheDeliveryIsRecorded(Effect.WRONG_PASSWORD, 6 * SECOND);
+    fleet.run(5 * MINUTE);
+    assertOutcome("halted");
+    assertEquals(Set.of(canary), fleet.exposed);
+  }
+
+  @Test
+  void aCanaryThatFailsWithoutEverFetchingTheChangeIsReplaced() {
+    failBeforeTheDeliveryIsRecorded(Effect.GOOD, 60 * MINUTE);
+    fleet.run(5 * MINUTE);
+    assertOutcome("published");
+  }
+
+  private Pod failBeforeTheDeliveryIsRecorded(Effect effect, long delayMillis) {
+    List<Pod> pods = fleet.deploy("cart", Style.WATCHER, 3);
+    fleet.run(MINUTE);
+    pods.forEach(pod -> fleet.delayLoading(pod, 4 * SECOND));
+    fleet.commit(PLAN, effect, "cart.yml");
+    fleet.run(2 * SECOND);
+    String selected = fleet.rollout().first().roster().canaries().firstKey();
+    Pod canary = pods.stream().filter(pod -> pod.client().equals(selected)).findAny().orElseThrow();
+    fleet.delayLoading(canary, delayMillis);
+    fleet.setHealth(canary, Health.CRITICAL);
+    return canary;
+  }
+
+  @Test
   void instancesThatWereUnhealthyBeforeDoNotStopTheirFix() {
     fleet.deploy("cart", Style.OWN, 3);
     fleet.publish("cart.yml", Effect.WRONG_PASSWORD);

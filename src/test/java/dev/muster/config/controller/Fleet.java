@@ -376,6 +376,12 @@ final class Fleet implements AutoCloseable {
     setHealth(pod, isCritical ? Health.CRITICAL : Health.PASSING);
   }
 
+  /** Keeps a running process from loading, and so from getting a delivery record, for a while. */
+  void delayLoading(Pod pod, long millis) {
+    pod.startup = () -> {};
+    pod.readyMillis = now + millis;
+  }
+
   void expireLease(Pod pod) {
     register(pod, InstanceStatus.LEASE, Health.CRITICAL);
   }
