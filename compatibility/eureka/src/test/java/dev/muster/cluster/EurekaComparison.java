@@ -111,6 +111,8 @@ record EurekaComparison(HttpClient http, String eureka, String muster) {
       send(base, "DELETE", "apps/CART/brief", "", JSON);
     }
     compareReads("apps/delta", "apps/PAY");
+    // Nothing renews this lease, and the two servers would end it at different times.
+    write("DELETE", "apps/CART/b", "");
   }
 
   /** Sends a random sequence of registrations, heartbeats, overrides and removals. */
