@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /**
@@ -22,23 +23,32 @@ final class Supervisor {
   /** The arguments are the directory and the command. */
   public static void main(String[] arguments) throws IOException {
     Path directory = Path.of(arguments[0]);
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(directory)));
+    List<Process> started = new CopyOnWriteArrayList<>();
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(
+                () -> {
+                  started.forEach(Supervisor::kill);
+                  delete(directory);
+                }));
     Process server =
         new ProcessBuilder(List.of(arguments).subList(1, arguments.length))
             .directory(directory.toFile())
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.INHERIT)
             .start();
+    started.add(server);
     var unused = server.onExit().thenRun(() -> System.exit(server.exitValue()));
     System.in.transferTo(OutputStream.nullOutputStream());
     System.exit(0);
   }
 
-  private static void cleanUp(Path directory) {
-    List<ProcessHandle> children = ProcessHandle.current().children().toList();
-    ProcessHandle.current().descendants().toList().forEach(ProcessHandle::destroyForcibly);
-    children.forEach(child -> child.onExit().join());
-    delete(directory);
+  /** Spares this process's other children. On Windows, one is the console that it needs to run. */
+  private static void kill(Process server) {
+    List<ProcessHandle> descendants = server.descendants().toList();
+    server.destroyForcibly();
+    descendants.forEach(ProcessHandle::destroyForcibly);
+    server.onExit().join();
   }
 
   static void delete(Path directory) {
