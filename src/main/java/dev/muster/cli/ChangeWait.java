@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,10 @@ final class ChangeWait {
 
   /** Waits for a change request's review and canary, and returns the exit code. */
   int forRequest(long number) {
+    return notingInterruption(() -> followRequest(number));
+  }
+
+  private int followRequest(long number) {
     Supplier<ApiRequest> request = () -> progressRequest(connection, number);
     while (true) {
       var response = read(request);
@@ -76,11 +81,34 @@ final class ChangeWait {
    * Waits for an item's rollout, or for the request that it is part of, and returns the exit code.
    */
   int forRollout(String item) {
+    return notingInterruption(() -> followRollout(item));
+  }
+
+  /** A user who presses Ctrl-C may believe that this stops the change. */
+  private int notingInterruption(IntSupplier wait) {
+    var hook =
+        new Thread(
+            () ->
+                note(
+                    "Stopped waiting. The change continues. To stop a rollout, use 'muster rollout abort'."));
+    Runtime.getRuntime().addShutdownHook(hook);
+    try {
+      return wait.getAsInt();
+    } finally {
+      try {
+        Runtime.getRuntime().removeShutdownHook(hook);
+      } catch (IllegalStateException exiting) {
+        // The hook is already running.
+      }
+    }
+  }
+
+  private int followRollout(String item) {
     Supplier<ApiRequest> request = () -> connection.itemRequest("GET", "rollouts", item);
     var response = read(request);
     JsonNode first = ApiClient.json(response);
     if (first.path("rollout").hasNonNull("request")) {
-      return forRequest(first.at("/rollout/request").asLong());
+      return followRequest(first.at("/rollout/request").asLong());
     }
     ObjectNode progress = progressOf(first);
     while (continues(progress)) {

@@ -107,7 +107,7 @@ public final class RolloutEnd {
         new ChangeRecord.Canary(
             end,
             first.revision(),
-            reason.isEmpty() ? cause : reason,
+            reason.isEmpty() ? cause : Retest.withoutOverride(reason),
             List.copyOf(rollout.suspects()),
             failed(rollout));
     return new ChangeRecord(

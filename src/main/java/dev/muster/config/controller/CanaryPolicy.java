@@ -314,8 +314,7 @@ record CanaryPolicy(Trial trial) implements Policy {
     String item = Halt.of("", trial, cohort).suspects().first();
     // People paste the command, so it contains no name that a shell would interpret.
     return retest.cause().mayBeIntended()
-        ? " If that is intended, run: muster rollout resume %s --requests ignore"
-            .formatted(item.matches("\\w[\\w./-]{0,80}") ? item : "ITEM")
+        ? Retest.override(item.matches("\\w[\\w./-]{0,80}") ? item : "ITEM")
         : "";
   }
 }

@@ -28,6 +28,8 @@ public record Retest(
     String account,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hadControl) {
   private static final String QUOTE = " Its check said: ";
+  private static final String OVERRIDE =
+      " If that is intended, run: muster rollout resume %s --requests ignore";
 
   /** The names are stored. */
   public enum Phase {
@@ -77,6 +79,18 @@ public record Retest(
   /** Returns an account for events and the history, because a check's output may hold a secret. */
   public static String withoutQuote(String account) {
     return account.split(QUOTE, 2)[0];
+  }
+
+  /** Returns the advice that follows the account of a failure that may be intended. */
+  public static String override(String item) {
+    return OVERRIDE.formatted(item);
+  }
+
+  /**
+   * Returns an account for a rollout that has ended, where that advice could affect a later one.
+   */
+  public static String withoutOverride(String account) {
+    return account.replaceFirst(OVERRIDE.formatted("\\S+"), "");
   }
 
   public boolean awaitsResult() {

@@ -218,7 +218,10 @@ public final class Rollouts {
 
   public static Rejected notFound(String item) {
     return new Rejected(
-        ErrorCode.UNKNOWN_ROLLOUT, "Item '" + item + "' has no rollout in progress.");
+        ErrorCode.UNKNOWN_ROLLOUT,
+        "Item '"
+            + item
+            + "' has no rollout in progress. To undo a published change, roll it back.");
   }
 
   /**

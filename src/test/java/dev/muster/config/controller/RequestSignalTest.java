@@ -9,6 +9,7 @@ import dev.muster.config.controller.signal.Wording;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Bake;
+import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
@@ -103,6 +104,7 @@ class RequestSignalTest {
                     + ".*resume cart.yml --requests ignore"),
         fleet.outcome());
     assertEquals(fleet.outcome(), Wording.withoutRequestTotal(fleet.outcome()));
+    assertTrue(Retest.withoutOverride(fleet.outcome()).endsWith("without it."));
     assertTrue(exposedSeconds <= 30, exposedSeconds + " s");
 
     fleet.update(

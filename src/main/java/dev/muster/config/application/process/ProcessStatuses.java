@@ -17,6 +17,7 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.Segments;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -47,6 +48,7 @@ public final class ProcessStatuses {
   private final Map<String, Optional<Set<String>>> layers = new HashMap<>();
 
   private @Nullable Map<String, List<ClientProcess>> unattributedByItem;
+  private @Nullable Map<String, Long> losses;
 
   /**
    * What a process has of an item.
@@ -163,13 +165,32 @@ public final class ProcessStatuses {
     }
     List<ItemStatus> items = items(process, instance);
     if (items.isEmpty()
-        && instance == null
         && process.identity().kind() == Kind.OWN
-        && process.readings().anyMatch(Reading::isEffective)) {
-      status = status.worse(Status.UNKNOWN); // It has no item on which to report a failed start.
+        && process.readings().anyMatch(Reading::isEffective)
+        && (instance == null || lastLoss(process) > instance.createdRevision())) {
+      status = status.worse(Status.UNKNOWN); // It has no item on which to report a failure.
     }
     Status worst = items.stream().map(ItemStatus::status).reduce(status, Status::worse);
     return new ProcessStatus(process, instance, profiles(process), items, worst);
+  }
+
+  /** Returns the latest revision that deleted an item that a process had received, or 0. */
+  private long lastLoss(ClientProcess process) {
+    if (losses == null) {
+      Map<String, Long> byClient = new HashMap<>();
+      for (String segment : state.tree().children(Deliveries.of(namespace)).keySet()) {
+        String item = Segments.decode(segment);
+        Releases.Release deletion =
+            published(item) == 0 ? Releases.latest(state, namespace, item) : null;
+        if (deletion != null) {
+          recipients(item)
+              .keySet()
+              .forEach(client -> byClient.merge(client, deletion.revision(), Math::max));
+        }
+      }
+      losses = byClient;
+    }
+    return losses.getOrDefault(process.client(), 0L);
   }
 
   private List<String> profiles(ClientProcess process) {

@@ -65,6 +65,21 @@ class ApplicationStatusTest extends AccessFixture {
   }
 
   @Test
+  void aProcessThatHasLostAllItsFilesIsUnknownUntilItStartsWithoutThem() {
+    register("till", client("host-1"));
+    load("host-1", "");
+    awaitStatus("till", "current", "host-1 i1 current");
+
+    as(admin).delete(base + "/configs/" + OWN).then().statusCode(200);
+    load("host-1", "");
+    awaitStatus("till", "unknown", "host-1 i1 unknown");
+
+    as(admin).delete(base + "/services/till/instances/i1").then().statusCode(200);
+    register("till", client("host-1"));
+    awaitStatus("till", "current", "host-1 i1 current");
+  }
+
+  @Test
   void aStoredKeyThatMayComeFromASecretIsNotShown() {
     long revision = write("/configs/" + IMPORTED, "pool: 2");
     register("till", client("host-1"));
