@@ -11,19 +11,37 @@ package dev.muster.store.leader;
 final class SilenceClock {
   static final long BUDGET_MILLIS = 300_000;
 
-  /** How long one report of an overload lasts. It covers a heartbeat's timeout and backoff. */
+  /**
+   * The longest that one report of an overload lasts. It covers a heartbeat's timeout and backoff.
+   */
   static final long OVERLOAD_MILLIS = 10_000;
+
+  /**
+   * How long a first report lasts. A short stall, as for a collection, makes no client back off.
+   */
+  private static final long FIRST_REPORT_MILLIS = 2_000;
+
+  /** A later report lasts longer by this multiple of the overload's duration so far. */
+  private static final int GROWTH_FACTOR = 4;
 
   /** The budget refills at half speed, so that it outlasts a rolling restart. */
   private static final int REFILL_DIVISOR = 2;
 
   private long budgetMillis = BUDGET_MILLIS;
   private long overloadLeftMillis;
+  private long firstReportMillis;
+  private long lastReportMillis = Long.MIN_VALUE;
   private long lastTermMillis;
   private long stoppedMillis;
 
   void recordOverload() {
-    overloadLeftMillis = OVERLOAD_MILLIS;
+    if (lastReportMillis < lastTermMillis - OVERLOAD_MILLIS) {
+      firstReportMillis = lastTermMillis;
+    }
+    lastReportMillis = lastTermMillis;
+    long durationMillis = lastReportMillis - firstReportMillis;
+    overloadLeftMillis =
+        Math.min(OVERLOAD_MILLIS, FIRST_REPORT_MILLIS + GROWTH_FACTOR * durationMillis);
   }
 
   /** Advances to a time of the leader's term, and returns this clock's time. */

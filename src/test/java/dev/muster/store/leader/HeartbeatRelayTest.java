@@ -91,9 +91,9 @@ class HeartbeatRelayTest {
   void aFollowersOverloadStopsTheLeadersClockForAWhile() {
     follower.reportOverload();
     network.deliver();
-    expiry.tick(10_000);
+    expiry.tick(2_000);
     assertEquals(OptionalLong.of(TTL), leader.millisLeft(1));
-    expiry.tick(15_000);
+    expiry.tick(7_000);
     assertEquals(OptionalLong.of(TTL - 5_000), leader.millisLeft(1));
     assertEquals(5_000, expiry.silenceClockMillis());
     assertTrue(follower.isOverloaded());

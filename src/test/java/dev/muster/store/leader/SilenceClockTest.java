@@ -22,6 +22,19 @@ class SilenceClockTest {
   }
 
   @Test
+  void onlyALongerOverloadIsFollowedByTimeForTheClientsBackoff() {
+    assertEquals(58, run(60, 60));
+
+    assertEquals(0, run(2, 1));
+    assertEquals(50, run(60, 60));
+  }
+
+  @Test
+  void reportsThatTheOverloadDelaysStillStopTheClock() {
+    assertEquals(3, run(120, 5));
+  }
+
+  @Test
   void aLastingOverloadStopsTheClockOnlyOnce() {
     assertEquals(0, run(300, 1));
     assertEquals(3_600, run(3_600, 1));
