@@ -210,7 +210,7 @@ test("a commit halts, is retried, published and rolled back on one page", async 
   const [broken = ""] = await startInstances("cart", 2);
   await application("payment").getByText("3 applied").waitFor();
   await application("search").getByText("2 waiting for a restart").waitFor();
-  await page.getByText("Restart one instance of search").waitFor();
+  await page.getByText("Restart one process of search").waitFor();
   await browser.checkAccessibility("change-running");
   await expect.poll(() => pipeline.output).toContain("payment: 3 applied");
 

@@ -139,7 +139,7 @@ record CanaryPolicy(Trial trial) implements Policy {
           .filter(failedBefore::contains)
           .filter(application -> isPassedOver(plan, findings, application))
           .map(
-              "Restart one instance of %s, where an earlier version of the change has failed."
+              "Restart one process of %s, where an earlier version of the change has failed."
                   ::formatted)
           .map(Wait::new)
           .forEach(waits::add);
@@ -221,7 +221,7 @@ record CanaryPolicy(Trial trial) implements Policy {
     if (cohort.isQueued() || cohort.isInDoubt()) {
       return "";
     } else if (needsStart) {
-      return "Restart one instance of %s to try the change again. ".formatted(name);
+      return "Restart one process of %s to try the change again. ".formatted(name);
     }
     return cohort.phaseMillis() > retest.onsetMillis() + PATIENCE_MILLIS
         ? "The retest lacks evidence. Check that the canaries of %s run and get requests. "
@@ -276,7 +276,7 @@ record CanaryPolicy(Trial trial) implements Policy {
     } else if (cohort.has(Standing.UNWELL)) {
       reason = "No canary of %s is known to be healthy and to reject nothing.";
     } else if (cohort.needsStart()) {
-      reason = "Restart one instance of %s to try the change.";
+      reason = "Restart one process of %s to try the change.";
     } else if (isStepOver && cohort.idleMillis() >= ProcessWatch.CONFIRM_MILLIS) {
       reason = "No process of %s has confirmed the change.";
     } else {

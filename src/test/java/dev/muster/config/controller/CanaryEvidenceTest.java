@@ -39,7 +39,7 @@ class CanaryEvidenceTest {
   private static final long MINUTE = 60_000;
   private static final RolloutPlan PLAN = Fleet.plan("10:2m,50:2m,100");
   private static final String RESTART =
-      "running: Restart one instance of cart (prod) to try the change.";
+      "running: Restart one process of cart (prod) to try the change.";
 
   private final Fleet fleet = new Fleet(2 * SECOND);
 
@@ -230,7 +230,7 @@ class CanaryEvidenceTest {
     assertEquals(Set.of(started.get(0)), fleet.exposed);
     fleet.redeploy(started.get(0));
     fleet.run(MINUTE);
-    assertOutcome("running: Restart one instance of cart (prod) to try the change again.");
+    assertOutcome("running: Restart one process of cart (prod) to try the change again.");
 
     Pod second = fleet.deploy("cart", style, 10).get(0);
     fleet.run(3 * MINUTE);

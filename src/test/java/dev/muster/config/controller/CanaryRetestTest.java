@@ -194,12 +194,12 @@ class CanaryRetestTest {
     fleet.run(20 * SECOND);
     fleet.kill(started);
     fleet.run(10 * MINUTE);
-    assertOutcome("running: Restart one instance of cart (prod) to try the change again.");
+    assertOutcome("running: Restart one process of cart (prod) to try the change again.");
     Pod brief = fleet.deploy("cart", Style.OWN, 1).get(0);
     fleet.run(20 * SECOND);
     fleet.stop(brief);
     fleet.run(10 * MINUTE);
-    assertOutcome("running: Restart one instance of cart (prod) to try the change again.");
+    assertOutcome("running: Restart one process of cart (prod) to try the change again.");
     fleet.deploy("cart", Style.OWN, 1);
     assertPublished();
   }
@@ -231,7 +231,7 @@ class CanaryRetestTest {
     fleet.abort();
     commit(PLAN, Effect.CRASH_AT_START);
     fleet.run(10 * MINUTE);
-    assertOutcome("running: Restart one instance of cart, where an earlier version");
+    assertOutcome("running: Restart one process of cart, where an earlier version");
   }
 
   @Test

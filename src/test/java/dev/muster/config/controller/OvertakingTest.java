@@ -269,7 +269,7 @@ class OvertakingTest {
     assertEquals(
         isReverted
             ? "published"
-            : "running: Restart one instance of till, where an earlier version of the change has failed.",
+            : "running: Restart one process of till, where an earlier version of the change has failed.",
         fleet.outcome());
     fleet.deploy("till", Style.OWN, 1);
     run(3);
@@ -293,7 +293,7 @@ class OvertakingTest {
     fleet.deploy("gate", Style.OWN, 1);
     run(10);
     assertEquals(
-        "running: Restart one instance of till, where an earlier version of the change has failed.",
+        "running: Restart one process of till, where an earlier version of the change has failed.",
         fleet.outcome());
   }
 

@@ -74,7 +74,7 @@ public final class Overtaking {
    */
   public static String reason(String application, String item, boolean isDue) {
     return (isDue ? BLOCKED : "It will not overtake ")
-        + "the pending change to '%s' until %s has tried it. Start or restart one instance of %s."
+        + "the pending change to '%s' until %s has tried it. Start or restart one process of %s."
             .formatted(item, application, application);
   }
 

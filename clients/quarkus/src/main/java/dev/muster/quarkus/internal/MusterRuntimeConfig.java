@@ -41,7 +41,7 @@ public interface MusterRuntimeConfig {
   Optional<String> tokenFile();
 
   /**
-   * Identifies the instance in rollouts and reports. A unique, stable name keeps it in the same
+   * Identifies the process in rollouts and reports. A unique, stable name keeps it in the same
    * canary group across restarts.
    */
   @ConfigDocDefault("hostname, process id and a random suffix")
@@ -50,7 +50,7 @@ public interface MusterRuntimeConfig {
   /** Labels that select rollouts and variants: {@code zone=eu-1a,version=2}. */
   Optional<String> labels();
 
-  /** Holds the last good configuration and instance lists. Use one directory per cluster. */
+  /** Holds the last good configuration and service lists. Use one directory per cluster. */
   @ConfigDocDefault("under ~/.cache/muster, derived from muster.url")
   Optional<String> cacheDirectory();
 
@@ -144,13 +144,13 @@ public interface MusterRuntimeConfig {
     @ConfigDocDefault("quarkus.application.version")
     Optional<String> version();
 
-    /** The instance's zone. */
+    /** The process's zone. */
     Optional<String> zone();
 
-    /** The instance's region. */
+    /** The process's region. */
     Optional<String> region();
 
-    /** The instance's relative amount of traffic. 0 gets none. */
+    /** The process's relative amount of traffic. 0 gets none. */
     @WithDefault("1")
     Optional<Integer> weight();
 
@@ -167,7 +167,7 @@ public interface MusterRuntimeConfig {
     @WithDefault("15")
     Optional<Integer> ttlSeconds();
 
-    /** How long an expired instance stays listed as critical. */
+    /** How long an expired registration stays listed as critical. */
     @ConfigDocDefault("the TTL")
     Optional<Integer> graceSeconds();
 
