@@ -1,5 +1,6 @@
 package dev.muster.boot;
 
+import dev.muster.format.EditDistance;
 import dev.muster.protocol.apollo.ApolloConfig;
 import dev.muster.protocol.consul.ConsulConfig;
 import dev.muster.protocol.eureka.EurekaConfig;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jboss.logging.Logger;
@@ -57,7 +57,7 @@ final class UnknownVariables {
   record Unknown(String name, String nearest) {
     boolean concernsCluster() {
       return name.startsWith(CLUSTER)
-          || (nearest.startsWith(CLUSTER) && edits(name, nearest) <= TYPO_EDITS_MAX);
+          || (nearest.startsWith(CLUSTER) && EditDistance.between(name, nearest) <= TYPO_EDITS_MAX);
     }
 
     String describe() {
@@ -116,20 +116,7 @@ final class UnknownVariables {
   }
 
   private static String nearest(String name, List<String> known) {
-    return Collections.min(known, Comparator.comparingInt(setting -> edits(name, setting)));
-  }
-
-  /** Returns the Levenshtein distance. */
-  private static int edits(String from, String to) {
-    int[] row = IntStream.rangeClosed(0, to.length()).toArray();
-    for (int i = 0; i < from.length(); i++) {
-      int[] previous = row.clone();
-      row[0] = i + 1;
-      for (int j = 0; j < to.length(); j++) {
-        int replaced = previous[j] + (from.charAt(i) == to.charAt(j) ? 0 : 1);
-        row[j + 1] = Math.min(replaced, Math.min(row[j], previous[j + 1]) + 1);
-      }
-    }
-    return row[to.length()];
+    return Collections.min(
+        known, Comparator.comparingInt(setting -> EditDistance.between(name, setting)));
   }
 }

@@ -114,7 +114,9 @@ public final class Cli {
         .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))
         .setExecutionExceptionHandler(
             (failure, command, parsed) -> {
-              terminal.error(describe(failure));
+              CliException error = describe(failure);
+              terminal.error(error);
+              NameSuggestion.show(connection, terminal, command.getParseResult(), error);
               return CommandLine.ExitCode.SOFTWARE;
             });
     commands

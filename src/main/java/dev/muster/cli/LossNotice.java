@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Tells a person at a terminal which keys running applications are about to lose, in time to
@@ -17,6 +18,14 @@ final class LossNotice {
 
   private LossNotice() {}
 
+  /**
+   * Shows the notice for a rollback that deletes items, which may have gone back too far. Other
+   * rollbacks do not pause: they are urgent, and routinely remove the keys that a bad change added.
+   */
+  static void showForRollback(ApiClient api, Terminal terminal, ApiRequest dryRun) {
+    show(api, terminal, dryRun, plan -> plan.path("deleted").asInt() > 0);
+  }
+
   /** Shows the notice for one item, given as an entry of a change request. */
   static void show(ConnectionOptions connection, Terminal terminal, JsonNode change)
       throws IOException {
@@ -26,22 +35,27 @@ final class LossNotice {
 
   /** Sends the dry run of a write, and pauses if it loses keys. Does nothing without a terminal. */
   static void show(ApiClient api, Terminal terminal, ApiRequest dryRun) {
+    show(api, terminal, dryRun, plan -> true);
+  }
+
+  private static void show(
+      ApiClient api, Terminal terminal, ApiRequest dryRun, Predicate<JsonNode> deservesPause) {
     if (!terminal.isAttended()) {
       return;
     }
-    List<String> losses;
+    JsonNode plan;
     try {
-      losses =
-          api.json(dryRun)
-              .path("warnings")
-              .valueStream()
-              .map(JsonNode::asText)
-              .filter(warning -> warning.startsWith(LossWarnings.PREFIX))
-              .toList();
+      plan = api.json(dryRun);
     } catch (CliException refused) {
       return; // The write reports its own errors and losses, and needs fewer permissions.
     }
-    if (losses.isEmpty()) {
+    List<String> losses =
+        plan.path("warnings")
+            .valueStream()
+            .map(JsonNode::asText)
+            .filter(warning -> warning.startsWith(LossWarnings.PREFIX))
+            .toList();
+    if (losses.isEmpty() || !deservesPause.test(plan)) {
       return;
     }
     losses.forEach(terminal::warn);

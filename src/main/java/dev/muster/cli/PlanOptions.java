@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -75,6 +77,12 @@ final class PlanOptions {
    * say so. Returns the exit code.
    */
   int run(ConnectionOptions connection, Terminal terminal, ApiRequest request) throws IOException {
+    return run(connection, terminal, request, published -> {});
+  }
+
+  private int run(
+      ConnectionOptions connection, Terminal terminal, ApiRequest request, LongConsumer onPublished)
+      throws IOException {
     var response = exchange(connection.open(), applyTo(request, dryRun));
     JsonNode transfer = ApiClient.json(response);
     int exitCode = PlanText.print(terminal, transfer);
@@ -86,9 +94,14 @@ final class PlanOptions {
         !dryRun
             && !transfer.hasNonNull("request")
             && transfer.path("steps").size() > transfer.path("unchanged").asInt();
-    if (wait.waitsForBake && hasPublished && exitCode == 0) {
-      long revision = response.headers().firstValueAsLong("Muster-Revision").orElseThrow();
-      return new ChangeWait(connection, terminal, wait.timeoutSeconds).bake().forRevision(revision);
+    if (hasPublished && exitCode == 0) {
+      OptionalLong published = response.headers().firstValueAsLong("Muster-Revision");
+      published.ifPresent(onPublished);
+      if (wait.waitsForBake) {
+        return new ChangeWait(connection, terminal, wait.timeoutSeconds)
+            .bake()
+            .forRevision(published.orElseThrow());
+      }
     }
     return transfer.hasNonNull("request")
         ? wait.forRequest(connection, terminal, transfer.path("request").asLong())
@@ -102,6 +115,23 @@ final class PlanOptions {
       LossNotice.show(connection.open(), terminal, applyTo(request.copy(), true));
     }
     return run(connection, terminal, request);
+  }
+
+  /** Like {@link #runWithNotice}, for a rollback to a point. Also says how to undo it. */
+  int runRollback(ConnectionOptions connection, Terminal terminal, ApiRequest request)
+      throws IOException {
+    if (!dryRun && !review) {
+      LossNotice.showForRollback(connection.open(), terminal, applyTo(request.copy(), true));
+    }
+    return run(
+        connection,
+        terminal,
+        request,
+        published -> {
+          if (!terminal.json) {
+            terminal.note("To undo this rollback, run it again with --to " + (published - 1) + ".");
+          }
+        });
   }
 
   /** Sends the write of a command that has {@code --review}, which a rejection then suggests. */

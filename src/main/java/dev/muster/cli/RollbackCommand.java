@@ -42,6 +42,6 @@ final class RollbackCommand implements Callable<Integer> {
             .param("to", ChangesCommand.point(to))
             .param("app", app)
             .param("shared", keepsShared ? "false" : null);
-    return plan.run(connection, terminal, attribution.applyTo(request));
+    return plan.runRollback(connection, terminal, attribution.applyTo(request));
   }
 }

@@ -101,12 +101,13 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
         connection,
         terminal,
         ApiClient.JSON.createObjectNode().put("item", item).put("contentBase64", content));
-    send(
-        targeting
-            .applyTo(request("PUT", item, attribution))
-            .body(BodyPublishers.ofByteArray(content)),
-        "Started",
-        item);
+    ApiRequest request = targeting.applyTo(request("PUT", item, attribution));
+    JsonNode started = connection.open().json(request.body(BodyPublishers.ofByteArray(content)));
+    terminal.result(started, "Started the rollout of " + item + ".");
+    if (started.path("result").asText().equals("replaced") && !terminal.json) {
+      terminal.note(
+          "It replaces an unfinished rollout of this item, and starts from the beginning.");
+    }
     return wait.forRollout(connection, terminal, item);
   }
 

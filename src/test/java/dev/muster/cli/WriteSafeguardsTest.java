@@ -3,6 +3,7 @@ package dev.muster.cli;
 import static io.restassured.RestAssured.given;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.muster.cluster.Await;
 import dev.muster.config.application.process.ProcessRecord;
@@ -28,10 +29,12 @@ class WriteSafeguardsTest extends CliFixture {
   private static final String LOSE = "Running processes of 'till' with profile prod lose ";
 
   @Inject ReplicatedStore store;
+  private String emptyRevision;
 
   @BeforeEach
   void startTheApplication() {
     attached = new Terminal.Attached(false, false);
+    emptyRevision = Long.toString(store.local().revision());
     put("application.yml", "pool: 1");
     put("till.yml", TILL);
     put("till-dev.yml", "debug: true");
@@ -84,6 +87,7 @@ class WriteSafeguardsTest extends CliFixture {
         "config put till.yml DIR/till.yml",
         "config delete till.yml",
         "apply DIR",
+        "rollback --app till --to EMPTY",
         "rollout start till.yml DIR/till.yml --percent 5"
       })
   void aTerminalNamesTheKeysInTimeToCancel(String line) throws Exception {
@@ -96,13 +100,41 @@ class WriteSafeguardsTest extends CliFixture {
                 run(
                     new ByteArrayOutputStream(),
                     err,
-                    line.replace("DIR", directory.toString()).split(" ")));
+                    line.replace("EMPTY", emptyRevision)
+                        .replace("DIR", directory.toString())
+                        .split(" ")));
     command.start();
     Await.until("the pause", () -> err.toString(UTF_8).contains("Ctrl+C"));
     command.interrupt();
     command.join();
     assertContains(LOSE, err.toString(UTF_8));
     assertEquals(TILL, published());
+  }
+
+  @Test
+  void aRollbackThatOnlyRemovesKeysDoesNotPause() {
+    attached = new Terminal.Attached(false, true);
+    String good = Long.toString(store.local().revision());
+    put("till.yml", TILL + "ulr: 1");
+    String notes = ok("rollback", "--app", "till", "--to", good).err();
+    assertContains(LOSE + "the key ulr.", notes);
+    assertFalse(notes.contains("Ctrl+C"), notes);
+  }
+
+  @Test
+  void aRollbackThatWentTooFarSaysHowToUndoIt() {
+    Run rollback = ok("rollback", "--app", "till", "--to", emptyRevision);
+    assertContains("3 deleted", rollback.out());
+    String point = rollback.err().replaceFirst("(?s).*again with --to (\\d+).*", "$1");
+    assertContains("3 created", ok("rollback", "--app", "till", "--to", point).out());
+    assertEquals(TILL, published());
+  }
+
+  @Test
+  void aSecondRolloutSaysThatItReplacesTheFirst() throws IOException {
+    String[] start = {"rollout", "start", "till.yml", file("a", TILL + "b: 1"), "--percent", "5"};
+    assertEquals("", ok(start).err());
+    assertContains("replaces an unfinished rollout", ok(start).err());
   }
 
   @Test

@@ -1,0 +1,55 @@
+package dev.muster.cli;
+
+import dev.muster.format.EditDistance;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * Suggests the name that a user probably meant, after the server has reported an unknown one. The
+ * candidates come from the API's lists, so they are limited to what the user may see.
+ */
+final class NameSuggestion {
+  private static final int EDITS_MAX = 2;
+
+  /** A list of a namespace, and the field of the response that has its entries. */
+  private record Listing(String path, String field) {}
+
+  private static final Map<String, Listing> LISTINGS_BY_ERROR =
+      Map.of(
+          "unknown-item", new Listing("configs", "items"),
+          "unknown-rollout", new Listing("rollouts", "rollouts"),
+          "unknown-application", new Listing("applications", "applications"));
+
+  private NameSuggestion() {}
+
+  /** Prints the most similar name, if one is close. Does nothing without a terminal. */
+  static void show(
+      ConnectionOptions connection, Terminal terminal, ParseResult command, CliException failure) {
+    Listing listing = LISTINGS_BY_ERROR.get(failure.problem().path("code").asText());
+    Object subject =
+        command.matchedOptionValue("--app", command.<Object>matchedPositionalValue(0, ""));
+    if (listing == null || !terminal.isAttended() || !(subject instanceof String typed)) {
+      return;
+    }
+    names(connection, listing)
+        .min(Comparator.comparingInt(name -> EditDistance.between(typed, name)))
+        .filter(name -> !name.equals(typed) && EditDistance.between(typed, name) <= EDITS_MAX)
+        .ifPresent(name -> terminal.note("Did you mean '" + name + "'?"));
+  }
+
+  private static Stream<String> names(ConnectionOptions connection, Listing listing) {
+    try {
+      return connection
+          .open()
+          .listVisible(listing.field, () -> connection.request("GET", listing.path))
+          .rows()
+          .valueStream()
+          .map(entry -> entry.path("name").asText());
+    } catch (IOException | CliException unavailable) {
+      return Stream.empty(); // The command's own error has been reported.
+    }
+  }
+}
