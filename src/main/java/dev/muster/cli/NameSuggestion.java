@@ -1,9 +1,11 @@
 package dev.muster.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.format.EditDistance;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.ParseResult;
 
@@ -15,13 +17,13 @@ final class NameSuggestion {
   private static final int EDITS_MAX = 2;
 
   /** A list of a namespace, and the field of the response that has its entries. */
-  private record Listing(String path, String field) {}
+  private record Listing(String path, String field, boolean isPaged) {}
 
   private static final Map<String, Listing> LISTINGS_BY_ERROR =
       Map.of(
-          "unknown-item", new Listing("configs", "items"),
-          "unknown-rollout", new Listing("rollouts", "rollouts"),
-          "unknown-application", new Listing("applications", "applications"));
+          "unknown-item", new Listing("configs", "items", true),
+          "unknown-rollout", new Listing("rollouts", "rollouts", true),
+          "unknown-application", new Listing("applications", "applications", false));
 
   private NameSuggestion() {}
 
@@ -42,12 +44,13 @@ final class NameSuggestion {
 
   private static Stream<String> names(ConnectionOptions connection, Listing listing) {
     try {
-      return connection
-          .open()
-          .listVisible(listing.field, () -> connection.request("GET", listing.path))
-          .rows()
-          .valueStream()
-          .map(entry -> entry.path("name").asText());
+      ApiClient api = connection.open();
+      Supplier<ApiRequest> request = () -> connection.request("GET", listing.path);
+      JsonNode entries =
+          listing.isPaged
+              ? api.listVisible(listing.field, request).rows()
+              : api.json(request.get()).path(listing.field);
+      return entries.valueStream().map(entry -> entry.path("name").asText());
     } catch (IOException | CliException unavailable) {
       return Stream.empty(); // The command's own error has been reported.
     }
