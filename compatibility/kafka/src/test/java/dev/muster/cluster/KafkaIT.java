@@ -44,7 +44,11 @@ class KafkaIT {
         createTopic(admin, "orders");
         produce(brokers, "orders");
         assertEquals(messages("orders"), consume(brokers, "orders"));
+      }
 
+      // An admin client uses only the brokers that it found at its start. The first client may have
+      // found just the controller, and would then never reach the other broker.
+      try (Admin admin = Admin.create(brokers)) {
         muster.killLeader();
         createTopic(admin, "orders-later");
         produce(brokers, "orders-later");
