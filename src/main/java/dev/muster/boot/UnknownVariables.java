@@ -1,6 +1,6 @@
 package dev.muster.boot;
 
-import dev.muster.format.EditDistance;
+import dev.muster.error.EditDistance;
 import dev.muster.protocol.apollo.ApolloConfig;
 import dev.muster.protocol.consul.ConsulConfig;
 import dev.muster.protocol.eureka.EurekaConfig;

@@ -1,7 +1,7 @@
 package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.format.EditDistance;
+import dev.muster.error.EditDistance;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Map;

@@ -1,8 +1,8 @@
-package dev.muster.format;
+package dev.muster.error;
 
 import java.util.stream.IntStream;
 
-/** Measures how much two names differ, to find the one that a user has mistyped. */
+/** Measures how much two names differ, so that an error can suggest the one that was meant. */
 public final class EditDistance {
   private EditDistance() {}
 
