@@ -4,6 +4,7 @@ import dev.muster.store.memory.SocketBudget;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.RejectedExecutionException;
@@ -106,9 +107,9 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     }
     if (hasBacklog(now) && now - reportedNanos >= BACKLOG_NANOS) {
       reportedNanos = now;
-      gates.reportBacklog();
+      gates.reportBacklog(Duration.ofNanos(longestWaitNanos(now)));
     }
-    while (hasWaited(WAIT_NANOS_MAX, now)) {
+    while (oldestWaitNanos(now) >= WAIT_NANOS_MAX) {
       closeOldest();
     }
     while (freeSlots > 0 && !lateHellos.isEmpty()) {
@@ -128,12 +129,16 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
   }
 
   private boolean hasBacklog(long now) {
-    return hasWaited(BACKLOG_NANOS, now)
-        || (!lateHellos.isEmpty() && now - lateHellos.getFirst().sinceNanos >= BACKLOG_NANOS);
+    return longestWaitNanos(now) >= BACKLOG_NANOS;
   }
 
-  private boolean hasWaited(long nanos, long now) {
-    return !oldestFirst.isEmpty() && now - oldestFirst.getFirst().sinceNanos >= nanos;
+  private long longestWaitNanos(long now) {
+    return Math.max(
+        oldestWaitNanos(now), lateHellos.isEmpty() ? 0 : now - lateHellos.getFirst().sinceNanos);
+  }
+
+  private long oldestWaitNanos(long now) {
+    return oldestFirst.isEmpty() ? 0 : now - oldestFirst.getFirst().sinceNanos;
   }
 
   private void awaitResume(ChannelHandlerContext listener) {

@@ -6,12 +6,14 @@ import io.netty.util.concurrent.EventExecutorGroup;
 import io.vertx.core.Vertx;
 import io.vertx.core.impl.VertxInternal;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * Connects the {@link AcceptGate}s of all listeners, which Netty creates, with the rest of the
@@ -34,7 +36,7 @@ public final class AcceptGates {
   private final Queue<Channel> listeners = new ConcurrentLinkedQueue<>();
   private volatile boolean isStopping;
   private final Queue<Object> pauses = new ConcurrentLinkedQueue<>();
-  private volatile Runnable backlogListener = () -> {};
+  private volatile Consumer<Duration> backlogListener = longestWait -> {};
 
   AcceptGates() {}
 
@@ -101,12 +103,15 @@ public final class AcceptGates {
     return !isStopping;
   }
 
-  /** Sets a non-blocking callback that runs repeatedly while clients queue up at a gate. */
-  public void onBacklog(Runnable listener) {
+  /**
+   * Sets a non-blocking callback that repeatedly gets the longest wait while clients queue up at a
+   * gate.
+   */
+  public void onBacklog(Consumer<Duration> listener) {
     backlogListener = listener;
   }
 
-  void reportBacklog() {
-    backlogListener.run();
+  void reportBacklog(Duration longestWait) {
+    backlogListener.accept(longestWait);
   }
 }

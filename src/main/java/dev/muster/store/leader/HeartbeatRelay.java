@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.OptionalLong;
@@ -60,7 +61,10 @@ public final class HeartbeatRelay implements Heartbeats {
   private static final long RETRY_MILLIS = 25;
   private static final long NOT_LEADER = -1;
 
-  /** Says in a request that its sender is overloaded. Older leaders see an unknown session. */
+  /**
+   * Says in a request that its sender is overloaded. The longest wait there follows, in negated
+   * milliseconds, unless the sender is older. Older leaders take either for an unknown session.
+   */
   private static final long OVERLOADED = 0;
 
   private record Renewal(long session, long deadlineMillis, CompletableFuture<Void> result) {}
@@ -136,9 +140,13 @@ public final class HeartbeatRelay implements Heartbeats {
   }
 
   /** Tells the leader, without retries, that heartbeats may not get through to this node. */
-  public void reportOverload() {
-    overloadedUntilMillis = clockMillis.getAsLong() + SilenceClock.OVERLOAD_MILLIS;
-    enqueue(List.of(new Renewal(OVERLOADED, clockMillis.getAsLong(), new CompletableFuture<>())));
+  public void reportOverload(Duration longestWait) {
+    long now = clockMillis.getAsLong();
+    overloadedUntilMillis = now + SilenceClock.OVERLOAD_MILLIS;
+    enqueue(
+        List.of(
+            new Renewal(OVERLOADED, now, new CompletableFuture<>()),
+            new Renewal(-longestWait.toMillis(), now, new CompletableFuture<>())));
   }
 
   @Override
@@ -266,7 +274,8 @@ public final class HeartbeatRelay implements Heartbeats {
     }
     List<Long> ids = decode(request);
     if (ids.contains(OVERLOADED)) {
-      expiry.recordOverload();
+      long waitedMillis = -Collections.min(ids);
+      expiry.recordOverload(waitedMillis > 0 ? waitedMillis : SilenceClock.OVERLOAD_MILLIS);
     }
     List<Long> unrecorded = expiry.recordHeartbeats(ids);
     return confirm(term)

@@ -194,8 +194,8 @@ public final class SessionExpiry implements LeaderTask {
   }
 
   /** Stops the clock for a while, because a member cannot serve all of its clients. */
-  synchronized void recordOverload() {
-    clock.recordOverload();
+  synchronized void recordOverload(long waitedMillis) {
+    clock.recordOverload(waitedMillis);
   }
 
   /** Returns the time of this term's {@link SilenceClock} at the last tick. */

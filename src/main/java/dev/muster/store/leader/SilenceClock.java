@@ -16,32 +16,24 @@ final class SilenceClock {
    */
   static final long OVERLOAD_MILLIS = 10_000;
 
-  /**
-   * How long a first report lasts. A short stall, as for a collection, makes no client back off.
-   */
-  private static final long FIRST_REPORT_MILLIS = 2_000;
-
-  /** A later report lasts longer by this multiple of the overload's duration so far. */
-  private static final int GROWTH_FACTOR = 4;
+  /** The shortest that a report lasts. It bridges the time until a busy member's next report. */
+  private static final long OVERLOAD_MILLIS_MIN = 2_000;
 
   /** The budget refills at half speed, so that it outlasts a rolling restart. */
   private static final int REFILL_DIVISOR = 2;
 
   private long budgetMillis = BUDGET_MILLIS;
   private long overloadLeftMillis;
-  private long firstReportMillis;
-  private long lastReportMillis = Long.MIN_VALUE;
   private long lastTermMillis;
   private long stoppedMillis;
 
-  void recordOverload() {
-    if (lastReportMillis < lastTermMillis - OVERLOAD_MILLIS) {
-      firstReportMillis = lastTermMillis;
-    }
-    lastReportMillis = lastTermMillis;
-    long durationMillis = lastReportMillis - firstReportMillis;
-    overloadLeftMillis =
-        Math.min(OVERLOAD_MILLIS, FIRST_REPORT_MILLIS + GROWTH_FACTOR * durationMillis);
+  /**
+   * Stops the clock for as long as a client has waited. With exponential backoff, that is about how
+   * long a client that gave up stays away.
+   */
+  void recordOverload(long waitedMillis) {
+    long stopMillis = Math.max(OVERLOAD_MILLIS_MIN, Math.min(waitedMillis, OVERLOAD_MILLIS));
+    overloadLeftMillis = Math.max(overloadLeftMillis, stopMillis);
   }
 
   /** Advances to a time of the leader's term, and returns this clock's time. */

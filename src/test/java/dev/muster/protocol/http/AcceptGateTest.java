@@ -8,9 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.store.memory.SocketBudget;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -86,24 +87,26 @@ class AcceptGateTest {
 
   @Test
   void onlyALastingQueueIsReportedAsABacklog() {
-    AtomicInteger reports = new AtomicInteger();
-    gates.onBacklog(reports::incrementAndGet);
+    List<Duration> reports = new ArrayList<>();
+    gates.onBacklog(reports::add);
     nowNanos += AcceptGate.WAIT_NANOS_MAX;
     accept(5);
     serveNext();
-    assertEquals(0, reports.get());
+    assertEquals(List.of(), reports);
     nowNanos += AcceptGate.BACKLOG_NANOS;
     serveNext();
     serveNext();
-    assertEquals(1, reports.get());
+    nowNanos += TimeUnit.SECONDS.toNanos(3);
+    accept(1);
+    assertEquals(List.of(Duration.ofMillis(500), Duration.ofMillis(3_500)), reports);
   }
 
   @Test
   void connectionsWaitUntilEveryPauseHasEnded() {
     Vertx vertx = Vertx.vertx();
     try {
-      AtomicInteger reports = new AtomicInteger();
-      gates.onBacklog(reports::incrementAndGet);
+      List<Duration> reports = new ArrayList<>();
+      gates.onBacklog(reports::add);
       List<Object> owners = List.of("first", "second");
       owners.forEach(owner -> gates.pause(owner, vertx));
       EmbeddedChannel connection = accept(1).get(0);
@@ -115,7 +118,7 @@ class AcceptGateTest {
         listener.runPendingTasks();
       }
       assertSame(connection, serveNext());
-      assertEquals(0, reports.get(), "a pause is no overload");
+      assertEquals(List.of(), reports, "a pause is no overload");
     } finally {
       vertx.close();
     }

@@ -89,18 +89,29 @@ class HeartbeatRelayTest {
 
   @Test
   void aFollowersOverloadStopsTheLeadersClockForAWhile() {
-    follower.reportOverload();
+    follower.reportOverload(Duration.ofSeconds(3));
     network.deliver();
-    expiry.tick(2_000);
+    expiry.tick(3_000);
     assertEquals(OptionalLong.of(TTL), leader.millisLeft(1));
-    expiry.tick(7_000);
+    expiry.tick(8_000);
     assertEquals(OptionalLong.of(TTL - 5_000), leader.millisLeft(1));
     assertEquals(5_000, expiry.silenceClockMillis());
     assertTrue(follower.isOverloaded());
     assertFalse(leader.isOverloaded());
     now += SilenceClock.OVERLOAD_MILLIS;
     assertFalse(follower.isOverloaded());
+    retry();
+    assertEquals(1, network.batchSizes.size(), "a report is sent once");
     assertTrue(retries.isEmpty());
+  }
+
+  @Test
+  void anOlderMembersOverloadCountsAsALongOne() {
+    var unused =
+        network.request("n1", Topic.HEARTBEATS, new byte[Long.BYTES], Duration.ofSeconds(1));
+    network.deliver();
+    expiry.tick(11_000);
+    assertEquals(1_000, expiry.silenceClockMillis());
   }
 
   @Test

@@ -108,7 +108,7 @@ class SessionExpiryTest {
     store.openSession(1, TTL);
     begin();
     while (isOpen(1) && now < 2 * SilenceClock.BUDGET_MILLIS) {
-      expiry.recordOverload();
+      expiry.recordOverload(now);
       run(STEP);
     }
     assertEquals(SilenceClock.BUDGET_MILLIS + TTL + 2 * STEP, now);
