@@ -66,7 +66,11 @@ public enum Feature {
    * Allows request counts between members, trials that judge requests and record their baselines
    * and evidence, and namespaces that require a canary.
    */
-  SIGNALS(17);
+  SIGNALS(17),
+  /**
+   * Allows trials that judge failures inside a process, and reports of unread and build-time keys.
+   */
+  STARTUP_VALUES(18);
 
   private final int number;
 
