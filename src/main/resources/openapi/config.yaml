@@ -334,6 +334,8 @@ ApplicationProcess:
   revision: The newest revision of any item that it uses; 0 if there is none
   restartKeys: The keys whose new values it uses only after a restart. A list that was cut ends with `…`. Keys of secret items are left out
   overriddenKeys: The keys for which it has a higher source, such as its environment. They are limited like `restartKeys`
+  buildKeys: Those of `restartKeys` that only a new build of the application applies. They are limited like `restartKeys`, and `…` also stands for keys of secret items
+  unreadKeys: The changed keys that nothing in the process has read so far. They do not affect its status, and are limited like `restartKeys`
   items: Its items that are not current, those with the worst status first
 
 ProcessItem:

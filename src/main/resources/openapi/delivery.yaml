@@ -141,6 +141,10 @@ AllRolloutsPage:
 RolloutPage:
   rollouts: The rollouts on this page
 
+RolloutDetail, ChangeProgress:
+  buildKeys: Up to 100 changed keys that a canary applies only with a new build. `…` stands for keys that are secret or were cut from a report
+  unreadKeys: Up to 100 changed keys that a canary has not read so far. Keys of secret items are left out
+
 RolloutDetail, NamespacedRollout:
   rollout: The rollout, without its content
 
@@ -232,6 +236,12 @@ ReportRecorded, ItemReport, RejectedReport:
 ClientReport, ItemReport:
   restartKeys: The keys whose new values the client uses only after a restart. A list that was cut ends with `…`. Keys of secret items are left out
   overriddenKeys: The keys for which the client has a higher source, such as its environment. They are limited like `restartKeys`
+  buildKeys: Those of `restartKeys` that only a new build of the application applies. They are limited like `restartKeys`, and `…` also stands for keys of secret items
+  unreadKeys: The changed keys that nothing in the process has read so far. They do not affect its status, and are limited like `restartKeys`
+
+UnreadKey:
+  key: The key that has changed
+  similar: A key that the process does read, and that may have been meant
 
 ReportsBody:
   reports: The reports, up to 1,000
@@ -240,6 +250,7 @@ ItemReport:
   failed: The reason the content could not be applied; omit it to report success
   restart: The content is valid, but takes effect at the client's next restart
   overridden: The content is valid, but the client has a higher source for a key that it changes. `failed` and `restart` take precedence
+  buildOnly: All keys that need a restart also need a new build, so a restart alone applies nothing. Like `buildKeys`, it requires `restart`
 
 ReportsRecorded:
   recorded: The number of reports that were recorded

@@ -47,7 +47,7 @@ public final class KeyDisclosure {
 
   private UnusedKeys check(UnusedKeys keys) {
     if (Deliveries.mayQuoteSecret(state, namespace, item)) {
-      return UnusedKeys.of(null, null, keys.overridesChange());
+      return keys.withoutNames();
     }
     boolean hasHadSecret =
         Stream.of(namespace, SharedLabel.ownerOf(state, namespace))

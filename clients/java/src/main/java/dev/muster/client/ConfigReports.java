@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.Verdict.Detail;
 import dev.muster.client.internal.codec.Json;
 import dev.muster.client.internal.codec.Texts;
 import dev.muster.client.internal.transport.ApiPaths;
@@ -10,6 +11,7 @@ import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,12 +38,12 @@ final class ConfigReports {
   private static final int BATCH_MAX = 250;
 
   private record Report(String item, String cluster, long revision, Verdict verdict) {
-    String toJson(boolean withKeys) {
+    String toJson(Detail detail) {
       return "{\"name\":"
           + Json.quote(item)
           + ",\"revision\":"
           + revision
-          + verdict.toJson(withKeys)
+          + verdict.toJson(detail)
           + "}";
     }
   }
@@ -64,15 +66,19 @@ final class ConfigReports {
   /** The code with which each item's last report was rejected, so that it is logged only once. */
   private final Map<String, String> rejections = new HashMap<>();
 
-  /** When to send keys again, after an older server has refused them. */
-  private volatile long keysFromMillis;
+  /**
+   * The most detail to send until {@link #fullFromMillis}, after an older server has refused more.
+   */
+  private volatile Detail reduced = Detail.FULL;
+
+  private volatile long fullFromMillis;
 
   private boolean awaitsTurn;
   private CompletableFuture<@Nullable Void> idle = CompletableFuture.completedFuture(null);
 
   ConfigReports(Muster.ClientContext context) {
     this.context = context;
-    this.keysFromMillis = context.timer().nowMillis();
+    this.fullFromMillis = context.timer().nowMillis();
   }
 
   /** Runs the listener and reports the outcome, unless the content came from the cache. */
@@ -259,22 +265,22 @@ final class ConfigReports {
   }
 
   private CompletableFuture<ApiResponse> sendTogether(List<Report> reports) {
-    boolean withKeys =
-        context.timer().nowMillis() - keysFromMillis >= 0
-            && reports.stream().anyMatch(report -> report.verdict.hasKeys());
+    Detail limit = context.timer().nowMillis() - fullFromMillis >= 0 ? Detail.FULL : reduced;
+    Detail detail =
+        Collections.max(reports.stream().map(report -> report.verdict.detail(limit)).toList());
     Call call =
-        toCall(reports, withKeys)
+        toCall(reports, detail)
             .inCluster(reports.get(0).cluster)
             .withHeader("Muster-Client", context.clientName());
     return context
         .calls()
         .callWithRetries(call, context.operationTimeoutMillis())
-        .whenComplete((response, error) -> onResponse(reports, withKeys, response, error));
+        .whenComplete((response, error) -> onResponse(reports, detail, response, error));
   }
 
-  private Call toCall(List<Report> reports, boolean withKeys) {
+  private Call toCall(List<Report> reports, Detail detail) {
     Report first = reports.get(0);
-    if (reports.size() == 1 && !withKeys) {
+    if (reports.size() == 1 && detail == Detail.RESULT) {
       String path =
           ApiPaths.report(
               context.namespace(),
@@ -286,7 +292,7 @@ final class ConfigReports {
     }
     String json =
         reports.stream()
-            .map(report -> report.toJson(withKeys))
+            .map(report -> report.toJson(detail))
             .collect(Collectors.joining(",", "{\"reports\":[", "]}"));
     return Call.write(
             "POST", ApiPaths.namespace(context.namespace()) + "/reports", Texts.utf8(json), true)
@@ -301,11 +307,12 @@ final class ConfigReports {
 
   private void onResponse(
       List<Report> reports,
-      boolean withKeys,
+      Detail detail,
       @Nullable ApiResponse response,
       @Nullable Throwable error) {
-    if (withKeys && BatchSupport.isRefusal(response, error)) {
-      keysFromMillis = context.timer().nowMillis() + BatchSupport.RETRY_MILLIS;
+    if (detail != Detail.RESULT && BatchSupport.isRefusal(response, error)) {
+      reduced = detail.less();
+      fullFromMillis = context.timer().nowMillis() + BatchSupport.RETRY_MILLIS;
       retry(reports);
     } else if (reports.size() > 1 && context.calls().batches().isRefused(response, error)) {
       retry(reports);

@@ -2,6 +2,7 @@ package dev.muster.client;
 
 import dev.muster.client.EffectiveConfig.Layer;
 import dev.muster.client.EffectiveConfig.Property;
+import dev.muster.client.Verdict.UnreadKey;
 import dev.muster.client.internal.framework.FrameworkApplier.Unused;
 import java.util.Collections;
 import java.util.Comparator;
@@ -45,8 +46,10 @@ final class LayerVerdicts {
   /** For each item, the last version before its current change. A canary is never such a base. */
   private final Map<String, Accepted> bases = new HashMap<>();
 
+  /** The first version that the application has accepted. */
+  private @Nullable Accepted first;
+
   private Accepted latest = NOTHING;
-  private boolean isFirst = true;
 
   /** The keys that were pending when the application started. No restart applies them. */
   private Map<String, String> pendingAtStart = Map.of();
@@ -83,11 +86,11 @@ final class LayerVerdicts {
         items(config.layers().stream().filter(layer -> !previous.config.layers().contains(layer)));
     bases.keySet().retainAll(items(config.layers().stream()));
     for (String item : changed) {
-      if (!isFirst && !previous.hasCanaryOf(item)) {
+      if (first != null && !previous.hasCanaryOf(item)) {
         bases.put(item, previous);
       }
     }
-    isFirst = false;
+    first = Objects.requireNonNullElse(first, latest);
     itemsByKey.keySet().retainAll(unused.restart().keySet());
     unused.restart().keySet().forEach(key -> trace(key, previous, changed));
   }
@@ -134,17 +137,37 @@ final class LayerVerdicts {
             .map(Map.Entry::getKey)
             .filter(key -> !layer.isCanary() || base == null || !awaitsSameValue(base, key))
             .toList();
-    Predicate<String> isChanged =
-        key -> base != null && !Objects.equals(base.value(key), latest.value(key));
+    Predicate<String> isChanged = key -> hasChangedSince(base, key);
     // The changed keys come first, because a long list is cut.
+    Comparator<String> changedFirst =
+        Comparator.comparing((String key) -> !isChanged.test(key))
+            .thenComparing(Comparator.naturalOrder());
     List<String> overridden =
         latest.unused.overridden().stream()
             .filter(key -> isDefinedIn(key, layer))
-            .sorted()
-            .sorted(Comparator.comparing(key -> !isChanged.test(key)))
+            .sorted(changedFirst)
             .toList();
+    List<UnreadKey> unread =
+        latest.unused.unread().entrySet().stream()
+            .map(entry -> new UnreadKey(entry.getKey(), entry.getValue()))
+            .filter(each -> isDefinedIn(each.key(), layer))
+            .filter(each -> hasChangedSince(layer.isCanary() ? base : first, each.key()))
+            .sorted(Comparator.comparing(UnreadKey::key, changedFirst))
+            .toList();
+    List<String> build = restart.stream().filter(latest.unused.build()::contains).toList();
     return new Verdict(
-        null, !restart.isEmpty(), overridden.stream().anyMatch(isChanged), restart, overridden);
+        null,
+        !restart.isEmpty(),
+        overridden.stream().anyMatch(isChanged),
+        !build.isEmpty() && build.equals(restart),
+        restart,
+        overridden,
+        build,
+        unread);
+  }
+
+  private boolean hasChangedSince(@Nullable Accepted earlier, String key) {
+    return earlier != null && !Objects.equals(earlier.value(key), latest.value(key));
   }
 
   private boolean isDefinedIn(String key, Layer layer) {

@@ -1,11 +1,13 @@
 package dev.muster.client;
 
+import dev.muster.client.Verdict.UnreadKey;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Keeps the keys of secret items out of reports, because a typing error can make a value part of a
@@ -37,8 +39,22 @@ final class SecretKeys {
         verdict.failure(),
         verdict.needsRestart(),
         verdict.isOverridden(),
+        verdict.isBuildOnly(),
         removeFrom(verdict.restartKeys()),
-        removeFrom(verdict.overriddenKeys()));
+        removeFrom(verdict.overriddenKeys()),
+        mask(verdict.buildKeys()),
+        verdict.unreadKeys().stream()
+            .filter(unread -> !contains(unread.key()))
+            .map(unread -> contains(unread.similar()) ? new UnreadKey(unread.key(), "") : unread)
+            .toList());
+  }
+
+  /** Removes the secret keys, but leaves a sign that there were some. */
+  private List<String> mask(List<String> reported) {
+    List<String> kept = removeFrom(reported);
+    return kept.equals(reported)
+        ? kept
+        : Stream.concat(kept.stream(), Stream.of(Verdict.MORE)).toList();
   }
 
   private List<String> removeFrom(List<String> reported) {

@@ -4,6 +4,7 @@ import dev.muster.client.internal.codec.Json;
 import dev.muster.client.internal.codec.Texts;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,21 +12,57 @@ import org.jspecify.annotations.Nullable;
  *
  * @param failure null if the revision is valid
  * @param isOverridden whether the revision changed one of the overridden keys
+ * @param isBuildOnly whether all keys that need a restart also need a build
+ * @param buildKeys those of the restart keys that only a build applies
  */
 record Verdict(
     @Nullable String failure,
     boolean needsRestart,
     boolean isOverridden,
+    boolean isBuildOnly,
     List<String> restartKeys,
-    List<String> overriddenKeys) {
-  static final Verdict APPLIED = new Verdict(null, false, false, List.of(), List.of());
+    List<String> overriddenKeys,
+    List<String> buildKeys,
+    List<UnreadKey> unreadKeys) {
+  static final Verdict APPLIED = withoutKeys(null);
+
+  /** Stands for the keys that are missing from a list. */
+  static final String MORE = "…";
 
   /** The size of each list of keys in a request. The servers store a little less. */
   private static final int KEYS_BYTES_MAX = 512;
 
+  /** How much a report says. A server refuses a report with a field that it does not know. */
+  enum Detail {
+    /** All that version 0.4.0 accepts. */
+    RESULT,
+    /** Adds the restart keys and the overridden keys, which is all that version 0.6.0 accepts. */
+    KEYS,
+    /** Adds the build keys and the unread keys. */
+    FULL;
+
+    Detail less() {
+      return this == FULL ? KEYS : RESULT;
+    }
+  }
+
+  /** A changed key that nothing has read, with a similar one that is read or an empty string. */
+  record UnreadKey(String key, String similar) {
+    private String toJson() {
+      return "{\"key\":"
+          + Json.quote(key)
+          + (similar.isEmpty() ? "" : ",\"similar\":" + Json.quote(similar))
+          + "}";
+    }
+  }
+
   static Verdict failed(String reason) {
     String text = Texts.truncate(reason.isBlank() ? "Rejected" : reason, Limits.OUTPUT_BYTES_MAX);
-    return new Verdict(text, false, false, List.of(), List.of());
+    return withoutKeys(text);
+  }
+
+  private static Verdict withoutKeys(@Nullable String failure) {
+    return new Verdict(failure, false, false, false, List.of(), List.of(), List.of(), List.of());
   }
 
   /** Ranks a failure above a needed restart, and that above success, which is 0. */
@@ -33,30 +70,41 @@ record Verdict(
     return failure != null ? 2 : needsRestart ? 1 : 0;
   }
 
-  /** Returns whether it has fields that version 0.4.0 of the server refuses. */
-  boolean hasKeys() {
-    return isOverridden || !restartKeys.isEmpty() || !overriddenKeys.isEmpty();
+  /** Returns the detail that its report has if a server accepts no more than the limit. */
+  Detail detail(Detail limit) {
+    if (limit == Detail.FULL && !(buildKeys.isEmpty() && unreadKeys.isEmpty())) {
+      return Detail.FULL;
+    }
+    boolean hasKeys = isOverridden || !restartKeys.isEmpty() || !overriddenKeys.isEmpty();
+    return hasKeys && limit != Detail.RESULT ? Detail.KEYS : Detail.RESULT;
   }
 
   /** Returns the members of a JSON report, each after a comma. */
-  String toJson(boolean withKeys) {
+  String toJson(Detail detail) {
     if (failure != null) {
       return ",\"failed\":" + Json.quote(failure);
     }
-    String keys =
-        (isOverridden ? ",\"overridden\":true" : "")
-            + member("restartKeys", restartKeys)
-            + member("overriddenKeys", overriddenKeys);
-    return (needsRestart ? ",\"restart\":true" : "") + (withKeys ? keys : "");
+    StringBuilder json = new StringBuilder(needsRestart ? ",\"restart\":true" : "");
+    if (detail != Detail.RESULT) {
+      json.append(isOverridden ? ",\"overridden\":true" : "")
+          .append(member("restartKeys", restartKeys, MORE, Json::quote))
+          .append(member("overriddenKeys", overriddenKeys, MORE, Json::quote));
+    }
+    if (detail == Detail.FULL) {
+      json.append(isBuildOnly ? ",\"buildOnly\":true" : "")
+          .append(member("buildKeys", buildKeys, MORE, Json::quote))
+          .append(member("unreadKeys", unreadKeys, new UnreadKey(MORE, ""), UnreadKey::toJson));
+    }
+    return json.toString();
   }
 
-  private static String member(String name, List<String> keys) {
+  private static <T> String member(String name, List<T> keys, T more, Function<T, String> toJson) {
     StringJoiner array = new StringJoiner(",", ",\"" + name + "\":[", "]").setEmptyValue("");
-    for (String key : keys) {
-      if (Texts.utf8(array + Json.quote(key)).length > KEYS_BYTES_MAX) {
-        return array.add("\"…\"").toString();
+    for (T key : keys) {
+      if (Texts.utf8(array + toJson.apply(key)).length > KEYS_BYTES_MAX) {
+        return array.add(toJson.apply(more)).toString();
       }
-      array.add(Json.quote(key));
+      array.add(toJson.apply(key));
     }
     return array.toString();
   }

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.muster.client.FakeServer.Response;
+import dev.muster.client.internal.framework.FrameworkApplier;
+import dev.muster.client.internal.framework.FrameworkApplier.Unused;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -321,5 +324,43 @@ class EffectiveWatchTest extends ClientFixture {
     server.respondTo(
         request -> request.path().endsWith("invalid") && !request.path().contains("hunter2"),
         FakeServer.json(200, 1, "{}"));
+  }
+
+  /** Watches with an applier for which, from revision 9 on, a key is unread and needs a build. */
+  private void watchWithUnused(String key) {
+    var unused = new Unused(Map.of(key, ""), Set.of(), Set.of(key), Map.of(key, "retry"));
+    FrameworkApplier applier =
+        config -> config.layers().get(0).revision() < 9 ? Unused.NONE : unused;
+    client.applyEffective(EffectiveQuery.ofApp("cart"), applier);
+  }
+
+  private void refuseReport(String members) throws InterruptedException {
+    String body = "{'reports':[{'name':'a.yaml','revision':9,'restart':true," + members + "}]}";
+    server.respondTo(
+        request -> request.body().equals(body.replace('\'', '"')),
+        FakeServer.problem(400, "unknown-field", ""));
+  }
+
+  @Test
+  void leavesOutOnlyTheFieldsThatAnOlderServerRefuses() throws Exception {
+    watchWithUnused("retries");
+    respond(null, version(7, 7, "3"));
+    expectReport("revision=7");
+    respond("\"v7\"", version(9, 9, "4"));
+    refuseReport(
+        "'restartKeys':['retries'],'buildOnly':true,'buildKeys':['retries'],"
+            + "'unreadKeys':[{'key':'retries','similar':'retry'}]");
+    refuseReport("'restartKeys':['retries']");
+    expectReport("revision=9&restart=true");
+  }
+
+  @Test
+  void reportsThatASecretNeedsABuildWithoutItsKeys() throws Exception {
+    watchWithUnused("passwordHunter2");
+    respondWithSecret(null, 7, "password");
+    expectReport("revision=7");
+    respondWithSecret("\"7\"", 9, "passwordHunter2");
+    refuseReport("'buildOnly':true,'buildKeys':['…']");
+    expectReport("revision=9&restart=true");
   }
 }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.client.EffectiveConfig.Layer;
 import dev.muster.client.EffectiveConfig.Property;
+import dev.muster.client.internal.framework.FrameworkApplier.Unused;
+import dev.muster.client.internal.framework.SimilarKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,5 +70,26 @@ class LayerVerdictsTest {
   void aChangeThroughAReferenceBelongsToTheChangedItem() {
     accept(Map.of("url", "db://${host}"), Map.of("host", "a"));
     assertEquals(List.of("own"), accept(Map.of("url", "db://${host}"), Map.of("host", "b"), "url"));
+  }
+
+  /** Accepts an item of which the application reads nothing, and returns the reported keys. */
+  private List<String> unread(Map<String, String> values) {
+    Layer layer = new Layer("own", values.hashCode(), isCanary, false);
+    Map<String, Property> properties = new HashMap<>();
+    values.forEach((key, value) -> properties.put(key, new Property(value, layer)));
+    var unused =
+        new Unused(Map.of(), Set.of(), Set.of(), SimilarKeys.suggest(values.keySet(), Set.of()));
+    verdicts.update(new EffectiveConfig(List.of(layer), properties, false), unused, false);
+    return verdicts.of(layer).unreadKeys().stream().map(Verdict.UnreadKey::key).toList();
+  }
+
+  @Test
+  void anUnreadKeyIsReportedFromItsChangeOnButNotWithAnotherCanary() {
+    assertEquals(List.of(), unread(Map.of("a", "1")));
+    assertEquals(List.of("b"), unread(Map.of("a", "1", "b", "1")));
+    isCanary = true;
+    assertEquals(List.of("c"), unread(Map.of("a", "1", "b", "1", "c", "1")));
+    isCanary = false;
+    assertEquals(List.of("c", "b"), unread(Map.of("a", "1", "b", "1", "c", "1")));
   }
 }

@@ -5,6 +5,7 @@ import dev.muster.config.application.process.ProcessStatuses.ItemStatus;
 import dev.muster.config.application.process.ProcessStatuses.ProcessStatus;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.application.process.Status;
+import dev.muster.config.delivery.UnreadKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -29,6 +30,8 @@ public record ApplicationProcess(
     long revision,
     List<String> restartKeys,
     List<String> overriddenKeys,
+    List<String> buildKeys,
+    List<UnreadKey> unreadKeys,
     List<ProcessItem> items) {
 
   /** The revision of an item that a process has last received, and the published one. */
@@ -62,6 +65,8 @@ public record ApplicationProcess(
         row.items().stream().mapToLong(ItemStatus::inUse).max().orElse(0),
         visible.stream().flatMap(item -> item.keys().restart().stream()).distinct().toList(),
         visible.stream().flatMap(item -> item.keys().overridden().stream()).distinct().toList(),
+        visible.stream().flatMap(item -> item.keys().build().stream()).distinct().toList(),
+        visible.stream().flatMap(item -> item.keys().unread().stream()).distinct().toList(),
         visible.stream()
             .filter(item -> item.status() != Status.CURRENT)
             .sorted(Comparator.comparing(ItemStatus::status).reversed())

@@ -7,6 +7,7 @@ import dev.muster.config.delivery.Deliveries.Recipient;
 import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.delivery.KeyDisclosure;
+import dev.muster.config.delivery.UnreadKey;
 import dev.muster.config.delivery.UnusedKeys;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollout;
@@ -105,6 +106,8 @@ public class ReportService {
       @Nullable String failure,
       List<String> restartKeys,
       List<String> overriddenKeys,
+      List<String> buildKeys,
+      List<UnreadKey> unreadKeys,
       String reported,
       boolean behind,
       List<DeliveryStatus> earlier) {}
@@ -308,6 +311,8 @@ public class ReportService {
         last.failure,
         keys.restart(),
         keys.overridden(),
+        keys.build(),
+        keys.unread(),
         last.reported,
         isBehind,
         recipient.records().stream().skip(1).map(DeliveryStatus::of).toList());

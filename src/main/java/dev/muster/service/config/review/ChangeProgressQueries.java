@@ -4,8 +4,10 @@ import dev.muster.config.application.process.Processes;
 import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.controller.CanaryProgress.CanaryFailure;
+import dev.muster.config.delivery.CanaryKeys;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.delivery.UnreadKey;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.Releases;
 import dev.muster.config.review.ChangeRequest;
@@ -65,6 +67,8 @@ public class ChangeProgressQueries {
       @Nullable RolloutSummary rollout,
       List<CanaryApplication> applications,
       List<CanaryFailure> failures,
+      List<String> buildKeys,
+      List<UnreadKey> unreadKeys,
       @Nullable String why,
       @Nullable Long publishedRevision,
       @Nullable String bakeEnds,
@@ -182,6 +186,8 @@ public class ChangeProgressQueries {
               : failures(state, namespace, request, aborted.revision()).stream()
                   .filter(isVisible)
                   .toList(),
+          List.of(),
+          List.of(),
           aborted == null || aborted.reason().isEmpty() ? null : visible.redact(aborted.reason()),
           published == 0 ? null : published,
           bakeEnd(state, namespace, request),
@@ -190,6 +196,7 @@ public class ChangeProgressQueries {
     }
     var rollout = new ChangeRollout(namespace, parts);
     var progress = CanaryProgress.of(state, rollout, new RegisteredInstances(), clock);
+    CanaryKeys keys = CanaryKeys.of(state, namespace, parts);
     return new ChangeProgress(
         namespace,
         request.number(),
@@ -209,6 +216,8 @@ public class ChangeProgressQueries {
             .filter(isVisible)
             .limit(FAILURES_MAX)
             .toList(),
+        keys.build(),
+        keys.unread(),
         null,
         null,
         null,

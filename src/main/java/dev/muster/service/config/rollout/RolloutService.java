@@ -3,7 +3,9 @@ package dev.muster.service.config.rollout;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.controller.CanaryProgress;
+import dev.muster.config.delivery.CanaryKeys;
 import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.delivery.UnreadKey;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Audience;
@@ -97,6 +99,8 @@ public class RolloutService {
       int applied,
       int needsRestart,
       int failed,
+      List<String> buildKeys,
+      List<UnreadKey> unreadKeys,
       @Nullable String content,
       @Nullable String contentBase64,
       @Nullable Boolean given,
@@ -305,6 +309,7 @@ public class RolloutService {
             .map(Deliveries.DeliveryRecord::result)
             .toList();
     Audience.Targeting targeting = client == null ? null : rollout.evaluate(client);
+    CanaryKeys keys = CanaryKeys.of(state, key.namespace(), List.of(rollout));
     return new RolloutDetail(
         key.namespace(),
         RolloutSummary.of(call, state, key.namespace(), rollout),
@@ -312,6 +317,8 @@ public class RolloutService {
         Collections.frequency(results, Deliveries.Result.APPLIED),
         Collections.frequency(results, Deliveries.Result.NEEDS_RESTART),
         Collections.frequency(results, Deliveries.Result.FAILED),
+        keys.build(),
+        keys.unread(),
         payload.content(),
         payload.contentBase64(),
         targeting == null ? null : targeting.isTargeted(),

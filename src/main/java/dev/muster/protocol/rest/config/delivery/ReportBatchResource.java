@@ -2,6 +2,7 @@ package dev.muster.protocol.rest.config.delivery;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
+import dev.muster.config.delivery.UnreadKey;
 import dev.muster.config.delivery.UnusedKeys;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.Accepts;
@@ -46,7 +47,10 @@ public class ReportBatchResource {
       @Nullable Boolean restart,
       @Nullable Boolean overridden,
       @Nullable List<@Nullable String> restartKeys,
-      @Nullable List<@Nullable String> overriddenKeys) {}
+      @Nullable List<@Nullable String> overriddenKeys,
+      @Nullable Boolean buildOnly,
+      @Nullable List<@Nullable String> buildKeys,
+      @Nullable List<@Nullable UnreadKey> unreadKeys) {}
 
   @POST
   @Operation(
@@ -79,7 +83,13 @@ public class ReportBatchResource {
       throw MusterException.invalidField(field + ".restart", "cannot be combined with 'failed'");
     }
     boolean overridden = Objects.requireNonNullElse(report.overridden, false);
-    UnusedKeys keys = UnusedKeys.of(report.restartKeys, report.overriddenKeys, overridden);
+    UnusedKeys keys =
+        UnusedKeys.of(report.restartKeys, report.overriddenKeys, overridden)
+            .withBuild(report.buildKeys, Objects.requireNonNullElse(report.buildOnly, false))
+            .withUnread(report.unreadKeys);
+    if (keys.needsBuild() && !restart) {
+      throw MusterException.invalidField(field + ".restart", "must be true if a key needs a build");
+    }
     return new ReportService.Report(
         new ItemKey(namespace, report.name), report.revision, restart, report.failed, keys);
   }

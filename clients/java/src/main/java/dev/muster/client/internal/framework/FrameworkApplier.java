@@ -15,14 +15,26 @@ public interface FrameworkApplier extends ConfigApplier {
    * @param restart the keys that {@link #apply} returns, each with a text that changes whenever its
    *     resolved value does
    * @param overridden the keys of {@link EffectiveConfig#properties} that a higher source defines
+   * @param build those of the restart keys that only a new build of the application applies
+   * @param unread the keys of {@link EffectiveConfig#properties} that nothing has read so far, as
+   *     {@link SimilarKeys#suggest} returns them. Only those that have changed are reported
    */
-  record Unused(Map<String, String> restart, Set<String> overridden) {
+  record Unused(
+      Map<String, String> restart,
+      Set<String> overridden,
+      Set<String> build,
+      Map<String, String> unread) {
     public static final Unused NONE = new Unused(Map.of(), Set.of());
+
+    public Unused(Map<String, String> restart, Set<String> overridden) {
+      this(restart, overridden, Set.of(), Map.of());
+    }
 
     /** Omits the values, which may be secrets. */
     @Override
     public String toString() {
-      return "restart " + restart.keySet() + ", overridden " + overridden;
+      return "restart %s, overridden %s, build %s, unread %s"
+          .formatted(restart.keySet(), overridden, build, unread.keySet());
     }
   }
 
@@ -51,9 +63,9 @@ public interface FrameworkApplier extends ConfigApplier {
   }
 
   /**
-   * Receives the action to run when the application has read a key again that needed a restart. The
-   * watch then offers the version in use once more, and reports the result. The action does not
-   * block.
+   * Receives the action to run when the application has read a key that was unread or needed a
+   * restart. The watch then offers the version in use once more, and reports the result. The action
+   * does not block.
    */
   default void onReread(Runnable action) {}
 
