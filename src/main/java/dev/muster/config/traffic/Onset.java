@@ -59,12 +59,11 @@ public record Onset(long millis, RequestCounts before) {
    */
   public static @Nullable Onset find(
       List<List<Interval>> histories, long millis, long nextChangeMillis) {
+    long latestMillis = Math.min(millis + DELAY_MILLIS_MAX, nextChangeMillis);
     List<Interval> lasting =
         histories.stream()
             .map(history -> latestStretch(history, millis))
-            .filter(
-                stretch ->
-                    !stretch.isEmpty() && stretch.get(0).fromMillis() < millis + DELAY_MILLIS_MAX)
+            .filter(stretch -> !stretch.isEmpty() && stretch.get(0).fromMillis() < latestMillis)
             .flatMap(List::stream)
             .filter(each -> each.appliedMillis() < nextChangeMillis)
             .toList();

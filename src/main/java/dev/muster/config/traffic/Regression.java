@@ -30,7 +30,7 @@ public record Regression(Kind kind, int bucket, RequestCounts before, RequestCou
     CLIENT_ERRORS(0.25),
     SLOW(0.25);
 
-    /** By how much the share must exceed twice the earlier one. */
+    /** See {@link Regression#worseShare}. */
     private final double margin;
 
     Kind(double margin) {
@@ -57,7 +57,17 @@ public record Regression(Kind kind, int bucket, RequestCounts before, RequestCou
     double luck = Math.min(0.01, 3.0 / before.all());
     return Stream.of(Kind.values())
         .map(kind -> new Regression(kind, bucket, before, after))
-        .filter(each -> each.share(after) >= 2 * (each.share(before) + luck) + each.kind.margin);
+        .filter(
+            each -> each.share(after) >= worseShare(each.share(before) + luck, each.kind.margin));
+  }
+
+  /**
+   * Returns the share of failures that is worse than an earlier one: the odds of a failure double,
+   * and a margin of the remaining successes fails too. Twice the share itself could exceed 100%.
+   */
+  static double worseShare(double share, double margin) {
+    double doubled = 2 * share / (1 + share);
+    return doubled + margin * (1 - doubled);
   }
 
   /** Returns the bound after the one that covers the 90th percentile, and at least 250 ms. */

@@ -5,9 +5,12 @@ import dev.muster.store.replicated.ClusterClock;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class Traffic implements RequestHistory {
   /** How long a chart waits for a process's next report. It exceeds the default poll. */
   private static final long PATIENCE_MILLIS = 35_000;
+
+  private static final int CANARY_STARTS_MAX = 100;
 
   private final ClusterClock clock;
   private final int processesMax;
@@ -32,6 +37,7 @@ public final class Traffic implements RequestHistory {
   private static final class Application {
     final Map<String, ProcessHistory> processes = new ConcurrentHashMap<>();
     final Chart chart = new Chart();
+    final NavigableSet<Long> canaryStarts = new ConcurrentSkipListSet<>();
 
     /** When a caller that may register the application last sent counts; null if not lately. */
     volatile @Nullable Long registrarMillis;
@@ -82,6 +88,10 @@ public final class Traffic implements RequestHistory {
         (interval, role) -> {
           if (isCharted && isRetained(interval.toMillis())) {
             application.chart.add(interval, role);
+            if (role == Arrival.Role.CANARY
+                && application.canaryStarts.size() < CANARY_STARTS_MAX) {
+              application.canaryStarts.add(interval.appliedMillis());
+            }
           }
         });
   }
@@ -118,6 +128,11 @@ public final class Traffic implements RequestHistory {
     return application.chart.steps(nowMillis, completeUntilMillis);
   }
 
+  /** Returns the recent moments at which processes of an application began to use a canary. */
+  public NavigableSet<Long> canaryStarts(Key key) {
+    return new TreeSet<>(find(key).canaryStarts);
+  }
+
   /** Returns the applications of which a process has lately started or applied a change. */
   public Set<Key> reconfiguredWithin(long millis) {
     Set<Key> found = new HashSet<>();
@@ -137,6 +152,7 @@ public final class Traffic implements RequestHistory {
     for (Application application : applications.values()) {
       application.processes.values().removeIf(process -> !isRetained(process.lastMillis()));
       application.chart.expire(clock.millis());
+      application.canaryStarts.removeIf(millis -> !isRetained(millis));
       Long registrarMillis = application.registrarMillis;
       if (registrarMillis != null && !isRetained(registrarMillis)) {
         application.registrarMillis = null;

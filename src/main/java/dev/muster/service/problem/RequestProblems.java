@@ -25,7 +25,6 @@ import java.util.stream.Stream;
  * thread-safe.
  */
 final class RequestProblems {
-  private static final long LISTED_MILLIS = Duration.ofHours(1).toMillis();
 
   /** How long an application is examined after one of its processes got a new configuration. */
   private static final long EXAMINED_MILLIS = Duration.ofMinutes(5).toMillis();
@@ -55,10 +54,9 @@ final class RequestProblems {
    * A change after which an application failed.
    *
    * @param parts the change's releases that the application reads
-   * @param sinceMillis when the failures began
    * @param failingMillis when a scan last found the application failing
    */
-  private record Suspect(List<Change> parts, Onset onset, long sinceMillis, long failingMillis) {
+  private record Suspect(List<Change> parts, Onset onset, long failingMillis) {
     Release release() {
       return parts.get(0).release();
     }
@@ -70,7 +68,7 @@ final class RequestProblems {
   RequestProblems(Traffic traffic, ClusterClock clock) {
     this.traffic = traffic;
     this.clock = clock;
-    this.uptakes = new Uptakes(clock);
+    this.uptakes = new Uptakes(traffic, clock);
   }
 
   List<Finding> find(State state) {
@@ -97,8 +95,7 @@ final class RequestProblems {
       var running = histories(key, judged(state, key)).filter(traffic::isCurrent).toList();
       Regression regression = suspect.onset.current(running);
       if (regression != null) {
-        entry.setValue(
-            new Suspect(suspect.parts, suspect.onset, suspect.sinceMillis, clock.millis()));
+        entry.setValue(new Suspect(suspect.parts, suspect.onset, clock.millis()));
         String detail =
             "(revision "
                 + suspect.release().revision()
@@ -124,7 +121,7 @@ final class RequestProblems {
     for (Uptakes.Uptake each : all) {
       Onset onset = Onset.find(histories, each.millis(), each.untilMillis());
       if (onset != null) {
-        suspects.put(key, new Suspect(each.parts(), onset, onset.millis(), clock.millis()));
+        suspects.put(key, new Suspect(each.parts(), onset, clock.millis()));
         return;
       }
     }
@@ -149,7 +146,7 @@ final class RequestProblems {
     if (regression != null
         && (regression.kind() != Regression.Kind.CLIENT_ERRORS
             || onset.before().all() >= SUCCESSES_MIN)) {
-      suspects.putIfAbsent(key, new Suspect(change.parts, onset, clock.millis(), clock.millis()));
+      suspects.putIfAbsent(key, new Suspect(change.parts, onset, clock.millis()));
       return true;
     }
     long ageMillis = clock.ageMillis(onset.millis());
@@ -160,8 +157,7 @@ final class RequestProblems {
   }
 
   private boolean isOver(State state, Suspect suspect) {
-    return clock.ageMillis(suspect.sinceMillis) >= LISTED_MILLIS
-        || clock.ageMillis(suspect.failingMillis) > RELAPSE_MILLIS
+    return clock.ageMillis(suspect.failingMillis) > RELAPSE_MILLIS
         || Uptakes.isRolledBack(state, suspect.parts);
   }
 

@@ -3,6 +3,7 @@ package dev.muster.service.problem;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.RecentChanges;
 import dev.muster.config.history.RecentChanges.Change;
 import dev.muster.config.history.Releases;
@@ -43,6 +44,7 @@ final class Uptakes {
   private static final int RELEASES_MAX = 2_000;
   private static final int CHANGES_PER_APPLICATION_MAX = 3;
 
+  private final Traffic traffic;
   private final ClusterClock clock;
   private final Map<Traffic.Key, List<Change>> needingRestart = new HashMap<>();
 
@@ -66,7 +68,8 @@ final class Uptakes {
    */
   record Recent(List<Change> changes, Map<String, Set<String>> deleted) {}
 
-  Uptakes(ClusterClock clock) {
+  Uptakes(Traffic traffic, ClusterClock clock) {
+    this.traffic = traffic;
     this.clock = clock;
   }
 
@@ -151,7 +154,36 @@ final class Uptakes {
         uptakes.add(new Uptake(parts, start, untilMillis));
       }
     }
-    return uptakes;
+    return separateCanaries(state, uptakes, changes, traffic.canaryStarts(key));
+  }
+
+  /**
+   * Accounts for the canaries whose rollouts have ended. Their failures are not those of an earlier
+   * change, and a change that was published after a canary may have been failing since then.
+   */
+  private static List<Uptake> separateCanaries(
+      State state,
+      List<Uptake> uptakes,
+      List<List<Change>> changes,
+      NavigableSet<Long> canaryStarts) {
+    List<Uptake> all = new ArrayList<>();
+    for (Uptake each : uptakes) {
+      Long next = canaryStarts.ceiling(each.millis);
+      long untilMillis = next == null ? each.untilMillis : Math.min(next, each.untilMillis);
+      all.add(new Uptake(each.parts, each.millis, untilMillis));
+      Long previous = canaryStarts.lower(each.millis);
+      if (previous != null
+          && nextMillis(changes, previous) == each.millis
+          && hadCanary(state, each.parts.get(0))) {
+        all.add(new Uptake(each.parts, previous, untilMillis));
+      }
+    }
+    return all;
+  }
+
+  private static boolean hadCanary(State state, Change change) {
+    return ChangeRecord.at(state, change.namespace(), change.release().revision())
+        .anyMatch(record -> record.canary() != null && record.hasReleases());
   }
 
   private static boolean needsRestart(

@@ -18,7 +18,7 @@ public final class CountingProcess {
   private final List<Snapshot> changes = new ArrayList<>();
   private RequestCounts counts = RequestCounts.NONE;
   Sender sender = new Sender("cart", true);
-  Role role = Role.NONE;
+  public Role role = Role.NONE;
 
   public CountingProcess(String client, ClusterClock clock) {
     this.client = client;

@@ -7,10 +7,14 @@ import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.application.process.Reading;
 import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.delivery.UnusedKeys;
+import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.traffic.Arrival.Role;
 import dev.muster.config.traffic.CountingProcess;
 import dev.muster.config.traffic.RequestCounts;
 import dev.muster.config.traffic.Traffic;
@@ -31,6 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when failing requests are blamed on a change, and when they are not. */
 class RequestProblemsTest {
@@ -67,7 +72,7 @@ class RequestProblemsTest {
   }
 
   @Test
-  void warnsAfterOnePollAndForAnHour() {
+  void warnsAfterOnePollAndForAsLongAsRequestsFail() {
     long revision = change(OWN);
     now += 30_000;
     running.get(0).serve(44, 41);
@@ -79,10 +84,10 @@ class RequestProblemsTest {
         problems.find(store.local()).stream().map(Finding::detail).toList());
 
     change(SHARED);
-    run(59 * MINUTE, 9);
+    run(90 * MINUTE, 9);
     assertEquals(1, found.size());
     assertEquals(Set.of(OWN), everBlamed);
-    run(MINUTE, 9);
+    run(MINUTE, 0);
     assertEquals(List.of(), found);
   }
 
@@ -123,6 +128,27 @@ class RequestProblemsTest {
     change(OWN);
     run(MINUTE, 10);
     assertEquals(Set.of(OWN), everBlamed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theChangeBeforeABadCanaryIsNotBlamed(boolean isPublished) {
+    change(SHARED);
+    run(19_000, 0);
+    var rollouts = new RolloutWriter(store);
+    var content = new Content("text/plain", Bytes.utf8("a: bad"));
+    rollouts.put("shop", OWN, content, RolloutPlan.NONE, 0, Publication.ANONYMOUS, ANY).join();
+    running.get(0).role = Role.CANARY;
+    running.get(0).applyChange();
+    run(MINUTE, 10);
+    if (isPublished) {
+      rollouts.promote("shop", OWN, Publication.ANONYMOUS, ANY, (state, rollout) -> true).join();
+    } else {
+      rollouts.abort("shop", OWN, Publication.ANONYMOUS, ANY).join();
+    }
+    running.get(0).role = Role.NONE;
+    run(MINUTE, 10);
+    assertEquals(isPublished ? Set.of(OWN) : Set.of(), everBlamed);
   }
 
   @Test
