@@ -11,7 +11,7 @@ const shop = (method: string, path: string, body?: string | object) =>
 function read(app: string, counts?: string) {
   return env.muster.call("GET", `namespaces/shop/effective/${app}?profile=prod`, undefined, {
     "Muster-Client": `${app}-1`,
-    ...(counts && { "Muster-Requests": `shop a1 ${counts}` }),
+    ...(counts && { "Muster-Requests": `shop a1 ${counts}`, "Muster-Sources": "log:com.acme.PaymentAdvice=0,69" }),
   });
 }
 
@@ -34,6 +34,8 @@ test("the chart shows failing requests, and its mark leads to the diff and the r
   await browser.go("/ns/shop/applications/till?tab=instances");
   const chart = page.getByRole("region", { name: "Requests and changes" });
   await chart.getByText("Failed 100%").waitFor();
+  await chart.getByRole("img", { name: "Logged errors over time" }).waitFor();
+  await chart.getByText("till-1 logged 69 errors from com.acme.PaymentAdvice").waitFor();
   await page.getByRole("row", { name: /till-1.*100% failed/ }).waitFor();
   await browser.checkAccessibility("application-traffic");
   await chart

@@ -6,13 +6,12 @@ import { Link } from "react-router";
 import type { Schemas } from "../../api/http";
 import { formatList } from "../../ui/numbers";
 import { changeAddress, subjectOf, useRecentChanges, type Change } from "../api";
+import { FailingSources } from "./FailingSources";
 import {
-  FAILED,
   isTrial,
   LATENCY,
   LINES,
-  RATE,
-  textOf,
+  measuresOf, textOf,
   type Measure,
   type Point,
 } from "./measures";
@@ -25,11 +24,11 @@ const MARK_PIXELS = 26;
 const CURRENT_POINTS = 4;
 const TIME = new Intl.DateTimeFormat("en", { timeStyle: "medium", hourCycle: "h23" });
 
-/** The failed share, the rate and the latency on one time axis, with a mark for each change. */
+/** The failures, the rate and the latency on one time axis, with a mark for each change. */
 export default function TrafficChart({
   namespace,
   app,
-  traffic: { points, stepSeconds },
+  traffic: { points, stepSeconds, processes },
 }: {
   namespace: string;
   app: string;
@@ -67,7 +66,7 @@ export default function TrafficChart({
           ))}
       </div>
       <div className="traffic-rows">
-        {[FAILED, RATE, LATENCY].map((measure) => (
+        {measuresOf(points).map((measure) => (
           <div key={measure.name} className="traffic-row">
             <Readout measure={measure} point={pointed ?? current(measure)} />
             {width > 0 && (
@@ -98,7 +97,8 @@ export default function TrafficChart({
           </div>
         </div>
       </div>
-    </section>
+    <FailingSources processes={processes} />
+</section>
   );
 }
 

@@ -38,6 +38,27 @@ export const LATENCY: Measure = {
   axisMin: 50,
 };
 
+const LOGGED_ERRORS: Measure = {
+  name: "Logged errors",
+  of: ({ loggedErrors }) => loggedErrors ?? 0,
+  format: (count) => ROUNDED.format(count),
+  axisMin: 10,
+};
+
+const FAILED_CALLS: Measure = {
+  ...LOGGED_ERRORS,
+  name: "Failed calls",
+  of: ({ failedCalls }) => failedCalls ?? 0,
+};
+
+/** Returns the chart's rows. Failures inside the processes get one only if there were any. */
+export function measuresOf(points: readonly Point[]): Measure[] {
+  const inside = [LOGGED_ERRORS, FAILED_CALLS].filter((measure) =>
+    points.some(({ total }) => total && measure.of(total) !== 0),
+  );
+  return [FAILED, ...inside, RATE, LATENCY];
+}
+
 /** The lines of each row. The last two exist only during a trial. */
 export const LINES = [
   { key: "total", name: "All processes", dash: [] },

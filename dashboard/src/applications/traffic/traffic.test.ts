@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { FAILED, linesOf, RATE } from "./measures";
+import { FAILED, linesOf, measuresOf, RATE } from "./measures";
 import { marksOf, spanOf } from "./timeAxis";
 
 const MINUTE = 60_000;
@@ -30,6 +30,11 @@ test("a trial has two lines, which branch off the total but bridge no gap", () =
     [null, 10, 0, null],
     [null, 10, 100, null],
   ]);
+});
+
+test("failures inside the processes get a row only if there were any", () => {
+  const points = [at(0), { ...at(1), total: { ...figures(9), failedCalls: 3 } }];
+  expect(measuresOf(points).map(({ name }) => name)).toEqual(["Failed", "Failed calls", "Requests", "Latency (p90)"]);
 });
 
 test("the axis starts at the hour's first count or change", () => {

@@ -372,6 +372,13 @@ ProcessTraffic:
   client: The process's client name
   seconds: The time that the figures cover. It is about a minute, or less after a change or a start
   figures: The process's latest requests
+  sources: The loggers and clients that have failed in that time, with the most failures first. Absent if the process does not count them
+
+SourceFailures:
+  kind: "`log` for a logger, or `call` for a client that makes outgoing calls"
+  name: The name of the logger or client, or `*` for all that are not counted by name
+  failures: The ERROR events or the failed calls
+  calls: All calls of a client. Absent for a logger
 
 TrafficFigures:
   requests: The number of requests
@@ -381,6 +388,8 @@ TrafficFigures:
   serverErrorShare: The share of server errors, from 0 to 1. Absent without requests
   clientErrorShare: The share of client errors, from 0 to 1. Absent without requests
   p90Millis: The 90th percentile of the time until the response starts, estimated from buckets and at most 10,000. Absent without requests
+  loggedErrors: The ERROR events of all loggers. Absent if none were counted
+  failedCalls: The outgoing calls that failed. Absent if none were counted
 
 ApplicationList, ApplicationDetail, Keys:
   truncated: Whether the search stopped at a limit, so that results may be missing

@@ -20,7 +20,7 @@ record AppEvidence(ConnectionOptions connection, Terminal terminal, String app) 
     JsonNode traffic = read(connection.itemRequest("GET", "traffic", app)).path("processes");
     if (!traffic.isEmpty()) {
       status.set("traffic", traffic);
-      text.append("\n\n").append(table(traffic));
+      text.append("\n\n").append(table(traffic)).append(sources(traffic));
     }
     ApiRequest timeline =
         connection.request("GET", "changes").param("app", app).param("limit", CHANGES_MAX);
@@ -56,6 +56,21 @@ record AppEvidence(ConnectionOptions connection, Terminal terminal, String app) 
     }
     return Terminal.table(
         rows, "client", "last", "requests", "serverErrors", "clientErrors", "p90");
+  }
+
+  /** Returns a table of the loggers and clients that have failed, or nothing. */
+  private static String sources(JsonNode processes) {
+    ArrayNode rows = ApiClient.JSON.createArrayNode();
+    for (JsonNode process : processes) {
+      for (JsonNode source : process.path("sources")) {
+        String unit = source.has("calls") ? " of " + source.path("calls") + " calls" : " logged";
+        rows.addObject()
+            .put("client", process.path("client").asText())
+            .put("source", source.path("name").asText())
+            .put("errors", source.path("failures") + unit);
+      }
+    }
+    return rows.isEmpty() ? "" : "\n\n" + Terminal.table(rows, "client", "source", "errors");
   }
 
   private static String verdict(JsonNode change) {

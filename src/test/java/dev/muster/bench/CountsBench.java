@@ -100,7 +100,9 @@ public final class CountsBench {
     var sender = new Arrival.Sender("token", true);
     int processes = MODEL_APPLICATIONS * perApplication;
     for (long age = 0; age < durationMillis; age += TURN_MILLIS) {
-      var report = RequestReport.parse(JavaClientProcess.counts(age));
+      var report =
+          RequestReport.parse(JavaClientProcess.counts(age))
+              .withSources(JavaClientProcess.sources(age));
       now.addAndGet(TURN_MILLIS);
       for (int i = 0; i < processes; i++) {
         held.get(0)

@@ -85,8 +85,15 @@ final class JavaClientProcess extends SimulatedProcess {
 
   @Override
   void renew(Consumer<Response> then) {
+    long ageMillis = nowMillis() - createdMillis;
     String counts =
-        fleet.sendsCounts ? "Muster-Requests: " + counts(nowMillis() - createdMillis) + "\r\n" : "";
+        fleet.sendsCounts
+            ? "Muster-Requests: "
+                + counts(ageMillis)
+                + "\r\nMuster-Sources: "
+                + sources(ageMillis)
+                + "\r\n"
+            : "";
     if (unreported.size() != 1 || reportFromMillis <= nowMillis()) {
       call(LEASE, instance + "/lease", counts.isEmpty() ? "" : named + counts, "", then);
       return;
@@ -122,6 +129,19 @@ final class JavaClientProcess extends SimulatedProcess {
               .collect(Collectors.joining(",")));
     }
     return header.toString();
+  }
+
+  /** Returns the sources for those counts: a noisy logger, a quiet one and two busy clients. */
+  static String sources(long ageMillis) {
+    var errors = new StringJoiner(",");
+    var calls = new StringJoiner(",");
+    for (int i = 1; i <= 5; i++) {
+      long millis = i * HOUR_MILLIS + (i < 5 ? 0 : ageMillis);
+      errors.add(Long.toString(millis / 10_000));
+      calls.add(millis / 10_000 + "/" + millis / 50);
+    }
+    return "log:*=0,0,0,0,0 log:com.acme.shop.PaymentAdvice=%1$s log:com.zaxxer.hikari.pool.HikariPool=3,3,3,3,3 call:stock=%2$s call:prices=%2$s"
+        .formatted(errors, calls);
   }
 
   /** If the service takes long to read, the configuration waits alone, which costs a connection. */

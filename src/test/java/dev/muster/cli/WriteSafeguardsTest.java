@@ -230,6 +230,7 @@ class WriteSafeguardsTest extends CliFixture {
         .header("Muster-Client", "till@1")
         .header(
             "Muster-Requests", namespace + " a1 1000,9,0,0,0,0,0,0,0,0 6000,53,41,2,0,0,0,0,0,0")
+        .header("Muster-Sources", "log:a.Advice=1,70 call:stock=0/9,7/20")
         .get(api("/effective/till?profile=prod"))
         .then()
         .statusCode(200);
@@ -239,6 +240,9 @@ class WriteSafeguardsTest extends CliFixture {
                 assertContains(
                     "till@1 5 s 44 41 2",
                     exits(3, "app", "status", "till").out().replaceAll(" +", " ")));
+    String status = exits(3, "app", "status", "till").out().replaceAll(" +", " ");
+    assertContains("till@1 a.Advice 69 logged", status);
+    assertContains("till@1 stock 7 of 11 calls", status);
   }
 
   private void start(String client, String target) {

@@ -124,6 +124,7 @@ final class FleetWorkload {
       if (path.endsWith("/lease")) {
         request
             .header("Muster-Requests", counts())
+            .header("Muster-Sources", "log:*=0,1 call:stock=0/0,1/2")
             .header("Muster-Applied", "fleet " + ITEM + " " + applied);
       }
       responses.add(send(request));

@@ -13,7 +13,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** An application's requests in the last hour, in steps of equal length. Thread-safe. */
+/** An application's totals in the last hour, in steps of equal length. Thread-safe. */
 public final class Chart {
   private static final int STEPS = (int) (TrafficLimits.CHART_MILLIS / STEP_MILLIS);
 
@@ -28,9 +28,9 @@ public final class Chart {
   public record Step(
       long fromMillis,
       boolean isComplete,
-      @Nullable RequestCounts total,
-      @Nullable RequestCounts withChange,
-      @Nullable RequestCounts withoutChange) {}
+      @Nullable Totals total,
+      @Nullable Totals withChange,
+      @Nullable Totals withoutChange) {}
 
   Chart() {}
 
@@ -45,7 +45,7 @@ public final class Chart {
       return;
     }
     Series series = byRole.computeIfAbsent(role, first -> new Series());
-    long[] counts = interval.counts().toArray(0);
+    long[] counts = Totals.of(interval).toArray(0);
     for (long at = from; at < interval.toMillis(); ) {
       int step = stepAt(at);
       long end = Math.min(interval.toMillis(), (step + 1L) * STEP_MILLIS);
@@ -57,14 +57,14 @@ public final class Chart {
   /** Returns all steps of the hour, oldest first. */
   synchronized List<Step> steps(long nowMillis, long completeUntilMillis) {
     List<Step> steps = new ArrayList<>();
-    Map<Integer, RequestCounts> ofCanaries = sums(Role.CANARY);
-    Map<Integer, RequestCounts> ofWithdrawn = sums(Role.WITHDRAWN);
-    Map<Integer, RequestCounts> ofPublished = sums(Role.NONE);
+    Map<Integer, Totals> ofCanaries = sums(Role.CANARY);
+    Map<Integer, Totals> ofWithdrawn = sums(Role.WITHDRAWN);
+    Map<Integer, Totals> ofPublished = sums(Role.NONE);
     for (int step = stepAt(nowMillis) - STEPS + 1; step <= stepAt(nowMillis); step++) {
-      RequestCounts canaries = ofCanaries.get(step);
-      RequestCounts withdrawn = ofWithdrawn.get(step);
-      RequestCounts published = ofPublished.get(step);
-      RequestCounts others = sum(published, withdrawn);
+      Totals canaries = ofCanaries.get(step);
+      Totals withdrawn = ofWithdrawn.get(step);
+      Totals published = ofPublished.get(step);
+      Totals others = sum(published, withdrawn);
       long from = step * STEP_MILLIS;
       boolean isComplete = from + STEP_MILLIS <= completeUntilMillis;
       steps.add(
@@ -76,7 +76,7 @@ public final class Chart {
     return steps;
   }
 
-  private Map<Integer, RequestCounts> sums(Role role) {
+  private Map<Integer, Totals> sums(Role role) {
     Series series = byRole.get(role);
     return series == null ? Map.of() : series.sums();
   }
@@ -94,7 +94,7 @@ public final class Chart {
     return (int) Math.floorDiv(millis, STEP_MILLIS);
   }
 
-  private static @Nullable RequestCounts sum(@Nullable RequestCounts a, @Nullable RequestCounts b) {
+  private static @Nullable Totals sum(@Nullable Totals a, @Nullable Totals b) {
     if (a == null) {
       return b;
     }
@@ -114,7 +114,7 @@ public final class Chart {
     final NavigableMap<Integer, float[]> open = new TreeMap<>();
 
     /** A step relative to {@link #origin}, and its counts. A late report adds a second row. */
-    final PackedRows closed = new PackedRows(1 + RequestCounts.SIZE);
+    final PackedRows closed = new PackedRows(1 + Totals.SIZE);
 
     int origin;
     int rowsSinceTrim;
@@ -139,28 +139,28 @@ public final class Chart {
       }
     }
 
-    Map<Integer, RequestCounts> sums() {
-      Map<Integer, RequestCounts> sums = closedSums();
-      open.forEach((step, counts) -> sums.merge(step, rounded(counts), RequestCounts::plus));
+    Map<Integer, Totals> sums() {
+      Map<Integer, Totals> sums = closedSums();
+      open.forEach((step, counts) -> sums.merge(step, rounded(counts), Totals::plus));
       return sums;
     }
 
-    private Map<Integer, RequestCounts> closedSums() {
-      Map<Integer, RequestCounts> sums = new HashMap<>();
+    private Map<Integer, Totals> closedSums() {
+      Map<Integer, Totals> sums = new HashMap<>();
       for (long[] row : closed.toList()) {
-        sums.merge(origin + (int) row[0], RequestCounts.ofArray(row, 1), RequestCounts::plus);
+        sums.merge(origin + (int) row[0], Totals.ofArray(row, 1), Totals::plus);
       }
       return sums;
     }
 
-    private void close(int step, RequestCounts counts) {
+    private void close(int step, Totals counts) {
       long[] row = counts.toArray(1);
       row[0] = (long) step - origin;
       closed.add(row);
     }
 
     private void trim() {
-      Map<Integer, RequestCounts> kept = closedSums();
+      Map<Integer, Totals> kept = closedSums();
       kept.keySet().removeIf(step -> Math.abs(step - lastWritten) > STEPS);
       closed.clear();
       origin = lastWritten;
@@ -168,10 +168,10 @@ public final class Chart {
       kept.forEach(this::close);
     }
 
-    private static RequestCounts rounded(float[] sums) {
+    private static Totals rounded(float[] sums) {
       long[] counts = new long[sums.length];
       Arrays.setAll(counts, i -> Math.round((double) sums[i]));
-      return RequestCounts.ofArray(counts, 0);
+      return Totals.ofArray(counts, 0);
     }
   }
 }

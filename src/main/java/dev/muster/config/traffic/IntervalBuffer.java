@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * One process's intervals in bounded memory. An interval is a row of numbers, with its times
@@ -16,6 +17,12 @@ final class IntervalBuffer {
   private static final int CAPACITY_BYTES = 1_200;
   private static final int TIMES = 4;
   private static final int ROW_BYTES_MAX = 9 * (TIMES + RequestCounts.SIZE);
+
+  /** The room for sources. Only a process with ten or more busy ones fills it. */
+  private static final int SOURCE_BYTES_MAX = 8_000;
+
+  /** How much of it a compaction leaves in use. The largest possible interval fits. */
+  private static final int SOURCE_BYTES_KEPT = 7_000;
 
   /** The full resolution, which the last minute and the time just before a change keep. */
   private static final long FINE_MILLIS = 5_000;
@@ -28,12 +35,13 @@ final class IntervalBuffer {
 
   private final PackedRows rows = new PackedRows(TIMES + RequestCounts.SIZE);
   private final long[] lastTimes = new long[TIMES];
+  private SourceRows sources = new SourceRows();
 
   /** A zero counts as one byte, although it takes none. That bounds an idle process's rows too. */
   private int freeBytes = CAPACITY_BYTES;
 
   void add(Interval interval) {
-    if (freeBytes < ROW_BYTES_MAX) {
+    if (freeBytes < ROW_BYTES_MAX || sources.bytes() > SOURCE_BYTES_MAX) {
       compact();
     }
     write(interval);
@@ -41,6 +49,7 @@ final class IntervalBuffer {
 
   void clear() {
     rows.clear();
+    sources = new SourceRows();
     freeBytes = CAPACITY_BYTES;
     Arrays.fill(lastTimes, 0);
   }
@@ -49,10 +58,17 @@ final class IntervalBuffer {
   List<Interval> toList() {
     List<Interval> intervals = new ArrayList<>();
     long[] times = new long[TIMES];
+    var ofSources = sources.toList().iterator();
     for (long[] row : rows.toList()) {
       Arrays.setAll(times, i -> times[i] + row[i]);
       intervals.add(
-          new Interval(times[0], times[1], times[2], times[3], RequestCounts.ofArray(row, TIMES)));
+          new Interval(
+              times[0],
+              times[1],
+              times[2],
+              times[3],
+              RequestCounts.ofArray(row, TIMES),
+              ofSources.next()));
     }
     return intervals;
   }
@@ -69,7 +85,7 @@ final class IntervalBuffer {
     clear();
     for (Interval interval : intervals) {
       write(interval);
-      if (freeBytes < 2 * ROW_BYTES_MAX) {
+      if (freeBytes < 2 * ROW_BYTES_MAX || sources.bytes() > SOURCE_BYTES_KEPT) {
         return false;
       }
     }
@@ -90,6 +106,7 @@ final class IntervalBuffer {
           older.startedMillis() == newer.startedMillis()
               && older.appliedMillis() == newer.appliedMillis()
               && older.toMillis() == newer.fromMillis()
+              && Objects.equals(older.levels(), newer.levels())
               && newer.toMillis() - older.fromMillis() <= lengthMax(newer.toMillis(), newest);
       kept.addFirst(merges ? join(older, kept.removeFirst()) : older);
     }
@@ -104,12 +121,15 @@ final class IntervalBuffer {
   }
 
   private static Interval join(Interval older, Interval newer) {
+    SourceCounts first = older.sources();
+    SourceCounts second = newer.sources();
     return new Interval(
         older.startedMillis(),
         older.appliedMillis(),
         older.fromMillis(),
         newer.toMillis(),
-        older.counts().plus(newer.counts()));
+        older.counts().plus(newer.counts()),
+        first == null || second == null ? null : first.plus(second));
   }
 
   private void write(Interval interval) {
@@ -125,5 +145,6 @@ final class IntervalBuffer {
       freeBytes -= PackedRows.varintBytes(number);
     }
     rows.add(row);
+    sources.add(interval.sources());
   }
 }

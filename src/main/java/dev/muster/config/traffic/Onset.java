@@ -1,15 +1,17 @@
 package dev.muster.config.traffic;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The moment at which an application's processes took up a change, and may have begun to fail
- * requests. The methods take one history for each process, and are pure.
+ * The moment at which an application's processes took up a change, and may have begun to fail. The
+ * methods take one history for each process, and are pure.
  *
  * @param before how the application was doing until then
  */
-public record Onset(long millis, RequestCounts before) {
+public record Onset(long millis, RequestCounts before, SourceBaseline sourcesBefore) {
   /** Failures that follow more than this time of good service have probably another cause. */
   private static final long DELAY_MILLIS_MAX = 120_000;
 
@@ -30,9 +32,10 @@ public record Onset(long millis, RequestCounts before) {
             past ->
                 !past.isEmpty()
                     && past.get(past.size() - 1).toMillis() > millis - PREDECESSOR_MILLIS)
-        .map(Stretch::baseline)
-        .reduce(RequestCounts::plus)
-        .map(before -> new Onset(millis, before))
+        .map(past -> new Onset(millis, Stretch.baseline(past), SourceBaseline.measure(past)))
+        .reduce(
+            (a, b) ->
+                new Onset(millis, a.before.plus(b.before), a.sourcesBefore.plus(b.sourcesBefore)))
         .orElse(null);
   }
 
@@ -52,6 +55,19 @@ public record Onset(long millis, RequestCounts before) {
     return Regression.find(before, Stretch.sum(latest.toList()));
   }
 
+  /** Returns a sentence about how some processes are still worse than before, or null. */
+  public @Nullable String describe(String application, List<List<Interval>> histories) {
+    Regression requests = current(histories);
+    if (requests != null) {
+      return requests.describe(application);
+    }
+    SourceRegression source =
+        failingSource(sourcesBefore, applied(histories, millis, Long.MAX_VALUE), Long.MAX_VALUE);
+    return source == null
+        ? null
+        : source.describe("a process of " + application, SourceBaseline.NONE);
+  }
+
   /**
    * Returns the onset of failures that began soon after a moment and still last, or null.
    *
@@ -68,11 +84,52 @@ public record Onset(long millis, RequestCounts before) {
             .filter(each -> each.appliedMillis() < nextChangeMillis)
             .toList();
     RequestCounts after = Stretch.sum(lasting);
-    if (Regression.find(FLAWLESS, after) == null) {
+    List<List<Interval>> withChange = applied(histories, millis, nextChangeMillis);
+    if (Regression.find(FLAWLESS, after) == null
+        && withChange.stream().flatMap(List::stream).noneMatch(Onset::hasSourceFailures)) {
       return null; // Saves the work of a baseline, in the usual case.
     }
     Onset onset = at(histories, millis);
-    return onset != null && Regression.find(onset.before, after) != null ? onset : null;
+    boolean isFailing =
+        onset != null
+            && (Regression.find(onset.before, after) != null
+                || failingSource(onset.sourcesBefore, withChange, latestMillis) != null);
+    return isFailing ? onset : null;
+  }
+
+  /**
+   * Returns a source that has been clearly worse since before a moment, or null. No retest confirms
+   * the finding, so at least half of the processes must have such a source.
+   */
+  private static @Nullable SourceRegression failingSource(
+      SourceBaseline before, List<List<Interval>> histories, long latestMillis) {
+    List<SourceRegression> failing =
+        histories.stream()
+            .map(history -> SourceRegression.find(before, history))
+            .filter(Objects::nonNull)
+            .filter(each -> each.isClear() && each.fromMillis() < latestMillis)
+            .toList();
+    return failing.isEmpty() || 2 * failing.size() < histories.size() ? null : failing.get(0);
+  }
+
+  private static boolean hasSourceFailures(Interval interval) {
+    SourceCounts sources = interval.sources();
+    return sources != null
+        && sources.bySource().values().stream().anyMatch(count -> count.failures() > 0);
+  }
+
+  /** Returns each process's counts by source for the configurations that it applied in a period. */
+  private static List<List<Interval>> applied(
+      List<List<Interval>> histories, long fromMillis, long untilMillis) {
+    Predicate<Interval> isIncluded =
+        each ->
+            each.sources() != null
+                && each.appliedMillis() >= fromMillis
+                && each.appliedMillis() < untilMillis;
+    return histories.stream()
+        .map(history -> history.stream().filter(isIncluded).toList())
+        .filter(history -> !history.isEmpty())
+        .toList();
   }
 
   /** Returns the steady end of a history, among the configurations applied since a moment. */

@@ -39,6 +39,10 @@ final class PackedRows {
     }
   }
 
+  int bytes() {
+    return length;
+  }
+
   void clear() {
     length = 0;
   }

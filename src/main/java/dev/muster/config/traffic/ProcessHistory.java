@@ -6,12 +6,15 @@ import dev.muster.config.traffic.RequestReport.Snapshot;
 import dev.muster.store.replicated.ClusterClock;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the cumulative reports under one client name into intervals. Reports may be lost, repeated
  * or reordered: the next one covers what is missing. Thread-safe.
  */
 final class ProcessHistory {
+  private static final long START_MILLIS_MAX = 300_000;
+
   private final IntervalBuffer intervals = new IntervalBuffer();
   private Sender sender;
   private long run;
@@ -26,6 +29,9 @@ final class ProcessHistory {
   private Snapshot last = Snapshot.START;
 
   private long lastMillis;
+
+  /** The sources' cumulative counts at that snapshot, or null if they are unknown. */
+  private @Nullable SourceCounts lastSources;
 
   ProcessHistory(Arrival first) {
     sender = first.sender();
@@ -100,14 +106,24 @@ final class ProcessHistory {
     role = arrival.report().changes().isEmpty() ? arrival.role() : Role.NONE;
     last = Snapshot.START;
     lastMillis = startedMillis;
+    lastSources = SourceCounts.NONE;
   }
 
   private void endInterval(Snapshot end, Arrival arrival, BiConsumer<Interval, Role> listener) {
     if (end.uptimeMillis() > last.uptimeMillis()) {
       RequestCounts counts = end.since(last);
       long fromMillis = lastMillis;
+      SourceCounts before = lastSources;
       moveTo(end, arrival);
-      var interval = new Interval(startedMillis, appliedMillis, fromMillis, lastMillis, counts);
+      SourceCounts after = lastSources;
+      if (after == null
+          && SourceCounts.NONE.equals(before)
+          && end.uptimeMillis() < START_MILLIS_MAX) {
+        lastSources = before; // A process neither counts nor reports its sources until it is ready.
+      }
+      SourceCounts sources = before == null || after == null ? null : after.since(before);
+      var interval =
+          new Interval(startedMillis, appliedMillis, fromMillis, lastMillis, counts, sources);
       intervals.add(interval);
       listener.accept(interval, role);
     }
@@ -116,6 +132,7 @@ final class ProcessHistory {
   /** Time always advances, even if the previous report took longer to arrive than this one. */
   private void moveTo(Snapshot snapshot, Arrival arrival) {
     last = snapshot;
+    lastSources = arrival.report().sourcesAt(snapshot);
     lastMillis = Math.max(lastMillis + 1, arrival.millisOf(snapshot));
   }
 

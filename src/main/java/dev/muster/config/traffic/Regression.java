@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Regression(Kind kind, int bucket, RequestCounts before, RequestCounts after) {
   private static final int FAILURES_MIN = 5;
-  private static final double CLEAR_LOG_RATIO = Math.log(1_000);
-  private static final double POSSIBLE_LOG_RATIO = Math.log(20);
+  static final double CLEAR_LOG_RATIO = Math.log(1_000);
+  static final double POSSIBLE_LOG_RATIO = Math.log(20);
 
   /** The index of the lowest latency bound above which a request can count as slow. */
   public static final int FIRST_SLOW_BUCKET = RequestCounts.BOUNDS_MILLIS.indexOf(250);
@@ -110,7 +110,7 @@ public record Regression(Kind kind, int bucket, RequestCounts before, RequestCou
         - logLikelihood(firstFailures + secondFailures, firstAll + secondAll);
   }
 
-  private static double logLikelihood(long failures, long all) {
+  static double logLikelihood(long failures, long all) {
     double share = (double) failures / all;
     return failures == 0 || failures >= all
         ? 0

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cumulative request counts that a process sends in the header {@code Muster-Requests}. The
@@ -14,12 +15,15 @@ import java.util.regex.Pattern;
  * @param namespace the namespace of the process's configuration
  * @param run a random number that changes when the counts start again from zero
  * @param snapshots one for each of the latest changes that the process applied, then one for now
+ * @param sources null if the process does not count its failures by source
  */
-public record RequestReport(String namespace, long run, List<Snapshot> snapshots) {
+public record RequestReport(
+    String namespace, long run, List<Snapshot> snapshots, @Nullable SourceReport sources) {
   /** A report with this many changes may have left out earlier ones. */
   static final int CHANGES_MAX = 4;
 
   static final int NUMBERS = 1 + RequestCounts.SIZE;
+  static final String CUMULATIVE = "The numbers must not decrease within a run.";
   private static final int DIGITS_MAX = 15;
   private static final Pattern RUN = Pattern.compile("\\p{XDigit}{1,16}");
   private static final String FORMAT =
@@ -71,26 +75,8 @@ public record RequestReport(String namespace, long run, List<Snapshot> snapshots
 
     private void requireAfter(Snapshot earlier) {
       for (int i = 0; i < NUMBERS; i++) {
-        require(numbers[i] >= earlier.numbers[i], "The numbers must not decrease within a run.");
+        require(numbers[i] >= earlier.numbers[i], CUMULATIVE);
       }
-    }
-
-    private static Snapshot parse(String text) {
-      long[] numbers = new long[NUMBERS];
-      int index = 0;
-      int digits = 0;
-      for (byte next : text.getBytes(StandardCharsets.ISO_8859_1)) {
-        if (next >= '0' && next <= '9' && digits < DIGITS_MAX) {
-          numbers[index] = 10 * numbers[index] + (next - '0');
-          digits++;
-        } else {
-          index++;
-          require(next == ',' && digits > 0 && index < NUMBERS, SNAPSHOT_FORMAT);
-          digits = 0;
-        }
-      }
-      require(digits > 0 && index == NUMBERS - 1, SNAPSHOT_FORMAT);
-      return new Snapshot(numbers);
     }
   }
 
@@ -101,6 +87,10 @@ public record RequestReport(String namespace, long run, List<Snapshot> snapshots
     }
   }
 
+  public RequestReport(String namespace, long run, List<Snapshot> snapshots) {
+    this(namespace, run, snapshots, null);
+  }
+
   public static RequestReport parse(String header) {
     String[] fields = header.split(" ", -1);
     require(
@@ -108,9 +98,21 @@ public record RequestReport(String namespace, long run, List<Snapshot> snapshots
         FORMAT);
     List<Snapshot> snapshots = new ArrayList<>();
     for (int i = 2; i < fields.length; i++) {
-      snapshots.add(Snapshot.parse(fields[i]));
+      snapshots.add(new Snapshot(parseNumbers(fields[i], ",", NUMBERS, SNAPSHOT_FORMAT)));
     }
     return new RequestReport(fields[0], Long.parseUnsignedLong(fields[1], 16), snapshots);
+  }
+
+  /** Returns this report with the header {@code Muster-Sources}. Fails like {@link #parse}. */
+  public RequestReport withSources(String header) {
+    return new RequestReport(namespace, run, snapshots, new SourceReport(header, snapshots.size()));
+  }
+
+  /**
+   * Returns the sources' cumulative counts at one of the snapshots, or null if they are unknown.
+   */
+  @Nullable SourceCounts sourcesAt(Snapshot snapshot) {
+    return sources == null ? null : sources.until(snapshots.indexOf(snapshot));
   }
 
   List<Snapshot> changes() {
@@ -121,7 +123,30 @@ public record RequestReport(String namespace, long run, List<Snapshot> snapshots
     return snapshots.get(snapshots.size() - 1);
   }
 
-  private static void require(boolean condition, String rule) {
+  /** Parses a fixed count of numbers, between which some separators take turns. */
+  static long[] parseNumbers(String text, String separators, int count, String rule) {
+    long[] numbers = new long[count];
+    int index = 0;
+    int digits = 0;
+    for (byte next : text.getBytes(StandardCharsets.ISO_8859_1)) {
+      if (next >= '0' && next <= '9' && digits < DIGITS_MAX) {
+        numbers[index] = 10 * numbers[index] + (next - '0');
+        digits++;
+      } else {
+        require(
+            next == separators.charAt(index % separators.length())
+                && digits > 0
+                && index < count - 1,
+            rule);
+        index++;
+        digits = 0;
+      }
+    }
+    require(digits > 0 && index == count - 1, rule);
+    return numbers;
+  }
+
+  static void require(boolean condition, String rule) {
     if (!condition) {
       throw new IgnoredCountsException(rule);
     }

@@ -2,6 +2,8 @@ package dev.muster.config.traffic;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BinaryOperator;
+import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
@@ -11,7 +13,7 @@ import java.util.function.ToLongFunction;
  * that is over.
  */
 public record Stretch(long fromMillis, RequestCounts counts) {
-  private static final double DIFFERENT_LOG_RATIO = Math.log(200);
+  static final double DIFFERENT_LOG_RATIO = Math.log(200);
 
   /** Returns the stretch at the end of some intervals, of which there must be at least one. */
   public static Stretch latest(List<Interval> intervals) {
@@ -43,22 +45,33 @@ public record Stretch(long fromMillis, RequestCounts counts) {
     return intervals.stream().map(Interval::counts).reduce(RequestCounts.NONE, RequestCounts::plus);
   }
 
-  /** Splits the intervals where the two sides differ most, and goes on with the later side. */
   private static int latestStart(List<Interval> intervals) {
-    List<RequestCounts> heads = new ArrayList<>(List.of(RequestCounts.NONE));
-    intervals.forEach(each -> heads.add(heads.get(heads.size() - 1).plus(each.counts())));
-    RequestCounts tail = RequestCounts.NONE;
+    return latestStart(
+        intervals.stream().map(Interval::counts).toList(),
+        RequestCounts.NONE,
+        RequestCounts::plus,
+        Stretch::difference);
+  }
+
+  /** Splits a series where the two sides differ most, and goes on with the later side. */
+  static <T> int latestStart(
+      List<T> series, T none, BinaryOperator<T> plus, ToDoubleBiFunction<T, T> logRatio) {
+    List<T> heads = new ArrayList<>(List.of(none));
+    series.forEach(each -> heads.add(plus.apply(heads.get(heads.size() - 1), each)));
+    T tail = none;
     double largest = DIFFERENT_LOG_RATIO;
     int split = 0;
-    for (int i = intervals.size() - 1; i > 0; i--) {
-      tail = tail.plus(intervals.get(i).counts());
-      double difference = difference(heads.get(i), tail);
+    for (int i = series.size() - 1; i > 0; i--) {
+      tail = plus.apply(tail, series.get(i));
+      double difference = logRatio.applyAsDouble(heads.get(i), tail);
       if (difference >= largest) {
         largest = difference;
         split = i;
       }
     }
-    return split == 0 ? 0 : split + latestStart(intervals.subList(split, intervals.size()));
+    return split == 0
+        ? 0
+        : split + latestStart(series.subList(split, series.size()), none, plus, logRatio);
   }
 
   private static double difference(RequestCounts first, RequestCounts second) {

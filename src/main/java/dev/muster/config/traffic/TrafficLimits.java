@@ -10,6 +10,15 @@ public final class TrafficLimits {
   /** The applications that have a chart, on a heap of at least 2 GiB. */
   public static final int APPLICATIONS_MAX = 5_000;
 
+  /** The loggers that a process may count by name. */
+  public static final int LOGGERS_MAX = 16;
+
+  /** The clients for outgoing calls that a process may count by name. */
+  public static final int CLIENTS_MAX = 12;
+
+  /** The loggers that a process may report as turned on or off. */
+  public static final int LEVELS_MAX = 8;
+
   /** How long a process's intervals are kept, also after the process has ended. */
   public static final long HISTORY_MILLIS = TimeUnit.MINUTES.toMillis(15);
 

@@ -4,6 +4,7 @@ import dev.muster.concurrent.Scheduler;
 import dev.muster.config.traffic.Arrival.Role;
 import dev.muster.config.traffic.Arrival.Sender;
 import dev.muster.config.traffic.RequestReport.Snapshot;
+import dev.muster.store.core.Feature;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.peer.PeerCodec;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
 /**
@@ -35,6 +37,10 @@ import org.jboss.logging.Logger;
 public final class TrafficRelay implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger(TrafficRelay.class);
   private static final int VERSION = 1;
+
+  /** Adds the sources to each report. Members up to 0.6.0 would refuse the whole batch. */
+  private static final int SOURCES_VERSION = 2;
+
   private static final int SNAPSHOT_BYTES = RequestReport.NUMBERS * Long.BYTES;
   private static final Duration FLUSH_INTERVAL = Duration.ofMillis(500);
   private static final Duration EXPIRY_INTERVAL = Duration.ofSeconds(10);
@@ -45,6 +51,7 @@ public final class TrafficRelay implements AutoCloseable {
 
   private final Traffic traffic;
   private final Peers peers;
+  private final BooleanSupplier allReadSources;
   private final Scheduler timer = new Scheduler("muster-traffic");
 
   /** The latest unsent report of each process, so that a busy client cannot displace others. */
@@ -54,15 +61,18 @@ public final class TrafficRelay implements AutoCloseable {
   private final Map<String, CompletableFuture<?>> inFlight = new HashMap<>();
 
   /** Creates a relay that sends only when it is {@linkplain #flush flushed}. */
-  TrafficRelay(Traffic traffic, Peers peers) {
+  TrafficRelay(Traffic traffic, Peers peers, BooleanSupplier allReadSources) {
     this.traffic = traffic;
     this.peers = peers;
+    this.allReadSources = allReadSources;
     peers.onRequest(Topic.TRAFFIC, this::receive);
   }
 
   /** Creates a relay that flushes itself and expires old counts until it is closed. */
   public static TrafficRelay open(Traffic traffic, Peers peers, ReplicatedStore store) {
-    var relay = new TrafficRelay(traffic, peers);
+    var relay =
+        new TrafficRelay(
+            traffic, peers, () -> store.local().settings().has(Feature.STARTUP_VALUES));
     relay.timer.repeat(FLUSH_INTERVAL, relay::flush);
     relay.timer.repeat(
         EXPIRY_INTERVAL, () -> traffic.expire(name -> NamespaceNodes.exists(store.local(), name)));
@@ -100,15 +110,16 @@ public final class TrafficRelay implements AutoCloseable {
   }
 
   private List<byte[]> takeBatches() {
+    int version = allReadSources.getAsBoolean() ? SOURCES_VERSION : VERSION;
     List<byte[]> batches = new ArrayList<>();
     Iterator<List<String>> processes = Set.copyOf(pending.keySet()).iterator();
     while (processes.hasNext()) {
       batches.add(
           PeerCodec.write(
-              VERSION,
+              version,
               out -> {
                 while (processes.hasNext() && out.size() < BATCH_BYTES) {
-                  write(Objects.requireNonNull(pending.remove(processes.next())), out);
+                  write(Objects.requireNonNull(pending.remove(processes.next())), version, out);
                 }
               }));
     }
@@ -116,7 +127,8 @@ public final class TrafficRelay implements AutoCloseable {
   }
 
   private CompletableFuture<byte[]> receive(byte[] batch) {
-    for (Arrival arrival : PeerCodec.read(VERSION, batch, TrafficRelay::readAll)) {
+    int version = batch.length > 0 && batch[0] == VERSION ? VERSION : SOURCES_VERSION;
+    for (Arrival arrival : PeerCodec.read(version, batch, in -> readAll(version, in))) {
       try {
         traffic.record(arrival);
       } catch (IgnoredCountsException e) {
@@ -126,7 +138,7 @@ public final class TrafficRelay implements AutoCloseable {
     return CompletableFuture.completedFuture(new byte[0]);
   }
 
-  private static void write(Arrival arrival, DataOutputStream out) throws IOException {
+  private static void write(Arrival arrival, int version, DataOutputStream out) throws IOException {
     out.writeUTF(arrival.application());
     out.writeUTF(arrival.client());
     out.writeUTF(arrival.sender().name());
@@ -141,9 +153,13 @@ public final class TrafficRelay implements AutoCloseable {
     snapshots.forEach(snapshot -> numbers.put(snapshot.numbers));
     out.writeByte(snapshots.size());
     out.write(bytes.array());
+    if (version == SOURCES_VERSION) {
+      SourceReport sources = arrival.report().sources();
+      out.writeUTF(sources == null ? "" : sources.header());
+    }
   }
 
-  private static List<Arrival> readAll(DataInputStream in) throws IOException {
+  private static List<Arrival> readAll(int version, DataInputStream in) throws IOException {
     List<Arrival> arrivals = new ArrayList<>();
     while (in.available() > 0) {
       arrivals.add(
@@ -153,9 +169,15 @@ public final class TrafficRelay implements AutoCloseable {
               new Sender(in.readUTF(), in.readBoolean()),
               Role.valueOf(in.readUTF()),
               in.readLong(),
-              new RequestReport(in.readUTF(), in.readLong(), readSnapshots(in))));
+              readReport(version, in)));
     }
     return arrivals;
+  }
+
+  private static RequestReport readReport(int version, DataInputStream in) throws IOException {
+    var report = new RequestReport(in.readUTF(), in.readLong(), readSnapshots(in));
+    String sources = version == SOURCES_VERSION ? in.readUTF() : "";
+    return sources.isEmpty() ? report : report.withSources(sources);
   }
 
   private static List<Snapshot> readSnapshots(DataInputStream in) throws IOException {

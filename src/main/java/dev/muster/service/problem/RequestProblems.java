@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Finds the applications whose requests have been failing since a published change. It remembers
- * them between scans, because a warning outlasts the histories from before its change. Not
- * thread-safe.
+ * Finds the applications whose requests or sources have been failing since a published change. It
+ * remembers them between scans, because a warning outlasts the histories from before its change.
+ * Not thread-safe.
  */
 final class RequestProblems {
 
@@ -93,14 +93,10 @@ final class RequestProblems {
       Traffic.Key key = entry.getKey();
       Suspect suspect = entry.getValue();
       var running = histories(key, judged(state, key)).filter(traffic::isCurrent).toList();
-      Regression regression = suspect.onset.current(running);
-      if (regression != null) {
+      String failure = suspect.onset.describe(key.application(), running);
+      if (failure != null) {
         entry.setValue(new Suspect(suspect.parts, suspect.onset, clock.millis()));
-        String detail =
-            "(revision "
-                + suspect.release().revision()
-                + "): "
-                + regression.describe(key.application());
+        String detail = "(revision " + suspect.release().revision() + "): " + failure;
         Finding problem =
             ProblemKind.REQUESTS_FAILING.at(key.namespace(), key.application(), detail);
         found.add(problem.ofChange(suspect.parts.stream().map(Change::item).toList(), 0));

@@ -17,6 +17,7 @@ public final class CountingProcess {
   private final long startedMillis;
   private final List<Snapshot> changes = new ArrayList<>();
   private RequestCounts counts = RequestCounts.NONE;
+  public final SourceCounter sources = new SourceCounter();
   Sender sender = new Sender("cart", true);
   public Role role = Role.NONE;
 
@@ -36,13 +37,15 @@ public final class CountingProcess {
 
   public void applyChange() {
     changes.add(now());
+    sources.split();
   }
 
   public Arrival report() {
     int omitted = Math.max(0, changes.size() - RequestReport.CHANGES_MAX);
     var snapshots = Stream.concat(changes.stream().skip(omitted), Stream.of(now())).toList();
     var report = new RequestReport(CART.namespace(), startedMillis, snapshots);
-    return new Arrival(CART.application(), client, sender, role, clock.millis(), report);
+    return new Arrival(
+        CART.application(), client, sender, role, clock.millis(), sources.addTo(report));
   }
 
   List<Interval> historyIn(Traffic traffic) {

@@ -7,15 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.traffic.Arrival.Role;
 import dev.muster.config.traffic.Arrival.Sender;
+import dev.muster.config.traffic.SourceCounts.Count;
 import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.peer.MemoryPeers;
 import dev.muster.store.replicated.peer.Peers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -245,11 +248,97 @@ class TrafficTest {
     var polling = new CountingProcess("cart-2", clock);
     run(15_000, process, polling);
     run(30_000, process);
-    Function<Chart.Step, RequestCounts> complete = step -> step.isComplete() ? step.total() : null;
+    Function<Chart.Step, Totals> complete = step -> step.isComplete() ? step.total() : null;
     assertEquals(List.of(60L), charted(complete));
     polling.serve(100, 0);
     traffic.record(polling.report());
     assertEquals(List.of(60L, 80L, 80L), charted(complete));
+  }
+
+  @Test
+  void sourcesAreSplitAtAChangeAndCharted() {
+    var report =
+        RequestReport.parse("shop 1 600000,0,0,0,0,0,0,0,0,0 609000,0,0,0,0,0,0,0,0,0")
+            .withSources(
+                "log:*=0,0 log:a.B$C=0,69 call:stock=2/300,43/344 off:kafka=1,0 later:x=?");
+    traffic.record(new Arrival("cart", "cart-1", process.sender, Role.NONE, now, report));
+    var stock = new Source(Source.Kind.CALL, "stock");
+    assertEquals(
+        List.of(
+            new SourceCounts(
+                Map.of(stock, Count.ofReport(2, 300)), new LogLevels(Map.of("kafka", true))),
+            new SourceCounts(
+                Map.of(
+                    stock,
+                    Count.ofReport(41, 44),
+                    new Source(Source.Kind.LOG, "a.B$C"),
+                    Count.ofReport(69, 0)),
+                new LogLevels(Map.of("kafka", false)))),
+        process.historyIn(traffic).stream().map(Interval::sources).toList());
+    assertEquals(
+        List.of(new Totals(RequestCounts.NONE, 69, 41)),
+        traffic.chart(CART).stream().map(Chart.Step::total).filter(Objects::nonNull).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "log:a",
+        "log:=1,1",
+        "log:<b>=1,1",
+        "log:a=1",
+        "log:a=1,2,3",
+        "log:a=2,1",
+        "log:a=1,-1",
+        "log:a=1,1 log:a=1,1",
+        "call:a=1,1,1,1",
+        "call:a=0/0,2/1",
+        "call:a=0/2,0/1"
+      })
+  void refusesMalformedAndImpossibleSources(String header) {
+    process.applyChange();
+    RequestReport report = process.report().report();
+    assertThrows(IgnoredCountsException.class, () -> report.withSources(header));
+  }
+
+  @Test
+  void theSourcesOfAProcessAreBounded() {
+    for (int round = 0; round < 500; round++) {
+      for (int i = 0; i < TrafficLimits.LOGGERS_MAX; i++) {
+        process.sources.log("x".repeat(98) + i, 100_000_000_000L);
+        process.sources.call("x".repeat(98) + i % TrafficLimits.CLIENTS_MAX, 1, 1_000);
+      }
+      run(5_000, process);
+    }
+    List<Interval> history = process.historyIn(traffic);
+    assertTrue(history.size() < 15, history.size() + " intervals");
+    assertEquals(1_600_000_000_000L, Totals.of(history.get(history.size() - 1)).loggedErrors());
+    process.sources.log("another", 1);
+    assertThrows(IgnoredCountsException.class, process::report);
+  }
+
+  @Test
+  void sourcesAreRelayedOnceAllMembersReadThem() {
+    var peers = new MemoryPeers("a");
+    var copy = new Traffic(clock, 2_000, 10);
+    var isUpgraded = new AtomicBoolean();
+    try (var relay = new TrafficRelay(traffic, peers, isUpgraded::get);
+        var receiver = new TrafficRelay(copy, peers.join("b"), () -> false)) {
+      now += 10 * MINUTE;
+      for (int errors = 1; errors <= 3; errors++) {
+        now += 5_000;
+        process.sources.log("a", errors);
+        relay.record(process.report());
+        relay.flush();
+        receiver.flush();
+        isUpgraded.set(true);
+      }
+    }
+    assertEquals(
+        List.of(0L, 0L, 3L),
+        process.historyIn(copy).stream().map(each -> Totals.of(each).loggedErrors()).toList(),
+        "the errors from before the upgrade are no burst");
   }
 
   @Test
@@ -261,12 +350,13 @@ class TrafficTest {
     peers.join("old");
     var fleet =
         IntStream.range(0, 1_000).mapToObj(i -> new CountingProcess("cart-" + i, clock)).toList();
-    try (var relay = new TrafficRelay(traffic, peers);
-        var receiver = new TrafficRelay(copy, peers.join("b"))) {
+    try (var relay = new TrafficRelay(traffic, peers, () -> true);
+        var receiver = new TrafficRelay(copy, peers.join("b"), () -> true)) {
       for (int round = 0; round < 2; round++) {
         now += 5_000;
         for (CountingProcess each : fleet) {
           each.serve(7, round);
+          each.sources.call("stock", round, 3);
           relay.record(each.report());
           each.applyChange();
           each.role = Role.CANARY;
@@ -295,11 +385,11 @@ class TrafficTest {
     return process.historyIn(traffic).stream().map(each -> each.counts().all()).toList();
   }
 
-  private List<Long> charted(Function<Chart.Step, RequestCounts> line) {
+  private List<Long> charted(Function<Chart.Step, Totals> line) {
     return traffic.chart(CART).stream()
         .map(line)
         .filter(Objects::nonNull)
-        .map(RequestCounts::all)
+        .map(each -> each.requests().all())
         .toList();
   }
 }

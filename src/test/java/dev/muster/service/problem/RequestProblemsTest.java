@@ -53,6 +53,7 @@ class RequestProblemsTest {
   private final List<CountingProcess> running = new ArrayList<>();
   private final Set<String> everBlamed = new HashSet<>();
   private List<Finding> found = List.of();
+  private int loggedErrors;
 
   @BeforeEach
   void startTheApplication() {
@@ -89,6 +90,34 @@ class RequestProblemsTest {
     assertEquals(Set.of(OWN), everBlamed);
     run(MINUTE, 0);
     assertEquals(List.of(), found);
+  }
+
+  @Test
+  void namesAWorkersLoggerForAsLongAsItFails() {
+    long revision = change(OWN);
+    loggedErrors = 2;
+    idle(MINUTE);
+    assertEquals(
+        List.of(
+            "(revision %d): a process of cart logged 24 errors from `Job` with the change, and none in the same time without it."
+                .formatted(revision)),
+        found.stream().map(Finding::detail).toList());
+    idle(30 * MINUTE);
+    assertEquals(1, found.size());
+    loggedErrors = 0;
+    idle(20_000);
+    assertEquals(List.of(), found);
+  }
+
+  @Test
+  void isQuietIfALoggerFailsLaterOrAlways() {
+    change(OWN);
+    idle(3 * MINUTE);
+    loggedErrors = 2;
+    idle(MINUTE);
+    change(SHARED);
+    idle(3 * MINUTE);
+    assertEquals(Set.of(), everBlamed);
   }
 
   @Test
@@ -286,6 +315,7 @@ class RequestProblemsTest {
       now += 5_000;
       for (CountingProcess each : running) {
         each.serve(all, failed);
+        each.sources.log("com.acme.Job", loggedErrors);
         traffic.record(each.report());
       }
       found = problems.find(store.local());

@@ -24,6 +24,9 @@ public enum ApiHeader {
   REQUEST_COUNTS(
       CountsHeader.NAME,
       "The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md"),
+  SOURCE_COUNTS(
+      CountsHeader.SOURCES,
+      "The errors that this process has logged, and its outgoing calls. See docs/reference/request-counts.md"),
   APPLIED(
       AppliedHeader.NAME,
       "Reports that the client named in `Muster-Client` has applied an item, as in `default application.yaml 42`. See docs/reference/api.md"),

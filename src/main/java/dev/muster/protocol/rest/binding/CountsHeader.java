@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class CountsHeader {
   static final String NAME = "Muster-Requests";
+  static final String SOURCES = "Muster-Sources";
   private static final String IGNORED = "Muster-Requests-Ignored";
 
   /** Ending a poll after this time makes the client send its counts again with the next one. */
@@ -48,11 +49,23 @@ public class CountsHeader {
       if (client == null) {
         throw new IgnoredCountsException("Counts need the " + ClientHeaders.NAME + " header.");
       }
-      if (intake.accept(CurrentRequest.call(), client, RequestReport.parse(header), renewed)) {
+      RequestReport report = addSources(context, RequestReport.parse(header));
+      if (intake.accept(CurrentRequest.call(), client, report, renewed)) {
         Headers.limitWait(context, TRIAL_WAIT_SECONDS);
       }
     } catch (MusterException e) {
       context.response().putHeader(IGNORED, e.detail());
+    }
+  }
+
+  /** The request counts are accepted even if the sources are not. */
+  private static RequestReport addSources(RoutingContext context, RequestReport report) {
+    try {
+      String header = Headers.single(context, SOURCES);
+      return header == null ? report : report.withSources(header);
+    } catch (MusterException e) {
+      context.response().putHeader(IGNORED, e.detail());
+      return report;
     }
   }
 }

@@ -79,7 +79,8 @@ public class PollResource {
     ApiHeader.PREFER,
     ApiHeader.CLIENT_NAME,
     ApiHeader.CLIENT_LABELS,
-    ApiHeader.REQUEST_COUNTS
+    ApiHeader.REQUEST_COUNTS,
+    ApiHeader.SOURCE_COUNTS
   })
   @RequestBody(
       required = true,

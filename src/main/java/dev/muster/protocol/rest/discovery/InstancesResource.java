@@ -244,7 +244,7 @@ public class InstancesResource {
       summary = "Renew a lease and optionally report health; on 404, register again")
   @Performs(Action.INSTANCE_PUT)
   @Produces(HttpResult.JSON)
-  @Accepts({ApiHeader.REQUEST_COUNTS, ApiHeader.APPLIED})
+  @Accepts({ApiHeader.REQUEST_COUNTS, ApiHeader.SOURCE_COUNTS, ApiHeader.APPLIED})
   @APIResponseSchema(LeaseRenewed.class)
   public Uni<HttpResult> renew(@BeanParam InstancePath path, @Nullable Heartbeat body) {
     var health = body == null ? null : HealthReport.of(body.status(), body.output());

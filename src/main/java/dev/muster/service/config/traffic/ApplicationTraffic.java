@@ -2,12 +2,16 @@ package dev.muster.service.config.traffic;
 
 import dev.muster.config.traffic.Chart;
 import dev.muster.config.traffic.Interval;
-import dev.muster.config.traffic.RequestCounts;
+import dev.muster.config.traffic.Source;
+import dev.muster.config.traffic.SourceCounts;
+import dev.muster.config.traffic.Totals;
 import dev.muster.config.traffic.Traffic;
 import dev.muster.config.traffic.TrafficLimits;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The requests that an application has served in the last hour, and its processes lately. */
@@ -28,28 +32,56 @@ public record ApplicationTraffic(
           figures(step, step.withoutChange()));
     }
 
-    private static @Nullable TrafficFigures figures(
-        Chart.Step step, @Nullable RequestCounts counts) {
+    private static @Nullable TrafficFigures figures(Chart.Step step, @Nullable Totals counts) {
       return counts == null
           ? null
           : TrafficFigures.of(counts, step.isComplete() ? TrafficLimits.STEP_MILLIS : null);
     }
   }
 
-  public record ProcessTraffic(String client, long seconds, TrafficFigures figures) {
+  public record SourceFailures(String kind, String name, long failures, @Nullable Long calls) {
+    static SourceFailures of(Source source, SourceCounts.Count count) {
+      return source.kind() == Source.Kind.LOG
+          ? new SourceFailures("log", source.name(), count.failures(), null)
+          : new SourceFailures(
+              "call", source.name(), count.failures(), Math.max(count.calls(), count.failures()));
+    }
+
+    /** Lists the sources that have failed, with the most failures first. */
+    static List<SourceFailures> list(SourceCounts counts) {
+      return counts.bySource().entrySet().stream()
+          .map(each -> of(each.getKey(), each.getValue()))
+          .filter(each -> each.failures > 0)
+          .sorted(
+              Comparator.comparingLong(SourceFailures::failures)
+                  .reversed()
+                  .thenComparing(SourceFailures::name))
+          .toList();
+    }
+  }
+
+  public record ProcessTraffic(
+      String client, long seconds, TrafficFigures figures, @Nullable List<SourceFailures> sources) {
     /** Sums up the last minute of a history, as far as the process had its latest configuration. */
     static ProcessTraffic of(String client, List<Interval> history) {
       Interval last = history.get(history.size() - 1);
-      RequestCounts counts = RequestCounts.NONE;
-      long millis = 0;
-      for (Interval each : history) {
-        if (each.appliedMillis() == last.appliedMillis()
-            && each.toMillis() > last.toMillis() - RECENT_MILLIS) {
-          counts = counts.plus(each.counts());
-          millis += each.toMillis() - each.fromMillis();
-        }
-      }
-      return new ProcessTraffic(client, (millis + 999) / 1_000, TrafficFigures.of(counts, millis));
+      List<Interval> recent =
+          history.stream()
+              .filter(each -> each.appliedMillis() == last.appliedMillis())
+              .filter(each -> each.toMillis() > last.toMillis() - RECENT_MILLIS)
+              .toList();
+      long millis = recent.stream().mapToLong(each -> each.toMillis() - each.fromMillis()).sum();
+      Totals totals = recent.stream().map(Totals::of).reduce(Totals::plus).orElseThrow();
+      return new ProcessTraffic(
+          client,
+          (millis + 999) / 1_000,
+          TrafficFigures.of(totals, millis),
+          recent.stream()
+              .map(Interval::sources)
+              .filter(Objects::nonNull)
+              .reduce(SourceCounts::plus)
+              .map(SourceFailures::list)
+              .orElse(null));
     }
   }
 

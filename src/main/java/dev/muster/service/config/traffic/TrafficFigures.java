@@ -1,6 +1,7 @@
 package dev.muster.service.config.traffic;
 
 import dev.muster.config.traffic.RequestCounts;
+import dev.muster.config.traffic.Totals;
 import org.jspecify.annotations.Nullable;
 
 /** Request counts as the API shows them. The shares and the latency are null without requests. */
@@ -11,10 +12,13 @@ public record TrafficFigures(
     @Nullable Double perSecond,
     @Nullable Double serverErrorShare,
     @Nullable Double clientErrorShare,
-    @Nullable Long p90Millis) {
+    @Nullable Long p90Millis,
+    @Nullable Long loggedErrors,
+    @Nullable Long failedCalls) {
 
   /** The duration is null while some of its counts are outstanding. */
-  static TrafficFigures of(RequestCounts counts, @Nullable Long durationMillis) {
+  static TrafficFigures of(Totals totals, @Nullable Long durationMillis) {
+    RequestCounts counts = totals.requests();
     // A request that hung was counted earlier than its error.
     long requests = Math.max(counts.all(), counts.serverErrors() + counts.clientErrors());
     return new TrafficFigures(
@@ -24,7 +28,9 @@ public record TrafficFigures(
         durationMillis == null ? null : 1_000.0 * counts.all() / durationMillis,
         requests == 0 ? null : (double) counts.serverErrors() / requests,
         requests == 0 ? null : (double) counts.clientErrors() / requests,
-        counts.all() == 0 ? null : estimateP90Millis(counts));
+        counts.all() == 0 ? null : estimateP90Millis(counts),
+        totals.loggedErrors() == 0 ? null : totals.loggedErrors(),
+        totals.failedCalls() == 0 ? null : totals.failedCalls());
   }
 
   /** Interpolates within a bucket, as Prometheus does. The highest bound is the maximum. */

@@ -42,6 +42,11 @@ class ProcessLimitsPageTest {
             "%s, for %d minutes",
             number(TrafficLimits.APPLICATIONS_MAX),
             TimeUnit.MILLISECONDS.toMinutes(TrafficLimits.CHART_MILLIS)),
+        row(
+            "Named sources per process",
+            "%d loggers and %d clients",
+            TrafficLimits.LOGGERS_MAX,
+            TrafficLimits.CLIENTS_MAX),
         row("Processes or rejected items per response", number(ProcessLimits.LISTED_MAX)),
         row(
             "Applications that one rollout affects",

@@ -91,6 +91,32 @@ class RequestCountsTest extends AccessFixture {
   }
 
   @Test
+  void sourcesAreListedAndBadOnesCostNothingElse() {
+    start(admin);
+    String lease = register(base, "till");
+    counting(admin, SNAPSHOT)
+        .header("Muster-Sources", "log:<b>=1")
+        .put(lease)
+        .then()
+        .statusCode(200)
+        .header(IGNORED, containsString("name"));
+    traffic(reader)
+        .body("processes.figures.requests", hasItem(100))
+        .body("processes[0].sources", nullValue());
+
+    poll(
+            counting(admin, "2" + SNAPSHOT.substring(1))
+                .header("Muster-Sources", "log:*=0 log:a.B=69 call:stock=41/44"),
+            null)
+        .header(IGNORED, nullValue());
+    traffic(reader)
+        .rootPath("processes[0]")
+        .body("sources.name", contains("a.B", "stock"))
+        .body("figures.loggedErrors", equalTo(69))
+        .body("sources[1].calls", equalTo(44));
+  }
+
+  @Test
   void badCountsNeverCostTheLease() {
     String lease = register(base, "till");
     for (RequestSpecification request :

@@ -88,7 +88,12 @@ public class EffectiveResource {
       summary = "Get an application's effective configuration",
       description =
           "Merges the application's layers and resolves references. Supports long polling. A client that sends `Muster-Client` takes part in rollouts. See docs/guides/effective-configuration.md.")
-  @Accepts({ApiHeader.CLIENT_NAME, ApiHeader.CLIENT_LABELS, ApiHeader.REQUEST_COUNTS})
+  @Accepts({
+    ApiHeader.CLIENT_NAME,
+    ApiHeader.CLIENT_LABELS,
+    ApiHeader.REQUEST_COUNTS,
+    ApiHeader.SOURCE_COUNTS
+  })
   @APIResponse(
       responseCode = "200",
       description = "The configuration",
