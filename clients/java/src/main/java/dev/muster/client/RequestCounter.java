@@ -42,15 +42,22 @@ public final class RequestCounter {
   private final LongSupplier clockMillis;
   private final Stripe[] stripes = new Stripe[STRIPES];
   private final AtomicInteger pauses = new AtomicInteger();
+  private final SourceCounter sources;
 
   RequestCounter(LongSupplier clockMillis) {
     this.clockMillis = clockMillis;
+    this.sources = new SourceCounter(clockMillis);
     Arrays.setAll(stripes, index -> new Stripe());
   }
 
   /** Records the arrival of a request. If it hangs, it counts as slow before it is finished. */
   public Request start() {
     return stripes[(int) Thread.currentThread().getId() & (STRIPES - 1)].open();
+  }
+
+  /** Returns the counter of logged errors and outgoing calls, which are sent with these counts. */
+  public SourceCounter sources() {
+    return sources;
   }
 
   /** Returns the cumulative counts in the protocol's order. None of them ever decreases. */
@@ -65,6 +72,7 @@ public final class RequestCounter {
   /** Abandons the open requests, and ignores new ones until {@link #resume}. */
   void pause() {
     pauses.incrementAndGet();
+    sources.pause();
     for (Stripe stripe : stripes) {
       stripe.abandonAll();
     }
@@ -72,6 +80,7 @@ public final class RequestCounter {
 
   void resume() {
     pauses.decrementAndGet();
+    sources.resume();
   }
 
   /** A request that is being served. Any thread may end it, and only the first end counts. */
@@ -81,6 +90,8 @@ public final class RequestCounter {
 
     /** Negative until the response starts. This and the links are guarded by the stripe. */
     private long latencyMillis = -1;
+
+    private volatile boolean hasException;
 
     // The neighbors in the stripe's ring. A request that is not open links to itself.
     private Request previous = this;
@@ -96,9 +107,14 @@ public final class RequestCounter {
       stripe.stopClock(this);
     }
 
+    /** Makes the request a server error if a handler answers its exception with a 2xx status. */
+    public void exceptionThrown() {
+      hasException = true;
+    }
+
     /** Ends the request with an HTTP status: from 400 a client error, from 500 a server error. */
     public void finish(int status) {
-      stripe.close(this, status);
+      stripe.close(this, hasException && status / 100 == 2 ? 500 : status);
     }
 
     /** Ends a request without a response, as when its caller has left. It counts only if slow. */

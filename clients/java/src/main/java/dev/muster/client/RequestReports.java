@@ -7,17 +7,20 @@ import dev.muster.client.internal.transport.Interceptor;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the counts of served requests to the heartbeats and polls that the client sends anyway. They
- * travel in a header, which older servers ignore. Thread-safe.
+ * Adds the counts of served requests and of failures by source to the heartbeats and polls that the
+ * client sends anyway. They travel in headers, which older servers ignore. Thread-safe.
  */
 final class RequestReports implements Interceptor {
   private static final Logger LOG = System.getLogger(RequestReports.class.getName());
@@ -34,12 +37,14 @@ final class RequestReports implements Interceptor {
   private final String run = Long.toHexString(ThreadLocalRandom.current().nextLong());
 
   /** The snapshots at the latest changes, oldest first. */
-  private final Queue<String> changes = new ArrayDeque<>();
+  private final Queue<Snapshot> changes = new ArrayDeque<>();
 
   private final Set<String> warnings = new HashSet<>();
   private volatile boolean isStarted;
   private long startMillis;
   private LongSupplier shortLeaseLeftMillis = () -> 0;
+
+  private record Snapshot(String requests, SourceSnapshot sources) {}
 
   RequestReports(String namespace, String clientName, Timer timer) {
     this.namespace = namespace;
@@ -72,37 +77,48 @@ final class RequestReports implements Interceptor {
     if (!isStarted) {
       return change.get();
     }
+    ErrorLevels levelsBefore = counter.sources().refreshLogging();
     counter.pause();
     try {
       T result = change.get();
-      recordChange();
+      recordChange(levelsBefore);
       return result;
     } finally {
       counter.resume();
     }
   }
 
-  private synchronized void recordChange() {
+  private synchronized void recordChange(@Nullable ErrorLevels levelsBefore) {
     if (changes.size() == CHANGES_MAX) {
       changes.remove();
     }
-    changes.add(snapshot());
+    changes.add(snapshot(levelsBefore));
+  }
+
+  @Override
+  public Call beforeSend(Call call) {
+    return isStarted && carriesCounts(call)
+        ? withCounts(call, counter.sources().refreshLoggingIfDue())
+        : call;
   }
 
   /** Keeps the counts off the polls if heartbeats suffice, because a canary's would end early. */
-  @Override
-  public synchronized Call beforeSend(Call call) {
-    boolean carriesCounts =
-        call.category() == Call.Category.POLL
-            ? shortLeaseLeftMillis.getAsLong() <= 0
-            : isHeartbeat(call);
-    if (!isStarted || !carriesCounts) {
-      return call;
-    }
-    StringJoiner header = new StringJoiner(" ").add(namespace).add(run);
-    changes.forEach(header::add);
-    return call.withHeader("Muster-Client", clientName)
-        .withHeader("Muster-Requests", header.add(snapshot()).toString());
+  private synchronized boolean carriesCounts(Call call) {
+    return call.category() == Call.Category.POLL
+        ? shortLeaseLeftMillis.getAsLong() <= 0
+        : isHeartbeat(call);
+  }
+
+  private synchronized Call withCounts(Call call, @Nullable ErrorLevels levels) {
+    List<Snapshot> snapshots = new ArrayList<>(changes);
+    snapshots.add(snapshot(levels));
+    StringJoiner requests = new StringJoiner(" ").add(namespace).add(run);
+    snapshots.forEach(snapshot -> requests.add(snapshot.requests));
+    Call counted =
+        call.withHeader("Muster-Client", clientName)
+            .withHeader("Muster-Requests", requests.toString());
+    String sources = SourceSnapshot.header(snapshots.stream().map(Snapshot::sources).toList());
+    return sources == null ? counted : counted.withHeader("Muster-Sources", sources);
   }
 
   @Override
@@ -122,11 +138,11 @@ final class RequestReports implements Interceptor {
         && call.path().endsWith("/lease");
   }
 
-  private String snapshot() {
+  private Snapshot snapshot(@Nullable ErrorLevels levels) {
     StringBuilder text = new StringBuilder().append(timer.nowMillis() - startMillis);
     for (long count : counter.counts()) {
       text.append(',').append(count);
     }
-    return text.toString();
+    return new Snapshot(text.toString(), counter.sources().snapshot(levels));
   }
 }

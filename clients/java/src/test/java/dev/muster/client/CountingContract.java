@@ -10,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Sends requests to a framework's HTTP server, and checks how its client has counted them. */
@@ -22,15 +23,30 @@ public final class CountingContract {
   private long serverErrors;
   private long clientErrors;
 
-  /** The server must not have had a request yet, and must respond to {@code ok} below the base. */
+  /** The server must be idle, and respond to {@code ok} below the base. */
   public CountingContract(Muster client, String base) {
     this.counter = client.requestCounter();
     this.base = URI.create(base);
+    long[] earlier = counts();
+    all = earlier[0];
+    serverErrors = earlier[1];
+    clientErrors = earlier[2];
+  }
+
+  /** Returns a counter with its own clock, for a test without a client. */
+  public static RequestCounter newCounter(LongSupplier clockMillis) {
+    return new RequestCounter(clockMillis);
   }
 
   public void assertCounted(String path, int status) throws Exception {
     assertEquals(status, statusOf(get(path, "curl")), path);
     expect(path, status);
+  }
+
+  /** Checks that an exception is a server error, although the caller gets a 200. */
+  public void assertHiddenFailure(String path) throws Exception {
+    assertEquals(200, statusOf(get(path, "curl")), path);
+    expect(path, 500);
   }
 
   public void assertIgnored(String path, String userAgent) throws Exception {
@@ -58,8 +74,12 @@ public final class CountingContract {
     assertEquals(before + 1, slowerThanASecond());
   }
 
-  /** Uses reflection, because Quarkus gives this class another loader than the client. */
   private long[] counts() {
+    return counts(counter);
+  }
+
+  /** Uses reflection, because Quarkus gives this class another loader than the client. */
+  public static long[] counts(RequestCounter counter) {
     var method = ReflectionSupport.findMethod(RequestCounter.class, "counts").orElseThrow();
     return (long[]) ReflectionSupport.invokeMethod(method, counter);
   }
@@ -68,8 +88,8 @@ public final class CountingContract {
     return counts()[6];
   }
 
-  /** A server may count a request just after its response. */
-  private void expect(String path, int status) throws InterruptedException {
+  /** Waits for one more request. A server may count it just after its response. */
+  public void expect(String path, int status) throws InterruptedException {
     all++;
     serverErrors += status / 100 == 5 ? 1 : 0;
     clientErrors += status / 100 == 4 ? 1 : 0;

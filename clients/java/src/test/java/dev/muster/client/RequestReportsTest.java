@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.client.FakeServer.Request;
 import dev.muster.client.FakeServer.Response;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -114,6 +116,42 @@ class RequestReportsTest extends ClientFixture {
     counter.start().finish(200);
     assertEquals(
         List.of("2,0,0,0", "3,0,0,0", "4,0,0,0", "5,0,0,0", "5,1,0,0"), snapshots(respond(7)));
+  }
+
+  @Test
+  void sourcesAreSplitAtTheSameChanges() throws Exception {
+    SourceCounter sources = client.requestCounter().sources();
+    apply(2);
+    assertNull(respond(2).header("Muster-Sources"));
+    Map<String, Boolean> levels = new ConcurrentHashMap<>(Map.of("kafka", false));
+    sources.start(() -> levels);
+    sources.startCall("stock").finish(200);
+    var overlapping = sources.startCall("stock");
+    onApply =
+        () -> {
+          sources.errorLogged("validator");
+          levels.clear();
+        };
+    apply(3);
+    overlapping.fail();
+    sources.startCall("stock").fail();
+    sources.errorLogged("job");
+    assertEquals(
+        "log:*=0,0,0 log:job=0,0,1 call:stock=0/0,0/1,1/2 off:kafka=1,1,0",
+        respond(3).header("Muster-Sources"));
+  }
+
+  @Test
+  void aBrokenLoggingFrameworkStopsNeitherChangesNorRequests() throws Exception {
+    client
+        .requestCounter()
+        .sources()
+        .start(
+            () -> {
+              throw new NoSuchMethodError("another version");
+            });
+    apply(2);
+    assertEquals(2, snapshots(respond(2)).size());
   }
 
   @ParameterizedTest
