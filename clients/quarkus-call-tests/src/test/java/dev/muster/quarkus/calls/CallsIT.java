@@ -5,20 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.client.Await;
+import dev.muster.client.CountedSources;
+import dev.muster.client.CountingContract;
 import dev.muster.client.DyingProvider;
 import dev.muster.client.FakeProvider;
 import dev.muster.client.FakeProvider.Behavior;
 import dev.muster.client.Instance;
 import dev.muster.client.Muster;
 import dev.muster.client.Port;
+import dev.muster.client.SourceCounter;
 import dev.muster.quarkus.Connection;
 import grpc.health.v1.HealthGrpc;
 import grpc.health.v1.HealthOuterClass.HealthCheckRequest;
-import io.grpc.BindableService;
 import io.grpc.Channel;
-import io.grpc.ServerServiceDefinition;
 import io.quarkus.grpc.GrpcClient;
-import io.quarkus.grpc.GrpcService;
 import io.quarkus.rest.client.reactive.QuarkusRestClientBuilder;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -35,8 +35,10 @@ import jakarta.ws.rs.ProcessingException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
+import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,13 +57,11 @@ class CallsIT {
     String post();
   }
 
-  /** Makes Quarkus start its gRPC server, which also has the health service. */
-  @GrpcService
-  public static class Empty implements BindableService {
-    @Override
-    public ServerServiceDefinition bindService() {
-      return ServerServiceDefinition.builder("Empty").build();
-    }
+  @Path("/")
+  @RegisterRestClient(configKey = "stock")
+  public interface Stock {
+    @POST
+    String echo(String text);
   }
 
   @Inject Vertx vertx;
@@ -174,6 +174,22 @@ class CallsIT {
   }
 
   @Test
+  void countsEachCallOnceHoweverOftenItMoves() throws Exception {
+    SourceCounter counter = muster().requestCounter().sources();
+    CountedSources.await(counter, "log:*=0");
+    Function<URI, String> call =
+        uri -> QuarkusRestClientBuilder.newBuilder().baseUri(uri).build(Stock.class).echo("tea");
+    CountedSources.assertCallsCounted(counter, "stock", RuntimeException.class, call);
+    try (FakeProvider live = new FakeProvider(Behavior.ECHO)) {
+      FakeProvider.DEAD.forEach(dead -> muster().register("stock", dead));
+      muster().register("stock", live.instance("live"));
+      assertEquals(0, FakeProvider.failuresOfTen(() -> call.apply(URI.create("stork://stock"))));
+    }
+    assertThrows(RuntimeException.class, () -> call.apply(URI.create("stork://misspelt")));
+    CountedSources.await(counter, "call:stock=3/14");
+  }
+
+  @Test
   void registersItsSchemeAndPortsWhichCallersUse() throws Exception {
     router.post("/echo").order(-1).handler(call -> call.end(call.request().scheme()));
     awaitListed("self", 1);
@@ -184,10 +200,12 @@ class CallsIT {
 
     FakeProvider.DEAD.forEach(dead -> muster().register("self", dead));
     awaitListed("self", 3);
+    var counts = new CountingContract(muster(), "/");
     var health = HealthGrpc.newBlockingStub(channel).withDeadlineAfter(30, TimeUnit.SECONDS);
     for (int i = 0; i < 10; i++) {
       assertEquals(
           "SERVING", health.check(HealthCheckRequest.getDefaultInstance()).getStatus().name());
     }
+    Statuses.assertCounted(channel, counts);
   }
 }

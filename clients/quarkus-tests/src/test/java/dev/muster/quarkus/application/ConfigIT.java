@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.client.Await;
+import dev.muster.client.CountedSources;
 import dev.muster.client.CountingContract;
 import dev.muster.client.Operator;
+import dev.muster.client.SourceCounter;
 import dev.muster.quarkus.Connection;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -70,7 +72,22 @@ class ConfigIT {
     counts.assertCounted("missing", 404);
     counts.assertCounted("throw", 500);
     counts.assertCounted("reroute", 500);
+    counts.assertHiddenFailure("hidden");
     counts.assertOnlyTheWaitForAResponseIsSlow(() -> endpoints.released.complete("last"));
+  }
+
+  @Test
+  void countsItsLoggedErrors() throws Exception {
+    publish("quarkus.log.category.kafka.level: 'OFF'");
+    SourceCounter counter =
+        Connection.from(ConfigProvider.getConfig())
+            .orElseThrow()
+            .client()
+            .requestCounter()
+            .sources();
+    CountedSources.await(counter, "off:kafka=1");
+    System.getLogger("shop.Job").log(System.Logger.Level.ERROR, "expected");
+    CountedSources.await(counter, "log:shop.Job=1");
   }
 
   @Test

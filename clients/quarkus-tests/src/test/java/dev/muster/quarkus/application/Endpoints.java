@@ -19,6 +19,10 @@ class Endpoints {
             context -> {
               throw new IllegalStateException("expected");
             });
+    router
+        .get("/hidden")
+        .handler(context -> context.fail(new IllegalStateException("expected")))
+        .failureHandler(context -> context.end("sorry"));
     router.get("/hang").handler(context -> released.thenRun(() -> context.fail(500)));
     router
         .get("/stream")

@@ -1,9 +1,8 @@
 package dev.muster.quarkus.config;
 
-import dev.muster.quarkus.Classpath;
 import dev.muster.quarkus.Connection;
-import dev.muster.quarkus.internal.CountingHandler;
 import dev.muster.quarkus.internal.DevServicesSettings;
+import dev.muster.quarkus.internal.counting.Counting;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.smallrye.config.SmallRyeConfig;
@@ -44,8 +43,8 @@ class ConfigLifecycle {
       if (source instanceof MusterConfigSource muster) {
         sources.add(muster);
         muster.attach(config, this::fire);
-        if (Classpath.HAS_HTTP && muster.settings().countsRequests()) {
-          CountingHandler.install(muster.settings().connection().client().requestCounter(), config);
+        if (muster.settings().countsRequests()) {
+          Counting.start(muster.settings().connection().client().requestCounter(), config);
         }
       }
     }
@@ -77,6 +76,7 @@ class ConfigLifecycle {
   }
 
   void stop(@Observes ShutdownEvent shutdown) {
+    Counting.stop();
     sources.forEach(MusterConfigSource::close);
   }
 

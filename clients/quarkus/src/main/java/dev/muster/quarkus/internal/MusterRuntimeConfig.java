@@ -86,7 +86,7 @@ public interface MusterRuntimeConfig {
   @WithDefault("10000")
   Optional<Long> startTimeoutMillis();
 
-  /** Count the HTTP requests that the application serves, by which Muster judges a change. */
+  /** Count served requests, logged errors and outgoing calls, by which Muster judges a change. */
   @WithDefault("true")
   Optional<Boolean> countRequests();
 

@@ -1,4 +1,4 @@
-package dev.muster.quarkus.internal;
+package dev.muster.quarkus.internal.counting;
 
 import dev.muster.client.internal.framework.Probes;
 import java.util.stream.Stream;

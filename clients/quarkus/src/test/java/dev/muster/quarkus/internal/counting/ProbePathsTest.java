@@ -1,4 +1,4 @@
-package dev.muster.quarkus.internal;
+package dev.muster.quarkus.internal.counting;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

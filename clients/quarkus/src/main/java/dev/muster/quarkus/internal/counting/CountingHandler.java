@@ -1,4 +1,4 @@
-package dev.muster.quarkus.internal;
+package dev.muster.quarkus.internal.counting;
 
 import dev.muster.client.RequestCounter;
 import dev.muster.client.internal.framework.Probes;
@@ -6,6 +6,7 @@ import io.quarkus.arc.Arc;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import org.eclipse.microprofile.config.Config;
@@ -13,19 +14,19 @@ import org.eclipse.microprofile.config.Config;
 /**
  * Counts the HTTP requests that the application serves. Load it only if there is an HTTP server.
  */
-public final class CountingHandler implements Handler<RoutingContext> {
+final class CountingHandler implements Handler<RoutingContext> {
   private static final String CONTEXT_KEY = "muster.request";
 
   private final RequestCounter counter;
   private final Probes probes;
 
-  private CountingHandler(RequestCounter counter, Probes probes) {
+  CountingHandler(RequestCounter counter, Probes probes) {
     this.counter = counter;
     this.probes = probes;
   }
 
   /** Adds the handler ahead of authentication. The management interface has another router. */
-  public static void install(RequestCounter counter, Config config) {
+  static void install(RequestCounter counter, Config config) {
     Router router = Arc.container().select(Router.class).get();
     // The route has no name, which metrics and traces would report as that of the request.
     router
@@ -37,20 +38,14 @@ public final class CountingHandler implements Handler<RoutingContext> {
 
   @Override
   public void handle(RoutingContext context) {
-    // A reroute runs this handler again, and removes the handlers for the end of the headers.
-    RequestCounter.Request rerouted = context.get(CONTEXT_KEY);
-    if (rerouted != null || isCounted(context.request())) {
-      RequestCounter.Request request = rerouted == null ? start(context) : rerouted;
-      context.addHeadersEndHandler(unused -> request.finish(context.response().getStatusCode()));
+    // A reroute runs this handler again.
+    if (context.get(CONTEXT_KEY) == null
+        && isCounted(context.request())
+        && context.request().connection() instanceof ConnectionBase connection) {
+      context.put(CONTEXT_KEY, true);
+      OpenRequests.add(connection.channelHandlerContext(), context, counter);
     }
     context.next();
-  }
-
-  private RequestCounter.Request start(RoutingContext context) {
-    RequestCounter.Request request = counter.start();
-    context.put(CONTEXT_KEY, request);
-    context.addEndHandler(unused -> request.abandon());
-    return request;
   }
 
   /** The router does not see the response to a WebSocket handshake, which would seem to hang. */
