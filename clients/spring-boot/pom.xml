@@ -24,6 +24,7 @@
 
   <properties>
     <spring-boot4.version>4.2.0</spring-boot4.version>
+    <grpc.version>1.84.1</grpc.version>
     <jasypt.version>3.0.5</jasypt.version>
     <spring-grpc.version>1.1.2</spring-grpc.version>
 

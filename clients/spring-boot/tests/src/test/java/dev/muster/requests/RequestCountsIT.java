@@ -5,18 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.client.CountingContract;
 import dev.muster.client.Muster;
 import dev.muster.shop.Fixture;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.annotation.Order;
+import org.springframework.grpc.server.service.DefaultGrpcServiceConfigurer;
+import org.springframework.grpc.server.service.GrpcServiceSpec;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.server.WebExceptionHandler;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -40,6 +49,32 @@ class RequestCountsIT extends Fixture {
     @GetMapping("/throw-async")
     Mono<String> failAsync() {
       return Mono.fromSupplier(this::fail);
+    }
+
+    @GetMapping("/hidden")
+    String hide() {
+      throw new ArithmeticException("expected");
+    }
+
+    @GetMapping("/hidden-async")
+    Mono<String> hideAsync() {
+      return Mono.fromSupplier(this::hide);
+    }
+
+    @Bean
+    @Order(-2)
+    WebExceptionHandler answerWith200() {
+      return (exchange, failure) ->
+          failure instanceof ArithmeticException ? Mono.empty() : Mono.error(failure);
+    }
+
+    @RestControllerAdvice
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+    static class Advice {
+      @ExceptionHandler(ArithmeticException.class)
+      String answerWith200() {
+        return "sorry";
+      }
     }
 
     @GetMapping("/hang")
@@ -78,6 +113,22 @@ class RequestCountsIT extends Fixture {
     counts.assertCounted("healthy-food", 200);
     counts.assertIgnored("health/lb", "curl");
     counts.assertIgnored("up", "curl");
+    assertGrpcIsCounted(application, counts);
+  }
+
+  private static void assertGrpcIsCounted(ApplicationContext application, CountingContract counts)
+      throws Exception {
+    var configurer = new DefaultGrpcServiceConfigurer(application);
+    configurer.afterPropertiesSet();
+    var service = configurer.configure(new GrpcServiceSpec(new Statuses(), null), null);
+    var server = InProcessServerBuilder.forName("counted").addService(service).build().start();
+    var channel = InProcessChannelBuilder.forName("counted").build();
+    try {
+      Statuses.assertCounted(channel, counts);
+    } finally {
+      channel.shutdownNow();
+      server.shutdownNow();
+    }
   }
 
   @Test
@@ -98,6 +149,7 @@ class RequestCountsIT extends Fixture {
   void oneSettingTurnsCountingOff() {
     var application = run(WebApplicationType.SERVLET, "muster.count-requests=false");
     assertThat(application.containsBean("musterCountingFilter")).isFalse();
+    assertThat(application.containsBean("musterSourcesLifecycle")).isFalse();
   }
 
   private ApplicationContext run(WebApplicationType type, String... settings) {
@@ -117,6 +169,8 @@ class RequestCountsIT extends Fixture {
     counts.assertCounted("missing", 404);
     counts.assertCounted("throw", 500);
     counts.assertCounted("throw-async", 500);
+    counts.assertHiddenFailure("hidden");
+    counts.assertHiddenFailure("hidden-async");
     counts.assertOnlyTheWaitForAResponseIsSlow(
         () -> application.getBean(Endpoints.class).released.complete("last"));
     return counts;

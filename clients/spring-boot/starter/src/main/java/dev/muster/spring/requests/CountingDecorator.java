@@ -54,6 +54,7 @@ final class CountingDecorator
           return Mono.empty();
         });
     return next.handle(request, response)
+        .contextWrite(context -> context.put(RequestCounter.Request.class, counted))
         .doFinally(
             signal -> {
               if (signal == SignalType.ON_ERROR) {

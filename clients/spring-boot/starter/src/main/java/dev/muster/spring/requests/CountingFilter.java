@@ -1,6 +1,7 @@
 package dev.muster.spring.requests;
 
 import dev.muster.client.RequestCounter;
+import dev.muster.client.internal.framework.GrpcCalls;
 import dev.muster.client.internal.framework.Probes;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
@@ -16,6 +17,7 @@ import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import org.springframework.core.Ordered;
+import org.springframework.web.util.WebUtils;
 
 /**
  * Counts the requests of a servlet application. Spring Boot applies the filter only to the first
@@ -43,7 +45,11 @@ final class CountingFilter implements Filter, Ordered {
       chain.doFilter(request, response);
       return;
     }
-    var counted = new CountedResponse((HttpServletResponse) response, counter.start());
+    var counted =
+        new CountedResponse(
+            (HttpServletResponse) response,
+            counter.start(),
+            GrpcCalls.isGrpc(request.getContentType()));
     try {
       chain.doFilter(request, counted);
     } catch (Throwable e) {
@@ -54,6 +60,14 @@ final class CountingFilter implements Filter, Ordered {
       request.getAsyncContext().addListener(counted);
     } else {
       counted.finish();
+    }
+  }
+
+  /** Marks a response as the answer to an exception, unless it had started before that. */
+  static void exceptionThrown(ServletResponse response) {
+    CountedResponse counted = WebUtils.getNativeResponse(response, CountedResponse.class);
+    if (counted != null && !counted.isCommitted()) {
+      counted.request.exceptionThrown();
     }
   }
 
@@ -71,13 +85,24 @@ final class CountingFilter implements Filter, Ordered {
       implements AsyncListener {
     private final RequestCounter.Request request;
 
-    CountedResponse(HttpServletResponse response, RequestCounter.Request request) {
+    /** {@link CountingInterceptor} counts and times a gRPC call, unless a filter refuses it. */
+    private final boolean isGrpc;
+
+    CountedResponse(HttpServletResponse response, RequestCounter.Request request, boolean isGrpc) {
       super(response);
       this.request = request;
+      this.isGrpc = isGrpc;
+      if (isGrpc) {
+        request.responseStarted();
+      }
     }
 
     void finish() {
-      request.finish(getStatus());
+      if (isGrpc && getStatus() == SC_OK) {
+        request.abandon();
+      } else {
+        request.finish(getStatus());
+      }
     }
 
     /** An exception after the headers usually means that the caller has left. */

@@ -1,16 +1,22 @@
 package dev.muster.spring.requests;
 
 import dev.muster.client.Muster;
+import dev.muster.spring.requests.sources.SourcesConfiguration;
+import io.grpc.ServerInterceptor;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
+import org.springframework.grpc.server.GlobalServerInterceptor;
+import org.springframework.web.servlet.HandlerExceptionResolver;
 
-/** Counts the requests of a servlet or reactive web application. */
+/** Counts the requests that an application serves, and its failures by source. */
 @Configuration(proxyBeanMethods = false)
-@ConditionalOnWebApplication
+@Import(SourcesConfiguration.class)
 @ConditionalOnProperty(name = "muster.count-requests", matchIfMissing = true)
 public final class RequestsConfiguration {
   @Configuration(proxyBeanMethods = false)
@@ -32,6 +38,31 @@ public final class RequestsConfiguration {
     CountingDecorator musterCountingDecorator(
         @Qualifier("muster") Muster client, Environment environment) {
       return new CountingDecorator(client.requestCounter(), ActuatorPaths.probes(environment, ""));
+    }
+
+    @Bean
+    ReactiveExceptions musterReactiveExceptions() {
+      return new ReactiveExceptions();
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(HandlerExceptionResolver.class)
+  @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+  static final class Mvc {
+    @Bean
+    MvcExceptions musterMvcExceptions() {
+      return new MvcExceptions();
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass({GlobalServerInterceptor.class, ServerInterceptor.class})
+  static final class Grpc {
+    @Bean
+    @GlobalServerInterceptor
+    CountingInterceptor musterCountingInterceptor(@Qualifier("muster") Muster client) {
+      return new CountingInterceptor(client.requestCounter());
     }
   }
 }

@@ -1,4 +1,4 @@
-/** Counts the HTTP requests that the application serves, by which Muster judges a change. */
+/** Counts the requests that the application serves, by which Muster judges a change. */
 @NullMarked
 package dev.muster.spring.requests;
 

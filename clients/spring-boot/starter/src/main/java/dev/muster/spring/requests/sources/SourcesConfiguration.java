@@ -1,0 +1,80 @@
+package dev.muster.spring.requests.sources;
+
+import dev.muster.client.Muster;
+import dev.muster.client.SourceCounter;
+import feign.Capability;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.web.client.RestTemplateCustomizer;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.web.client.RestTemplate;
+import org.springframework.web.reactive.function.client.WebClient;
+
+/** Counts logged errors, and the calls of the HTTP clients that are on the class path. */
+@Configuration(proxyBeanMethods = false)
+public final class SourcesConfiguration {
+  @Bean
+  SourcesLifecycle musterSourcesLifecycle(ApplicationContext context) {
+    return new SourcesLifecycle(counter(context), context);
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(RestTemplate.class)
+  static final class Blocking {
+    @Bean
+    static BlockingCalls musterBlockingCalls(BeanFactory beans) {
+      return new BlockingCalls(counter(beans));
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass({RestTemplate.class, RestTemplateCustomizer.class})
+  static final class Boot3Templates {
+    @Bean
+    RestTemplateCustomizer musterRestTemplateCustomizer(BlockingCalls calls) {
+      return calls::observe;
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass({
+    RestTemplate.class,
+    org.springframework.boot.restclient.RestTemplateCustomizer.class
+  })
+  @SuppressWarnings("removal") // Applications use RestTemplate for as long as Spring has it.
+  static final class Boot4Templates {
+    @Bean
+    org.springframework.boot.restclient.RestTemplateCustomizer musterBoot4RestTemplateCustomizer(
+        BlockingCalls calls) {
+      return calls::observe;
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(WebClient.class)
+  static final class Reactive {
+    @Bean
+    static WebClientCalls musterWebClientCalls(BeanFactory beans) {
+      return new WebClientCalls(counter(beans));
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(Capability.class)
+  static final class Feign {
+    @Bean
+    FeignCalls musterFeignCalls(BeanFactory beans) {
+      return new FeignCalls(counter(beans));
+    }
+  }
+
+  /**
+   * Finds the client by name, since a search by type could create beans before their
+   * post-processors.
+   */
+  private static SourceCounter counter(BeanFactory beans) {
+    return beans.getBean("muster", Muster.class).requestCounter().sources();
+  }
+}
