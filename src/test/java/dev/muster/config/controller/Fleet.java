@@ -122,6 +122,7 @@ final class Fleet implements AutoCloseable {
   boolean dropsCounts;
 
   private final ManualProcesses processes = new ManualProcesses(store);
+  private final StartupValues startupValues = new StartupValues();
   private final CanarySeats seats = new CanarySeats(store);
   private final DeliveryRecorder deliveries =
       new DeliveryRecorder(
@@ -233,6 +234,13 @@ final class Fleet implements AutoCloseable {
     return assertInstanceOf(WriteResult.Written.class, result).revision();
   }
 
+  void rollBack(String item) {
+    long previous = Releases.latest(store.local(), NS, item).number() - 1;
+    assertInstanceOf(
+        WriteResult.Written.class,
+        new ItemWriter(store).rollback(NS, item, previous, Publication.ANONYMOUS, NONE).join());
+  }
+
   /**
    * Starts the rollout of a change request that gives items an effect, or deletes them for null.
    */
@@ -319,6 +327,7 @@ final class Fleet implements AutoCloseable {
     pod.startup = null;
     pod.readyMillis = now + pod.startupMillis;
     pod.revisions = new TreeMap<>();
+    pod.startupValues.clear();
     pods.add(pod);
     load(pod);
     return pod;
@@ -359,14 +368,8 @@ final class Fleet implements AutoCloseable {
   /** Starts a process that reports that its start has failed, as the Spring Boot starter does. */
   void failToStart(Pod pod) {
     pod.isBadBuild = true;
-    start(pod)
-        .revisions
-        .forEach(
-            (item, revision) ->
-                deliveries
-                    .recordReport(
-                        NS, item, pod.client(), revision, "The application failed to start")
-                    .join());
+    pod.reportsFailedStart = true;
+    start(pod);
   }
 
   /** Starts or ends a failure that no configuration causes or cures. */
@@ -496,6 +499,7 @@ final class Fleet implements AutoCloseable {
     Set<Effect> effects = EnumSet.noneOf(Effect.class);
     boolean hasCanary = false;
     List<Bytes> contents = new ArrayList<>();
+    Set<String> putOff = new HashSet<>();
     for (String item : pod.items()) {
       Node published = Configs.find(state, NS, item);
       Node served = Rollouts.select(state, NS, item, published, recipient);
@@ -503,18 +507,16 @@ final class Fleet implements AutoCloseable {
       if (served != null) {
         contents.add(served.data());
         revisions.put(item, served.stat().modifiedRevision());
-        Effect effect =
-            Effect.valueOf(
-                served
-                    .data()
-                    .utf8()
-                    .lines()
-                    .findFirst()
-                    .orElseThrow()
-                    .substring("effect: ".length()));
+        Effect effect = Effect.of(served.data());
+        Bytes value = startupValues.of(item, served.data(), served == published);
+        if (!pod.isUp) {
+          pod.startupValues.put(item, value);
+        } else if (!value.equals(pod.startupValues.getOrDefault(item, Bytes.EMPTY))
+            && (served == published || effect.actsAtStart())) {
+          putOff.add(item); // A report on a canary covers only the keys that it changes.
+        }
         boolean isNew = !revisions.get(item).equals(pod.revisions.get(item));
-        if (!pod.overrides
-            && (isNew || (effect != Effect.RESTART && effect != Effect.CRASH_AT_START))) {
+        if (!pod.overrides && (isNew || !effect.actsAtStart())) {
           effects.add(effect);
         }
       }
@@ -532,18 +534,16 @@ final class Fleet implements AutoCloseable {
     processes.record(NS, pod.identity, Reading.ofEffective(pod.spec(), revisions));
     news.forEach((item, revision) -> deliveries.recordSent(NS, item, pod.client(), 0, revision));
     if (now < pod.readyMillis) {
-      pod.startup = () -> react(pod, news, contents);
+      pod.startup = () -> react(pod, news, putOff);
     } else {
-      react(pod, news, contents);
+      react(pod, news, putOff);
     }
   }
 
-  private void react(Pod pod, Map<String, Long> news, List<Bytes> contents) {
+  private void react(Pod pod, Map<String, Long> news, Set<String> putOff) {
     boolean reports = pod.style.kind == Kind.OWN;
     boolean isPutOff =
-        pod.isUp
-            && (pod.effects.contains(Effect.RESTART)
-                || pod.effects.contains(Effect.CRASH_AT_START));
+        !putOff.isEmpty() && pod.isUp && pod.effects.stream().anyMatch(Effect::actsAtStart);
     if (pod.hasCanary && !isPutOff) {
       exposed.add(pod);
     }
@@ -551,7 +551,15 @@ final class Fleet implements AutoCloseable {
         && (pod.isBadBuild
             || pod.effects.contains(Effect.CRASH_AT_START)
             || (!reports && pod.effects.contains(Effect.WRONG_TYPE)))) {
-      pods.remove(pod); // It leaves no report, like a Quarkus or Spring Cloud Config application.
+      pods.remove(pod);
+      if (pod.reportsFailedStart) {
+        news.forEach(
+            (item, revision) ->
+                deliveries
+                    .recordReport(
+                        NS, item, pod.client(), revision, "The application failed to start")
+                    .join());
+      }
       return;
     }
     if (pod.isUp) {
@@ -562,7 +570,7 @@ final class Fleet implements AutoCloseable {
     pod.isUp = true;
     // A client that cannot report counts as using what it has received.
     if (pod.hasCanary && !(isPutOff && reports)) {
-      tried.add(contents);
+      tried.add(pod.contents);
     }
     if (reports) {
       String failure = pod.effects.contains(Effect.WRONG_TYPE) ? "not a number" : null;
@@ -574,7 +582,7 @@ final class Fleet implements AutoCloseable {
                           item,
                           pod.client(),
                           revision,
-                          isPutOff,
+                          putOff.contains(item),
                           UnusedKeys.of(null, null, pod.overrides))
                       : deliveries.recordReport(NS, item, pod.client(), revision, failure))
                   .join());

@@ -35,12 +35,15 @@ final class Harm {
 
   final Deployment victim;
   final Effect effect;
-  private final Bytes content;
+  final Bytes content;
   private final Shape shape;
   private final long delayMillis;
 
   /** The share of requests that {@link Effect#ERRORS} fails. */
   final double errorShare;
+
+  /** Whether it is due to the live part of a change whose other part acts only at a start. */
+  boolean isInLivePart;
 
   private final Map<Pod, Long> usedMillis = new HashMap<>();
   private final Set<Pod> ended = new HashSet<>();
@@ -91,7 +94,7 @@ final class Harm {
   }
 
   boolean isHeldBy(Pod pod) {
-    return pod.contents.contains(content);
+    return isInLivePart ? pod.contents.contains(content) : pod.uses(content);
   }
 
   boolean causes(Effect other, Pod pod) {
@@ -161,6 +164,8 @@ final class Harm {
 
   @Override
   public String toString() {
-    return "%s %s after %d s in %s".formatted(shape, effect, delayMillis / SECOND, victim);
+    return "%s %s%s after %d s in %s"
+        .formatted(
+            shape, effect, isInLivePart ? " of the live part" : "", delayMillis / SECOND, victim);
   }
 }

@@ -33,6 +33,10 @@ final class HostileWorld {
       List.of(Style.OWN, Style.READS_ONCE, Style.WATCHER, Style.JOB, Style.OWN);
 
   final List<Deployment> deployments = new ArrayList<>();
+
+  /** Without them, only a plan with {@code untried=publish} can pass. */
+  boolean workersHaveMetrics;
+
   private final Fleet fleet;
   private final Random random;
   private final NavigableMap<Long, List<Runnable>> agenda = new TreeMap<>();
@@ -113,7 +117,7 @@ final class HostileWorld {
   private OptionalDouble errorRate(String query) {
     String[] fields = query.replace("\\", "").split("\"", -1);
     Deployment deployment = deployments.get(Integer.parseInt(fields[1].substring("app".length())));
-    if (deployment.style == Style.JOB) {
+    if (deployment.style == Style.JOB && !workersHaveMetrics) {
       return OptionalDouble.empty(); // A worker serves no requests.
     }
     long window = RolloutSteps.parseDuration(fields[2]);
@@ -300,17 +304,26 @@ final class HostileWorld {
   private void supervise(Deployment deployment, Set<Pod> running) {
     for (Pod pod : deployment.pods) {
       if (!running.contains(pod) && restarting.add(pod)) {
+        long backoffMillis = backoffMillis(pod);
         after(
-            between(10 * SECOND, MINUTE),
+            backoffMillis,
             () -> {
               restarting.remove(pod);
-              replace(deployment, pod, successor(pod));
+              Pod next = successor(pod);
+              next.backoffMillis = backoffMillis;
+              replace(deployment, pod, next);
             });
       } else if (pod.effects.contains(Effect.EXITS)
           && fleet.now() - pod.affectedMillis >= 65 * SECOND) {
         fleet.stop(pod);
       }
     }
+  }
+
+  /** As in Kubernetes, it doubles from 10 s to five minutes, until a process runs for ten. */
+  private long backoffMillis(Pod pod) {
+    long doubled = fleet.now() - pod.readyMillis < 10 * MINUTE ? 2 * pod.backoffMillis : 0;
+    return Math.min(5 * MINUTE, Math.max(10 * SECOND, doubled));
   }
 
   /** Muster's own clients get a new name with each start. The others are named after their host. */
@@ -332,7 +345,8 @@ final class HostileWorld {
   }
 
   private void start(Deployment deployment, Pod pod) {
-    pod.startupMillis = between(5 * SECOND, 45 * SECOND);
+    pod.startupMillis = between(10 * SECOND, 90 * SECOND);
+    pod.reportsFailedStart = pod.style.kind == Kind.OWN && random.nextBoolean();
     after(pod.startupMillis, () -> {});
     deployment.pods.add(fleet.start(pod));
   }

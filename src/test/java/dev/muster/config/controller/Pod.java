@@ -5,6 +5,7 @@ import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.Bytes;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,7 +44,16 @@ final class Pod {
     KILLS,
     /** The process exits in an orderly way. */
     EXITS,
-    ERRORS
+    ERRORS;
+
+    boolean actsAtStart() {
+      return this == RESTART || this == CRASH_AT_START;
+    }
+
+    static Effect of(Bytes content) {
+      return valueOf(
+          content.utf8().lines().findFirst().orElseThrow().substring("effect: ".length()));
+    }
   }
 
   final String application;
@@ -73,6 +83,15 @@ final class Pod {
 
   /** The files that it last received. */
   List<Bytes> contents = List.of();
+
+  /** The values that it took at its start, by item; see {@link StartupValues}. */
+  final Map<String, Bytes> startupValues = new HashMap<>();
+
+  /** How long its supervisor has waited before this start. */
+  long backoffMillis;
+
+  /** Whether it tells Muster if it cannot start. */
+  boolean reportsFailedStart;
 
   /** How long its start takes. */
   long startupMillis;
@@ -122,6 +141,13 @@ final class Pod {
 
   String client() {
     return identity.client();
+  }
+
+  /** Returns whether it uses all of a file. Only Muster's own clients have startup values. */
+  boolean uses(Bytes content) {
+    return style.kind == Kind.OWN && Effect.of(content).actsAtStart()
+        ? startupValues.containsValue(content)
+        : contents.contains(content);
   }
 
   ClientSpec spec() {

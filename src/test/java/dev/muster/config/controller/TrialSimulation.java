@@ -18,12 +18,15 @@ import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.rollout.Roster;
+import dev.muster.store.core.Bytes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -38,7 +41,11 @@ final class TrialSimulation implements AutoCloseable {
       Fleet.plan("10:2m,50:3m,100")
           .withChecks(new RolloutChecks(true, HostileWorld.metric(), 5 * MINUTE));
 
-  /** A rollout that has not ended after this time needs a person. */
+  /** The same with the default, by which a rollout waits for a restart. */
+  static final RolloutPlan WAITING_PLAN =
+      PLAN.withChecks(new RolloutChecks(false, HostileWorld.metric(), 5 * MINUTE));
+
+  /** A rollout that has not ended after this time, or twice that with restarts, is stuck. */
   private static final long PATIENCE_MILLIS = 30 * MINUTE;
 
   static final List<Effect> HARMS =
@@ -57,6 +64,20 @@ final class TrialSimulation implements AutoCloseable {
     /** It stayed published, but its bake time called a person. */
     GOOD_ALERTED,
     GOOD_ROLLED_BACK,
+    /** A good change that some processes use only after a restart. */
+    STARTUP_PUBLISHED,
+    STARTUP_STOPPED,
+    STARTUP_ALERTED,
+    /**
+     * It is published, but a process lacks it although the operator has done all that was asked.
+     */
+    GOOD_NOT_EVERYWHERE,
+    /** Its bake time passed, although one of its applications had never used it. */
+    PASSED_UNUSED,
+    /**
+     * It was taken back, but a process has it although the operator has done all that was asked.
+     */
+    BAD_LEFT_RUNNING,
     FIX_KEPT,
     /** It was taken from a process although only its incident made the application fail. */
     FIX_WITHDRAWN,
@@ -79,12 +100,16 @@ final class TrialSimulation implements AutoCloseable {
   private final Fleet fleet = new Fleet(5 * SECOND);
   private final HostileWorld world;
   private final SimulatedSource source;
+  private final Operator operator;
+  private final boolean hasStartupValues;
   private final BiConsumer<Fate, String> score;
   private final List<Attempt> attempts = new ArrayList<>();
 
   /**
    * Starts the fleet.
    *
+   * @param plan with {@link #WAITING_PLAN}, four of five changes act only at a start, and an {@link
+   *     Operator} restarts processes for them. Otherwise all changes are live
    * @param score receives each change's fate, and a description with which to reproduce it
    */
   TrialSimulation(long seed, RolloutPlan plan, BiConsumer<Fate, String> score) {
@@ -93,6 +118,9 @@ final class TrialSimulation implements AutoCloseable {
     this.score = score;
     this.world = new HostileWorld(fleet, random);
     this.source = new SimulatedSource(fleet, true);
+    this.operator = new Operator(fleet, world);
+    this.hasStartupValues = plan.equals(WAITING_PLAN);
+    world.workersHaveMetrics = hasStartupValues;
     pause(5 * MINUTE);
     fleet.configure(ChangeRule.Update.NONE, plan);
   }
@@ -133,6 +161,15 @@ final class TrialSimulation implements AutoCloseable {
     settle();
   }
 
+  /** Makes a good change to the shared file and to each application, and then the bad changes. */
+  void runOneOfEach() {
+    startGood(null);
+    settle();
+    world.deployments.forEach(this::startGood);
+    settle();
+    runBadChanges();
+  }
+
   /** Commits a change that fails a fifth of the requests to each application that counts them. */
   void runFailingRequests() {
     List<Deployment> victims =
@@ -148,14 +185,19 @@ final class TrialSimulation implements AutoCloseable {
     settle();
   }
 
+  private Effect nextEffect() {
+    return hasStartupValues && random.nextInt(5) > 0 ? Effect.RESTART : Effect.GOOD;
+  }
+
   private void startGood(@Nullable Deployment owner) {
-    attempts.add(
-        new Attempt(owner, fleet.content(goodEffect(random)), null, random.nextInt(4) == 0));
+    attempts.add(new Attempt(owner, fleet.content(nextEffect()), null, random.nextInt(4) == 0));
   }
 
   private void startBad(@Nullable Deployment owner, Deployment victim, Effect effect) {
-    Content content = fleet.content(Harm.actsOnLoad(effect) ? effect : Effect.GOOD);
+    Content content = fleet.content(Harm.actsOnLoad(effect) ? effect : nextEffect());
     victim.harm = Harm.random(random, victim, content.data(), effect);
+    victim.harm.isInLivePart =
+        Effect.of(content.data()) == Effect.RESTART && random.nextInt(4) == 0;
     attempts.add(new Attempt(owner, content, victim.harm, random.nextBoolean()));
   }
 
@@ -203,6 +245,9 @@ final class TrialSimulation implements AutoCloseable {
 
   private void tick() {
     world.tick(attempts.stream().anyMatch(each -> each.harm != null || each.isFix));
+    if (hasStartupValues) {
+      operator.work();
+    }
     List<String> events = fleet.takeEvents();
     attempts.removeIf(attempt -> attempt.hasEnded(events));
   }
@@ -218,6 +263,12 @@ final class TrialSimulation implements AutoCloseable {
     private long restartedMillis = fleet.now() - 80 * SECOND;
     private long keptMillis = fleet.now();
     private String account = "";
+    private final Bytes content;
+    private final List<Deployment> readers;
+    private final boolean needsRestarts;
+    private final Set<Deployment> users = new HashSet<>();
+    private @Nullable Fate fate;
+    private long decidedMillis;
 
     /** Changes an application's file or, without an owner, the shared one. */
     Attempt(@Nullable Deployment owner, Content content, @Nullable Harm harm, boolean isDirect) {
@@ -225,6 +276,16 @@ final class TrialSimulation implements AutoCloseable {
       this.harm = harm;
       this.item = (owner == null ? "application" : owner.name) + ".yml";
       this.isFix = owner != null && owner.incident != null;
+      this.content = content.data();
+      this.readers = owner == null ? world.deployments : List.of(owner);
+      this.needsRestarts =
+          hasStartupValues
+              && readers.stream()
+                  .anyMatch(
+                      each ->
+                          each.style == Style.READS_ONCE
+                              || (each.style != Style.WATCHER
+                                  && Effect.of(this.content).actsAtStart()));
       if (isDirect) {
         fleet.publish(item, content);
       } else {
@@ -235,23 +296,69 @@ final class TrialSimulation implements AutoCloseable {
 
     boolean hasEnded(List<String> newEvents) {
       newEvents.stream().filter(event -> event.contains(" " + item)).forEach(events::add);
-      if (harm != null) {
-        redeploySlowly();
-      }
-      Rollout rollout = Rollouts.find(fleet.store.local(), Fleet.NS, item);
-      Fate fate = rollout == null ? fate(fleet.bake(item)) : fate(rollout);
+      readers.stream()
+          .filter(each -> processes(each).anyMatch(pod -> pod.uses(content)))
+          .forEach(users::add);
       if (fate == null) {
+        decide();
+      }
+      if (fate == null || (needsRestarts && !isOperatorDone())) {
         return false;
       }
-      score.accept(isFix && fate != Fate.FIX_WITHDRAWN ? Fate.FIX_KEPT : fate, toString());
+      score.accept(outcome(), toString());
       if (harm != null) {
         harm.victim.harm = null;
       }
-      if (rollout != null || Releases.latest(fleet.store.local(), Fleet.NS, item).isRollback()) {
+      return true;
+    }
+
+    private Stream<Pod> processes(Deployment deployment) {
+      return deployment.pods.stream().filter(pod -> pod.isUp);
+    }
+
+    private boolean isOperatorDone() {
+      return fleet.now() - decidedMillis > 2 * PATIENCE_MILLIS
+          || readers.stream().allMatch(each -> operator.isDone(each, decidedMillis));
+    }
+
+    /** Looks for Muster's verdict, and does what the team would do about it. */
+    private void decide() {
+      if (harm != null && !hasStartupValues) {
+        redeploySlowly();
+      }
+      Rollout rollout = Rollouts.find(fleet.store.local(), Fleet.NS, item);
+      fate = rollout == null ? fate(fleet.bake(item)) : fate(rollout);
+      decidedMillis = fleet.now();
+      if (fate == Fate.BAD_ALERTED) {
+        fleet.rollBack(item);
+      }
+      if (fate != null
+          && (rollout != null
+              || Releases.latest(fleet.store.local(), Fleet.NS, item).isRollback())) {
         // The team reverts its commit, so that later ones do not wait for it.
         source.commit(item, Content.of(Configs.find(fleet.store.local(), Fleet.NS, item)));
       }
-      return true;
+    }
+
+    /** Returns the fate after a look at what the processes really use. */
+    private Fate outcome() {
+      if (isFix) {
+        return fate == Fate.FIX_WITHDRAWN ? fate : Fate.FIX_KEPT;
+      } else if (!needsRestarts) {
+        return fate;
+      }
+      Stream<Pod> running = readers.stream().flatMap(this::processes).filter(fleet.pods::contains);
+      return switch (fate) {
+        case GOOD_PUBLISHED ->
+            running.allMatch(pod -> pod.uses(content))
+                ? Fate.STARTUP_PUBLISHED
+                : Fate.GOOD_NOT_EVERYWHERE;
+        case GOOD_STOPPED -> Fate.STARTUP_STOPPED;
+        case GOOD_ALERTED -> Fate.STARTUP_ALERTED;
+        case BAD_HALTED, BAD_WAITING, BAD_ROLLED_BACK, BAD_ALERTED ->
+            running.anyMatch(pod -> pod.uses(content)) ? Fate.BAD_LEFT_RUNNING : fate;
+        default -> fate;
+      };
     }
 
     /**
@@ -286,7 +393,8 @@ final class TrialSimulation implements AutoCloseable {
       if (isFixWithdrawn(rollout.roster())) {
         return Fate.FIX_WITHDRAWN;
       }
-      boolean isOverdue = fleet.now() - startMillis > PATIENCE_MILLIS;
+      boolean isOverdue = fleet.now() - startMillis > (needsRestarts ? 2 : 1) * PATIENCE_MILLIS;
+      account = rollout.plan().reason();
       if (harm == null) {
         return rollout.isHalted() || isOverdue ? Fate.GOOD_STOPPED : null;
       } else if (rollout.isHalted()) {
@@ -311,8 +419,11 @@ final class TrialSimulation implements AutoCloseable {
         return isFixWithdrawn(bake.roster()) ? Fate.FIX_WITHDRAWN : null;
       }
       account = bake.verdict();
-      boolean hasPassed = bake.outcome() == Bake.Outcome.PASSED;
-      if (bake.outcome() == Bake.Outcome.ROLLED_BACK) {
+      boolean hasPassed =
+          bake.outcome() == Bake.Outcome.PASSED || bake.outcome() == Bake.Outcome.ENDED;
+      if (bake.outcome() == Bake.Outcome.PASSED && !users.containsAll(readers)) {
+        return Fate.PASSED_UNUSED;
+      } else if (bake.outcome() == Bake.Outcome.ROLLED_BACK) {
         return harm == null ? Fate.GOOD_ROLLED_BACK : Fate.BAD_ROLLED_BACK;
       } else if (harm == null) {
         boolean hasAlerted =
@@ -326,12 +437,13 @@ final class TrialSimulation implements AutoCloseable {
 
     @Override
     public String toString() {
-      return "seed %d, %s, %s, %d s: %s %s"
+      return "seed %d, %s %s, %s, %d s: %s %s"
           .formatted(
               seed,
+              Effect.of(content),
               item,
               harm == null ? owner : harm,
-              (fleet.now() - startMillis) / SECOND,
+              (decidedMillis - startMillis) / SECOND,
               events.subList(Math.max(0, events.size() - 1), events.size()),
               account);
     }

@@ -24,7 +24,12 @@ class TrialSimulationTest {
   private static final long FIRST_SEED = Long.getLong("muster.seed", 1);
   private static final int SEEDS = Integer.getInteger("muster.trial.seeds", 3);
   private static final Set<Fate> RIGHT =
-      Set.of(Fate.GOOD_PUBLISHED, Fate.FIX_KEPT, Fate.BAD_HALTED, Fate.BAD_ROLLED_BACK);
+      Set.of(
+          Fate.GOOD_PUBLISHED,
+          Fate.STARTUP_PUBLISHED,
+          Fate.FIX_KEPT,
+          Fate.BAD_HALTED,
+          Fate.BAD_ROLLED_BACK);
 
   private final Map<Fate, Integer> score = new EnumMap<>(Fate.class);
 
@@ -59,9 +64,23 @@ class TrialSimulationTest {
     assertNoWrongVerdict();
   }
 
+  @Test
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void startupValuesEndOnAllProcessesOrOnNone() {
+    simulate(SEEDS, TrialSimulation.WAITING_PLAN, TrialSimulation::runOneOfEach);
+    assertEquals(0, count(Fate.GOOD_NOT_EVERYWHERE, Fate.BAD_LEFT_RUNNING), score::toString);
+    assertTrue(
+        count(Fate.STARTUP_STOPPED, Fate.STARTUP_ALERTED) <= count(Fate.STARTUP_PUBLISHED) / 20,
+        score::toString);
+    assertTrue(count(Fate.GOOD_ROLLED_BACK) <= count(Fate.values()) / 2_000, score::toString);
+    assertNoWrongVerdict();
+  }
+
   private void assertNoWrongVerdict() {
     assertEquals(
-        0, count(Fate.BAD_PASSED, Fate.BAD_KEPT_BY_CANARY, Fate.FIX_WITHDRAWN), score::toString);
+        0,
+        count(Fate.BAD_PASSED, Fate.PASSED_UNUSED, Fate.BAD_KEPT_BY_CANARY, Fate.FIX_WITHDRAWN),
+        score::toString);
   }
 
   /** Without the good changes, a seed takes a fraction of the time. */

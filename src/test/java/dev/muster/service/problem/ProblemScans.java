@@ -14,10 +14,19 @@ public final class ProblemScans {
   }
 
   public List<String> next() {
+    return alerting(scan());
+  }
+
+  /** Returns the details of all problems, including notices. */
+  public List<String> details() {
+    return scan().stream().map(Finding::detail).toList();
+  }
+
+  private List<Finding> scan() {
     var scan = new DataProblems(store, store.local());
     List<Finding> found = scan.find(waits);
     waits = scan.waitingSinceMillis;
-    return alerting(found);
+    return found;
   }
 
   /** Returns the kind and the subject of each critical problem and warning. */
