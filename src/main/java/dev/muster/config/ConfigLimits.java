@@ -57,7 +57,7 @@ public final class ConfigLimits {
   public static final int ROLLOUT_STEPS_MAX = 16;
   public static final long ROLLOUT_WAIT_MILLIS_MIN = 1_000;
   public static final long ROLLOUT_WAIT_MILLIS_MAX = 30L * 86_400_000;
-  public static final int ROLLOUT_REASON_CHARS_MAX = 512;
+  public static final int ROLLOUT_REASON_CHARS_MAX = 1_000;
   public static final long ROLLOUT_BAKE_MILLIS_MAX = 86_400_000;
   public static final int ROLLOUT_METRIC_URL_CHARS_MAX = 256;
   public static final int ROLLOUT_METRIC_QUERY_BYTES_MAX = 1 << 10;

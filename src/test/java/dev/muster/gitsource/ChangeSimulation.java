@@ -27,6 +27,7 @@ import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.reason.Reason;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
@@ -378,7 +379,7 @@ final class ChangeSimulation implements AutoCloseable {
       Set<String> tried = overtaking.overtaken(store.local()).keySet();
       checker.tried(tried, withCanary(rollout));
       log.add("promote " + rollout.itemNames() + ", tried by " + tried);
-      rollouts.promote(rollout, true, "", new Guard.Exists(Path.ROOT), List.of()).join();
+      rollouts.promote(rollout, true, Reason.NONE, new Guard.Exists(Path.ROOT), List.of()).join();
       observeSource(false);
     }
   }

@@ -8,6 +8,7 @@ import dev.muster.config.history.Origin;
 import dev.muster.config.history.Point;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
+import dev.muster.config.reason.Reason;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Stat;
@@ -167,7 +168,7 @@ public record ChangeTimeline(
         canary.modifiedRevision(),
         canary.modifiedMillis(),
         outcome,
-        RolloutEnd.describe(state, rollout, End.ABORTED, ""));
+        RolloutEnd.describe(state, rollout, End.ABORTED, Reason.NONE));
   }
 
   private Entry aborted(Node node) {

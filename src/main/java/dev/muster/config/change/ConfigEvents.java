@@ -2,7 +2,7 @@ package dev.muster.config.change;
 
 import dev.muster.config.history.Releases.Action;
 import dev.muster.config.item.Publication;
-import dev.muster.config.rollout.Retest;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.outbox.EventType;
 import dev.muster.outbox.ItemNames;
@@ -55,13 +55,7 @@ public final class ConfigEvents {
 
   /** Returns the event for a rollout that is halted with this plan, because of one of its items. */
   public static Notification halted(String namespace, String item, RolloutPlan plan) {
-    // Except in a retest's account, a client's error message may follow, and may quote a secret.
-    boolean isAccount = plan.reason().matches("(an unnamed application|\\S+( \\(.*?\\))?): .*");
-    String reason =
-        Outbox.truncate(
-            isAccount
-                ? Retest.withoutQuote(plan.reason())
-                : plan.reason().split("(?<=\\.) ", 2)[0]);
+    String reason = Outbox.truncate(plan.why().without(ReasonKind.CLIENT_MESSAGE).text());
     int percent = plan.audience().percent();
     return new Notification(
         EventType.ROLLOUT_HALTED,

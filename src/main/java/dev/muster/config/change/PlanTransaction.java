@@ -10,6 +10,7 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.label.SharedLabel;
+import dev.muster.config.reason.Reason;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
@@ -235,7 +236,7 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
           Objects.requireNonNull(ChangeRollout.find(state, namespace, part.item()));
       if (!part.isWholeChange() && change.replacesRollout() && change.canary() != null) {
         // A replaced canary keeps its node, whose creation decides which clients are targeted.
-        changes.addAll(RolloutEnd.record(state, rollout, ChangeRecord.End.REPLACED, ""));
+        changes.addAll(RolloutEnd.record(state, rollout, ChangeRecord.End.REPLACED, Reason.NONE));
       } else if (!change.promotesRollout()) {
         abort(rollout);
       } else if (endedRollouts.add(rollout.path())) {
@@ -247,7 +248,8 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
       if (endedRollouts.add(rollout.path())) {
         guards.add(rollout.unchanged());
         String cause = plan.isRollback() ? "A rollback of the same applications has ended it." : "";
-        changes.addAll(RolloutEnd.discard(state, rollout, ChangeRecord.End.ABORTED, cause));
+        changes.addAll(
+            RolloutEnd.discard(state, rollout, ChangeRecord.End.ABORTED, Reason.of(cause)));
         events.add(ConfigEvents.aborted(namespace, rollout.itemNames(), changeSet.publication()));
       }
     }

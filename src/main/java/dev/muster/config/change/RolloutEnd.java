@@ -8,6 +8,8 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.Publication;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequest.Outcome;
 import dev.muster.config.rollout.ChangeRollout;
@@ -37,7 +39,8 @@ public final class RolloutEnd {
   /** Plans the abort of a rollout, after which all clients receive the published items. */
   public static PlannedWrite abort(
       State state, ChangeRollout rollout, End end, Publication publication) {
-    return PlannedWrite.deletion(List.of(rollout.unchanged()), discard(state, rollout, end, ""))
+    return PlannedWrite.deletion(
+            List.of(rollout.unchanged()), discard(state, rollout, end, Reason.NONE))
         .withEvent(ConfigEvents.aborted(rollout.namespace(), rollout.itemNames(), publication));
   }
 
@@ -46,7 +49,7 @@ public final class RolloutEnd {
    *
    * @param cause the reason to record if the rollout has none of its own
    */
-  static List<Change> discard(State state, ChangeRollout rollout, End end, String cause) {
+  static List<Change> discard(State state, ChangeRollout rollout, End end, Reason cause) {
     List<Change> changes = new ArrayList<>(rollout.delete());
     for (String item : rollout.itemNames()) {
       Path history = Releases.path(rollout.namespace(), item);
@@ -74,7 +77,7 @@ public final class RolloutEnd {
   }
 
   /** Returns the changes that store the record, and the outcome of the request if there is one. */
-  static List<Change> record(State state, ChangeRollout rollout, End end, String cause) {
+  static List<Change> record(State state, ChangeRollout rollout, End end, Reason cause) {
     String namespace = rollout.namespace();
     ChangeRequest request = request(state, rollout);
     ChangeRecord record = describe(state, rollout, end, cause);
@@ -97,17 +100,23 @@ public final class RolloutEnd {
   }
 
   /** Returns the record that a rollout leaves if it ends now. */
-  static ChangeRecord describe(State state, ChangeRollout rollout, End end, String cause) {
+  static ChangeRecord describe(State state, ChangeRollout rollout, End end, Reason cause) {
     Rollout first = rollout.first();
     boolean isPromoted = end == End.PROMOTED || end == End.UNTRIED;
-    String account = (cause + " " + first.roster().account()).strip();
-    String reason =
-        isPromoted && !first.isHalted() && !account.isEmpty() ? account : rollout.plan().reason();
+    Reason account = cause.and(first.roster().account());
+    Reason reason =
+        isPromoted && !first.isHalted() && !account.isEmpty() ? account : rollout.plan().why();
+    // A command for this rollout could affect a later one of the same item.
+    Reason why =
+        reason.isEmpty()
+            ? cause
+            : reason.without(ReasonKind.IGNORE_REQUESTS).without(ReasonKind.PROMOTE_UNTRIED);
     var canary =
         new ChangeRecord.Canary(
             end,
             first.revision(),
-            reason.isEmpty() ? cause : Retest.withoutOverride(reason),
+            why.text(),
+            why.evidence(),
             List.copyOf(rollout.suspects()),
             failed(rollout));
     return new ChangeRecord(
@@ -132,7 +141,9 @@ public final class RolloutEnd {
     // A halt at the first failure leaves no retest, so look at the canaries that had to start.
     // The reason names a client that has rejected the change.
     Predicate<String> isSuspect =
-        client -> rollout.plan().checks().skipsRetest() || rollout.plan().reason().contains(client);
+        client ->
+            rollout.plan().checks().skipsRetest()
+                || rollout.plan().why().has(ReasonKind.CLIENT_MESSAGE, client);
     roster
         .canaries()
         .forEach(

@@ -10,6 +10,8 @@ import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.Bake;
@@ -201,7 +203,7 @@ public class RolloutWriter {
 
   private PlannedWrite planManualPromotion(
       State state, ChangeRollout rollout, String item, Publication publication, boolean wasTried) {
-    PlannedWrite write = planPromotion(state, rollout, item, publication, wasTried, "");
+    PlannedWrite write = planPromotion(state, rollout, item, publication, wasTried, Reason.NONE);
     // The approved steps of such a rollout are over, and only an operator can end it.
     if (!wasTried && rollout.plan().isPausedForLackOfClients()) {
       return write.withReviewStatus(
@@ -240,7 +242,7 @@ public class RolloutWriter {
    * @param basis says what the promotion rests on
    */
   public CompletableFuture<WriteResult> promote(
-      ChangeRollout rollout, boolean wasTried, String basis, Guard fence, List<Change> changes) {
+      ChangeRollout rollout, boolean wasTried, Reason basis, Guard fence, List<Change> changes) {
     String namespace = rollout.namespace();
     String item = rollout.first().item();
     return ConfigWrites.runAsync(
@@ -263,7 +265,7 @@ public class RolloutWriter {
       String item,
       Publication publication,
       boolean wasTried,
-      String basis) {
+      Reason basis) {
     List<ItemChange> changes =
         rollout.items().stream()
             .map(each -> new ItemChange(each.item(), ItemEdits.promote(each)).replacingRollout())
@@ -333,11 +335,12 @@ public class RolloutWriter {
               "Revision %d of namespace '%s' is not in a bake time.".formatted(revision, namespace))
           .toException();
     }
-    String why =
-        "Ended by %s. %s"
-            .formatted(author.isEmpty() ? "an operator" : author, bake.roster().account());
+    Reason why =
+        ReasonKind.ENDED_BY
+            .of(author.isEmpty() ? "an operator" : author)
+            .and(bake.roster().account());
     return PlannedWrite.deletion(
-            List.of(bake.unchanged()), bake.end(state, Bake.Outcome.ENDED, why.strip()))
+            List.of(bake.unchanged()), bake.end(state, Bake.Outcome.ENDED, why))
         .withReviewStatus(ReviewStatus.FORCED);
   }
 

@@ -11,9 +11,9 @@ import dev.muster.config.change.Planner;
 import dev.muster.config.change.Rollback;
 import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.item.Publication;
+import dev.muster.config.reason.Reason;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.Bake;
-import dev.muster.config.rollout.Retest;
 import dev.muster.config.secret.Secrets;
 import dev.muster.outbox.Outbox;
 import dev.muster.store.core.Change;
@@ -68,8 +68,8 @@ public final class AutomaticRollback {
   /**
    * Completes with whether the outcome is stored and reported. Fails if the store is unavailable.
    */
-  CompletableFuture<Boolean> run(Guard fence, Trial trial, Bake bake, String proof) {
-    String reason = Outbox.truncate(Retest.withoutQuote(proof));
+  CompletableFuture<Boolean> run(Guard fence, Trial trial, Bake bake, Reason proof) {
+    String reason = Outbox.truncate(proof.text());
     List<Change> audit = AuditOutbox.recordSuccess(auditEvent(trial, reason));
     return ConfigWrites.runOnWorker(
             new GuardedStore(store, fence, bake.unchanged()),
@@ -83,7 +83,7 @@ public final class AutomaticRollback {
         .thenCompose(
             problem -> {
               if (problem.isPresent()) {
-                String why = reason + " " + problem.get();
+                Reason why = proof.and(Reason.of(problem.get()));
                 return report(
                     fence, trial, bake, why, bake.end(store.local(), Bake.Outcome.FAILED, why));
               }
@@ -122,7 +122,8 @@ public final class AutomaticRollback {
 
   /** Tells people that a change stays although processes have failed, and updates its record. */
   CompletableFuture<Boolean> report(
-      Guard fence, Trial trial, Bake bake, String reason, List<Change> update) {
+      Guard fence, Trial trial, Bake bake, Reason why, List<Change> update) {
+    String reason = why.text();
     List<Change> changes =
         new ArrayList<>(AuditOutbox.recordFailure(auditEvent(trial, Outbox.truncate(reason))));
     changes.addAll(Outbox.emit(store.local(), RolloutEvents.rollbackFailed(trial, reason)));

@@ -3,11 +3,15 @@ package dev.muster.config.controller;
 import dev.muster.config.controller.evidence.CohortFindings;
 import dev.muster.config.controller.evidence.Evidence;
 import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.Rejection;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.controller.evidence.Turnover;
 import dev.muster.config.controller.signal.Measurement;
 import dev.muster.config.controller.signal.Objection;
+import dev.muster.config.controller.signal.Wording;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
@@ -40,12 +44,15 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
   /** How long the end waits for missing evidence or a recovery, at most. */
   private static final long GRACE_MILLIS = 120_000;
 
+  /** A process must use a startup value for half the bake time, but no longer than this. */
+  private static final long STARTED_MILLIS_MAX = 300_000;
+
   /**
    * The end of a bake time that leaves the change published.
    *
-   * @param isComplete whether it has passed with all of its evidence
+   * @param isComplete false if people must be told of a failure or of missing evidence
    */
-  record End(Bake.Outcome outcome, String reason, boolean isComplete) {}
+  record End(Bake.Outcome outcome, Reason reason, boolean isComplete) {}
 
   @Override
   public boolean isDue(CohortFindings cohort) {
@@ -72,7 +79,11 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
 
   @Override
   public boolean isWidespread(Trend trend, int failures) {
-    return failures > trend.latest().well(any -> true).size();
+    return failures
+        > trend
+            .latest()
+            .well(trend.comparable().or(each -> each.standing() != Standing.NEEDS_RESTART))
+            .size();
   }
 
   @Override
@@ -114,12 +125,63 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
     return mayRecover ? PATIENCE_MILLIS : ALERT_MILLIS;
   }
 
+  @Override
+  public boolean needsProof() {
+    return true;
+  }
+
+  @Override
+  public boolean yieldsToLaterChanges() {
+    return true;
+  }
+
+  @Override
+  public boolean remembersLosses() {
+    return true;
+  }
+
+  @Override
+  public boolean needsLatestFiles() {
+    return false;
+  }
+
+  @Override
+  public long onsetMillisMax(long usedMillis, boolean hasPassed) {
+    return trial.durationMillis();
+  }
+
+  /** A process that starts with the change late in the bake time extends it. */
+  @Override
+  public boolean hasLasted(CohortFindings cohort) {
+    long neededMillis =
+        cohort.needsStart() ? Math.min(trial.plan().stepMillis(), STARTED_MILLIS_MAX) : 0;
+    return cohort.has(Standing.TRYING) && cohort.healthyMillis() >= neededMillis;
+  }
+
+  /** {@link #objections} covers the applications that have no process left. */
+  @Override
+  public boolean waitsFor(CohortFindings cohort) {
+    return !cohort.processes().isEmpty();
+  }
+
+  @Override
+  public Reason describeUnused(CohortFindings cohort, boolean isUnwell) {
+    return (isUnwell ? ReasonKind.NO_WELL_PROCESS : ReasonKind.NOT_RESTARTED)
+        .of(cohort.cohort().describe());
+  }
+
+  /** A rollback's reason is stored in the history, and a client's message may quote a secret. */
+  @Override
+  public Reason describe(Rejection rejection, String items) {
+    return ReasonKind.REJECTED_BY.of(rejection.client());
+  }
+
   /** Returns the reason for a rollback, or null. */
-  @Nullable String proof(Evidence evidence, Findings findings) {
-    Decision.Halt rejected = Reports.halt(trial, evidence);
+  @Nullable Reason proof(Evidence evidence, Findings findings) {
+    Decision.Halt rejected = Reports.halt(trial, this, evidence);
     return findings.retests().values().stream()
         .filter(each -> each.phase() == Phase.CONFIRMED)
-        .map(Retest::account)
+        .map(Retest::reason)
         .findFirst()
         .orElse(rejected == null ? null : rejected.reason());
   }
@@ -136,55 +198,58 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
       return null;
     }
     Objection gravest = objections.stream().max(Objection.BY_WEIGHT).orElse(null);
-    String reason =
-        ((gravest == null ? findings.basis() : gravest.reason()) + " " + roster.account()).strip();
+    Passing passing = findings.passing();
     if (roster.has(Phase.UNRESOLVED) || roster.has(Phase.WITHDRAWN)) {
       return new End(Bake.Outcome.FAILED, roster.account(), false);
-    } else if (gravest != null && gravest.kind() == Objection.Kind.BROKEN) {
-      return new End(Bake.Outcome.FAILED, reason, false);
+    } else if (gravest != null && gravest.kind() == Objection.Kind.MOST_FAILING) {
+      return new End(Bake.Outcome.FAILED, gravest.reason().and(roster.account()), false);
     } else if (isRetesting) {
       return new End(
-          Bake.Outcome.UNVERIFIED,
-          roster.account() + " The time ran out before the result.",
-          false);
-    } else if (gravest == null) {
-      return new End(Bake.Outcome.PASSED, reason, true);
+          Bake.Outcome.UNVERIFIED, roster.account().and(ReasonKind.OUT_OF_TIME.of()), false);
+    } else if (gravest != null
+        && gravest.kind() != Objection.Kind.UNUSED
+        && !passing.isWaived(gravest)) {
+      return new End(Bake.Outcome.UNVERIFIED, gravest.reason().and(roster.account()), false);
     }
-    boolean isAccepted =
-        gravest.kind() == Objection.Kind.UNTRIED && trial.plan().checks().publishesUntried();
-    return isAccepted
-        ? new End(Bake.Outcome.PASSED, reason + " " + findings.basis(), false)
-        : new End(Bake.Outcome.UNVERIFIED, reason, false);
+    // Pipelines often restart processes only afterwards, so an unused change alerts nobody.
+    boolean isUsed =
+        passing.users() > 0
+            && objections.stream().noneMatch(each -> each.kind() == Objection.Kind.UNUSED);
+    Reason gaps =
+        objections.stream()
+            .sorted(Objection.BY_WEIGHT)
+            .limit(Wording.LISTED_MAX)
+            .map(Objection::reason)
+            .reduce(Reason.NONE, Reason::and);
+    return new End(
+        isUsed ? Bake.Outcome.PASSED : Bake.Outcome.ENDED,
+        gaps.and(passing.users() > 0 || gaps.isEmpty() ? passing.basis() : Reason.NONE)
+            .and(roster.account()),
+        gravest == null || gravest.kind() == Objection.Kind.UNUSED);
   }
 
   private boolean mayGoAway(Objection objection) {
     return switch (objection.kind()) {
-      case UNTRIED -> false;
-      case PENDING, UNSTABLE -> true;
-      case MISSING, WORSE, BROKEN -> overMillis < Math.min(GRACE_MILLIS, trial.durationMillis());
+      case UNUSED, UNTRIED, INCONCLUSIVE -> false;
+      case PENDING, DOUBTFUL, UNSTABLE -> true;
+      case MISSING, SOME_FAILING, MOST_FAILING ->
+          overMillis < Math.min(GRACE_MILLIS, trial.durationMillis());
     };
   }
 
   private List<Objection> objections(Findings findings) {
     List<Objection> objections = new ArrayList<>();
     Set<String> deserted = new TreeSet<>(ranBefore.stream().map(Cohort::application).toList());
-    for (Verdict verdict : findings.verdicts()) {
+    for (Verdict verdict : findings.passing().verdicts()) {
       CohortFindings cohort = verdict.cohort();
-      Optional.ofNullable(verdict.objection()).ifPresent(objections::add);
-      if (cohort.has(Standing.UNWELL) && cohort.count(Observed::isWell) == 0) {
-        objections.add(
-            Objection.Kind.UNTRIED.because(
-                "No process of " + cohort.cohort().describe() + " has stayed well."));
-      }
+      Optional.ofNullable(findings.passing().objection(verdict)).ifPresent(objections::add);
+
       if (cohort.count(each -> each.isAlive() && each.standing() != Standing.LEAVING) > 0) {
         deserted.remove(cohort.cohort().application());
       }
     }
     deserted.forEach(
-        name ->
-            objections.add(
-                Objection.Kind.MISSING.because(
-                    "All processes of " + name + " have ended, and none has returned.")));
+        name -> objections.add(Objection.Kind.MISSING.because(ReasonKind.ALL_ENDED.of(name))));
     // A new leader has yet to see the leases expire that ran out before its term. After a
     // retest, it also does not know how recently processes have failed.
     long watchMillis =
@@ -192,8 +257,7 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
             ? Math.min(2 * Verdict.WORSE_MILLIS, trial.durationMillis() / 2)
             : Verdict.LASTING_MILLIS;
     if (findings.stepMillis() < watchMillis) {
-      objections.add(
-          Objection.Kind.PENDING.because("No leader has watched the change for long enough."));
+      objections.add(Objection.Kind.PENDING.because(ReasonKind.NOT_WATCHED.of()));
     }
     return objections;
   }

@@ -9,6 +9,8 @@ import dev.muster.config.controller.evidence.Member.Use;
 import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
@@ -148,34 +150,35 @@ final class BakeProgress {
     Trial trial = Trial.of(bake, releases);
     if (bake.outcome() == Bake.Outcome.UNVERIFIED) {
       // The bake time ended before any leader saw it. Without a record, that would be forgotten.
-      return endWithoutEvidence(state, trial, bake, bake.outcome(), bake.verdict())
+      return endWithoutEvidence(state, trial, bake, bake.outcome(), bake.why())
           .thenApply(done -> false);
     }
     ClusterClock clock = store.clock();
     long ageMillis = clock.ageMillis(bake.publishedMillis());
-    Evidence evidence = new EvidenceReader(state, trial, registry, clock::ageMillis).read();
-    addEarlierCohorts(watched.ranBefore, bake, evidence);
+
     var policy =
         new BakePolicy(
             trial,
             ageMillis - trial.durationMillis(),
             watched.ranBefore,
             firstItems(state, bake, releases));
+    Evidence evidence = new EvidenceReader(state, trial, policy, registry, clock::ageMillis).read();
+    addEarlierCohorts(watched.ranBefore, bake, evidence);
     Findings findings =
         watched.watch.observe(
             state, trial, policy, evidence, client -> false, Math.min(elapsedMillis, ageMillis));
-    String proof = policy.proof(evidence, findings);
+    Reason proof = policy.proof(evidence, findings);
     if (proof != null) {
       return rollback.run(fence, trial, bake, proof);
     }
     Roster roster =
-        CanarySelection.next(trial, findings, 0, clock.millis())
+        RetestSelection.next(trial, findings, clock.millis())
             .withBaseline(watched.ranBefore, RAN_BEFORE)
             .storableIn(state);
     boolean isWithdrawn = roster.has(Phase.WITHDRAWN);
     String obstacle = isWithdrawn ? Withdrawals.obstacle(state, bake.namespace(), releases) : null;
     if (obstacle != null) {
-      String why = roster.account() + " That failed, because " + obstacle + ".";
+      Reason why = roster.account().and(ReasonKind.NOT_WITHDRAWN.of(obstacle));
       return rollback.report(fence, trial, bake, why, bake.end(state, Bake.Outcome.FAILED, why));
     }
     for (Retest retest : roster.retests().values()) {
@@ -235,9 +238,9 @@ final class BakeProgress {
   }
 
   private CompletableFuture<Boolean> endWithoutEvidence(
-      State state, Trial trial, Bake bake, Bake.Outcome outcome, String why) {
+      State state, Trial trial, Bake bake, Bake.Outcome outcome, Reason why) {
     List<Change> changes = bake.end(state, outcome, why);
-    changes.addAll(Outbox.emit(state, RolloutEvents.unverified(trial, why)));
+    changes.addAll(Outbox.emit(state, RolloutEvents.unverified(trial, why.text())));
     return submit(state, bake, changes);
   }
 

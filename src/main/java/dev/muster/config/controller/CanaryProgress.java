@@ -44,6 +44,10 @@ public record CanaryProgress(
    * @param clients the result of each client that has received the canary
    * @param healthy how many healthy instances have received the canary
    * @param unhealthy how many instances have received it, then turned critical and stayed so
+   * @param processes how many run
+   * @param using how many of them use all of the change, even if it has been taken from them
+   * @param restart the processes that need a restart to use the change or, once it has been taken
+   *     from them, to stop using it
    */
   public record ApplicationProgress(
       String name,
@@ -51,7 +55,10 @@ public record CanaryProgress(
       Map<String, Result> clients,
       int instances,
       int healthy,
-      int unhealthy) {
+      int unhealthy,
+      int processes,
+      int using,
+      List<String> restart) {
     public int count(Result result) {
       return Collections.frequency(clients.values(), result);
     }
@@ -72,7 +79,8 @@ public record CanaryProgress(
       RegisteredInstance.Decoder registry,
       LongUnaryOperator ageMillis) {
     Trial trial = Trial.of(state, rollout);
-    Evidence evidence = new EvidenceReader(state, trial, registry, ageMillis).read();
+    Evidence evidence =
+        new EvidenceReader(state, trial, new CanaryPolicy(trial), registry, ageMillis).read();
     var deliveries = new TrialDeliveries(state, trial);
     List<Member> ofSeveral = new ArrayList<>();
     Processes processes = Processes.of(state, rollout.namespace(), registry);
@@ -109,6 +117,8 @@ public record CanaryProgress(
               clients.put(member.client(), member.exposure().result());
             }
           }
+          List<Member> running =
+              own.stream().filter(each -> !each.isEnded() && !each.isLeaseExpired()).toList();
           applications.add(
               new ApplicationProgress(
                   name,
@@ -116,7 +126,17 @@ public record CanaryProgress(
                   clients,
                   processes.instances(name).size(),
                   canaries(own, Condition.HEALTHY),
-                  canaries(own, Condition.CRITICAL)));
+                  canaries(own, Condition.CRITICAL),
+                  running.size(),
+                  (int)
+                      running.stream()
+                          .filter(each -> each.isCanary() && each.use().isInUse())
+                          .count(),
+                  running.stream()
+                      .filter(CanaryProgress::needsRestart)
+                      .map(Member::name)
+                      .sorted()
+                      .toList()));
         });
     SortedSet<String> untried = evidence.untried(tried);
     return new CanaryProgress(applications, untried, !tried.isEmpty() && untried.isEmpty());
@@ -132,6 +152,13 @@ public record CanaryProgress(
                             .filter(own -> own.contains(item))
                             .count()
                         == 1);
+  }
+
+  private static boolean needsRestart(Member member) {
+    return member.keepsChange()
+        || (member.isCanary()
+            && member.use() == Use.NEEDS_RESTART
+            && member.exposure().restart() == Member.Restart.APPLIES_LATEST);
   }
 
   private static int canaries(List<Member> members, Condition condition) {

@@ -19,9 +19,10 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Selects the canaries of a step: its share of each cohort's running processes, at least one, and
@@ -64,17 +65,12 @@ final class CanarySelection {
     // A rollout that selects by a hash keeps its clients, unless its promotion lacks a canary.
     boolean isStuck = plan.promotesNext() && findings.stepMillis() >= plan.stepMillis();
     boolean selects =
-        !trial.isBake()
-            && plan.hasSteps()
+        plan.hasSteps()
             && plan.audience().percent() > 0
             && (plan.isCounted() || isStuck || !before.equals(before.onlyBaselines()));
     for (CohortFindings cohort : findings.cohorts()) {
       Retest retest = findings.retests().get(cohort.cohort());
-      if (retest != null && retest.phase() == Phase.WITHDRAWN) {
-        if (trial.isBake()) {
-          selection.withdrawFromOne(cohort, retest);
-        }
-      } else if (selects) {
+      if (selects && (retest == null || retest.phase() != Phase.WITHDRAWN)) {
         selection.select(cohort, retest != null && repeatsStart(retest, cohort));
       }
     }
@@ -87,31 +83,6 @@ final class CanarySelection {
     return retest.awaitsResult()
         && retest.cause() == Cause.NOT_STARTED
         && !cohort.turnover().hasStartedWith();
-  }
-
-  /**
-   * Selects the process that gets the previous content: a failed one, or else the next to start.
-   */
-  private void withdrawFromOne(CohortFindings cohort, Retest retest) {
-    boolean isCurable = !retest.cause().endsProcess();
-    Optional<String> running =
-        cohort.processes().stream()
-            .filter(each -> !each.member().isLeaseExpired())
-            .filter(
-                each ->
-                    isListed(each)
-                        || (isCurable
-                            && !each.member().readsOnce()
-                            && retest.clients().contains(each.member().client())))
-            .max(Comparator.comparing(this::isListed))
-            .map(each -> each.member().client());
-    if (running.isEmpty() && !cohort.cohort().readsItems()) {
-      seats.put(cohort.cohort(), 1);
-    } else {
-      String client = running.orElse(retest.clients().get(0)); // It may return under its name.
-      canaries.put(
-          client, before.canaries().getOrDefault(client, new Roster.Entry(nowMillis, null)));
-    }
   }
 
   private void select(CohortFindings cohort, boolean repeatsStart) {
@@ -133,12 +104,18 @@ final class CanarySelection {
     List<Observed> chosen =
         new ArrayList<>(
             pool.stream().filter(each -> each.member().isCanary() && !isListed(each)).toList());
+    // A process that could not give up the change is served it again.
+    chosen.stream()
+        .filter(each -> each.member().keepsChange() && !each.member().readsOnce())
+        .forEach(each -> canaries.put(each.client(), new Roster.Entry(nowMillis, null)));
     List<Observed> candidates =
         pool.stream()
             .filter(each -> !each.member().isCanary() && !each.member().readsOnce())
             .filter(each -> each.standing() != Standing.STARTING || each.member().isRegistered())
             .sorted(bestFirst)
             .toList();
+    Set<String> started =
+        cohort.startedWithChange().stream().map(Observed::client).collect(Collectors.toSet());
     boolean hasSubstitute =
         !candidates.isEmpty() && !candidates.get(0).isUnreachable() && candidates.get(0).isWell();
     for (Observed process :
@@ -148,7 +125,8 @@ final class CanarySelection {
             .toList()) {
       if (process.member().use() == Use.OVERRIDDEN) {
         keepIfListed(process); // It cannot try the change for the others, so one more is selected.
-      } else if (stays(process, chosen.size(), pool.size(), hasSubstitute)) {
+      } else if (started.contains(process.client())
+          || stays(process, chosen.size(), pool.size(), hasSubstitute)) {
         keepIfListed(process);
         chosen.add(process);
       }
@@ -183,6 +161,9 @@ final class CanarySelection {
         > 0) {
       // A dead canary may return under its name. If it cannot report, only a seat shows that start.
       seats.put(cohort.cohort(), 1);
+    }
+    if (cohort.awaitsSuccessor()) {
+      return; // If the change has ended that canary, it would end one substitute after another.
     }
     for (Observed candidate : candidates) {
       if (chosen.size() < quota && hasRoom(chosen.size())) {

@@ -1,9 +1,7 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.controller.evidence.CohortFindings;
-import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.reason.Reason;
 import java.util.SortedSet;
-import java.util.TreeSet;
 
 /** What a rollout does next. */
 sealed interface Decision {
@@ -13,10 +11,10 @@ sealed interface Decision {
    *
    * @param reason what is missing; empty if only time has to pass
    */
-  record Wait(String reason, Pace pace) implements Decision {
-    static final Wait FOR_TIME = new Wait("", Pace.RUNNING);
+  record Wait(Reason reason, Pace pace) implements Decision {
+    static final Wait FOR_TIME = new Wait(Reason.NONE, Pace.RUNNING);
 
-    Wait(String reason) {
+    Wait(Reason reason) {
       this(reason, Pace.STALLED);
     }
   }
@@ -40,11 +38,5 @@ sealed interface Decision {
    *
    * @param suspects the items that may be the cause; never empty
    */
-  record Halt(String reason, SortedSet<String> suspects) implements Decision {
-    /** Returns a halt for which any item of a cohort may be the cause. */
-    static Halt of(String reason, Trial trial, CohortFindings cohort) {
-      return new Halt(
-          reason, cohort.items().isEmpty() ? trial.items() : new TreeSet<>(cohort.items()));
-    }
-  }
+  record Halt(Reason reason, SortedSet<String> suspects) implements Decision {}
 }

@@ -1,6 +1,9 @@
 package dev.muster.config.controller;
 
 import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.EvidenceRules;
+import dev.muster.config.controller.evidence.Rejection;
+import dev.muster.config.reason.Reason;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
 
@@ -8,7 +11,7 @@ import dev.muster.config.rollout.Retest.Cause;
  * What the {@link Verdict} asks of a kind of trial. Taking a change from a canary costs only a
  * delay, while taking a published one from a process may bring back a revoked password.
  */
-interface Policy {
+interface Policy extends EvidenceRules {
   /** How long a retest waits for a recovery. */
   long PATIENCE_MILLIS = 600_000;
 
@@ -21,8 +24,17 @@ interface Policy {
   /** Returns whether enough processes fail, if the plan sets no number. */
   boolean isWidespread(Trend trend, int failures);
 
-  /** Returns whether a retest leaves the change with all processes but one. */
-  boolean othersKeepChange();
+  /** Returns whether a process has used the change for long enough to pass it. */
+  boolean hasLasted(CohortFindings cohort);
+
+  /** Returns whether a cohort has to use the change at all. */
+  boolean waitsFor(CohortFindings cohort);
+
+  /** Explains that a cohort is not well, or else that it has not restarted. */
+  Reason describeUnused(CohortFindings cohort, boolean isUnwell);
+
+  /** Describes a client's rejection of some items. */
+  Reason describe(Rejection rejection, String items);
 
   /** Returns whether enough processes are back to risk the change again. */
   boolean hasCapacity(CohortFindings cohort, Retest retest);

@@ -5,6 +5,7 @@ import dev.muster.config.controller.evidence.Evidence;
 import dev.muster.config.controller.evidence.Rejection;
 import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.controller.signal.Wording;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Cohort;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +27,7 @@ final class Reports {
    * Returns the halt if more processes reject the change than the plan tolerates, or all of a
    * cohort do.
    */
-  static @Nullable Halt halt(Trial trial, Evidence evidence) {
+  static @Nullable Halt halt(Trial trial, Policy policy, Evidence evidence) {
     List<Rejection> failures = evidence.rejections();
     Set<String> clients = failures.stream().map(Rejection::client).collect(Collectors.toSet());
     Map<Cohort, Boolean> allReject = new HashMap<>();
@@ -47,11 +48,10 @@ final class Reports {
     SortedSet<String> suspects = new TreeSet<>();
     failures.forEach(each -> suspects.add(each.item()));
     String items = trial.revisions().size() == 1 ? "" : " (" + reportedItems(first, failures) + ")";
-    // A rollback's reason is stored in the history, and a client's message may quote a secret.
-    String detail = trial.isBake() ? " rejected it." : items + ": " + first.detail();
     return new Halt(
-        "%d process(es) failed to apply the new content. %s%s"
-            .formatted(clients.size(), first.client(), detail),
+        ReasonKind.REJECTED
+            .of(Wording.processes(clients.size()))
+            .and(policy.describe(first, items)),
         suspects);
   }
 

@@ -15,6 +15,8 @@ import dev.muster.config.controller.signal.MetricSource;
 import dev.muster.config.controller.signal.Signals;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.DeliveryQuota;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Cohort;
@@ -44,7 +46,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A leader task that watches each rollout's canaries, selects them, and carries out the {@link
@@ -197,7 +198,7 @@ public final class RolloutProgress implements LeaderTask {
     private long planRevision = -1;
 
     /** The reasons for waiting that this step has sent an event for. */
-    private final Set<String> announced = new HashSet<>();
+    private final Set<Reason> announced = new HashSet<>();
 
     private final Overtaking overtaking;
     private final Set<String> failedBefore;
@@ -242,29 +243,28 @@ public final class RolloutProgress implements LeaderTask {
           needsCheck || !changed.isEmpty() ? overtaking.brokenApplication(state) : Optional.empty();
       needsCheck = broken.isPresent();
       if (broken.isPresent()) {
-        String reason =
-            "The files of '%s' have changed, and no longer load with this change."
-                .formatted(broken.get());
+        Reason reason = ReasonKind.NO_LONGER_LOADS.of(broken.get());
         return updates.halt(
             List.of(fence), state, rollout, new Decision.Halt(reason, trial.items()));
       }
-      Evidence evidence = new EvidenceReader(state, trial, registry, clock::ageMillis).read();
-      Set<String> applications = evidence.applications().keySet();
       var policy = new CanaryPolicy(trial);
+      Evidence evidence =
+          new EvidenceReader(state, trial, policy, registry, clock::ageMillis).read();
+      Set<String> applications = evidence.applications().keySet();
+
       Findings findings =
           canaries.observe(
               state, trial, policy, evidence, claims.busyFor(rollout, pace, spare), elapsedMillis);
-      String obstacle =
+      Reason obstacle =
           plan.promotesNext() && claims.isReserved(applications)
-              ? Overtaking.EARLIER_STEP
+              ? ReasonKind.EARLIER_STEP.of()
               : obstacle(state, rollout);
       Decision decision =
-          policy.decide(
-              evidence,
-              findings,
-              obstacle,
-              plan.promotesNext() ? overtaking.overtaken(state) : Map.of(),
-              failedBefore);
+          new CanaryDecider(trial, policy, evidence, findings)
+              .decide(
+                  obstacle,
+                  plan.promotesNext() ? overtaking.overtaken(state) : Map.of(),
+                  failedBefore);
       // A shared change lets a team have its turn after each step.
       spare = plan.promotesNext() || applications.size() > 1 ? canaries.passedClients() : Set.of();
       if (decision instanceof Decision.Halt halt) {
@@ -291,7 +291,12 @@ public final class RolloutProgress implements LeaderTask {
       Set<Cohort> passed = findings.passed();
       Set<String> untried = evidence.untried(passed);
       return updates.promote(
-          fence, state, rollout, !passed.isEmpty() && untried.isEmpty(), untried, findings.basis());
+          fence,
+          state,
+          rollout,
+          !passed.isEmpty() && untried.isEmpty(),
+          untried,
+          findings.passing().basis());
     }
 
     /**
@@ -313,8 +318,7 @@ public final class RolloutProgress implements LeaderTask {
       RolloutPlan plan = rollout.plan();
       Stat stat = rollout.first().node().stat();
       boolean onlyWaits =
-          !plan.equals(lastPlan)
-              && plan.withStatus(plan.status(), lastPlan.reason()).equals(lastPlan);
+          !plan.equals(lastPlan) && plan.withStatus(plan.status(), lastPlan.why()).equals(lastPlan);
       boolean restarts = stat.modifiedRevision() != planRevision && !onlyWaits;
       planRevision = stat.modifiedRevision();
       lastPlan = plan;
@@ -323,23 +327,23 @@ public final class RolloutProgress implements LeaderTask {
 
         announced.clear();
       }
-      announced.add(plan.reason());
+      announced.add(plan.why());
       return restarts
           ? Math.max(0, Math.min(roundMillis, clock.ageMillis(stat.modifiedMillis())))
           : roundMillis;
     }
   }
 
-  /** Returns why no step can be taken whatever the canaries show, or null. */
-  private @Nullable String obstacle(State state, ChangeRollout rollout) {
+  /** Returns why no step can be taken whatever the canaries show; may be empty. */
+  private Reason obstacle(State state, ChangeRollout rollout) {
     Rejected rejection = ChangeRule.rejection(state, rollout.namespace(), rollout.plan());
     if (rejection != null) {
-      return rejection.detail();
+      return Reason.of(rejection.detail());
     } else if (DeliveryQuota.dropsCanaries(state, store.capacityBytes())) {
-      return "The storage quota for delivery records is used up, so the canary's clients are unknown.";
+      return ReasonKind.DELIVERIES_DROPPED.of();
     }
     return Processes.freeBytes(state, store.capacityBytes()) > 0
-        ? null
-        : "The storage quota for process records is used up, so some processes are unknown.";
+        ? Reason.NONE
+        : ReasonKind.PROCESSES_DROPPED.of();
   }
 }

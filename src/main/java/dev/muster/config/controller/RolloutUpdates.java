@@ -13,6 +13,7 @@ import dev.muster.config.controller.evidence.EvidenceReader;
 import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.reason.Reason;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutNotes;
@@ -74,11 +75,13 @@ public final class RolloutUpdates {
             || Deliveries.isExpensiveToScan(state, namespace, item)
             || state.settings().has(Feature.PROCESSES);
     Trial trial = Trial.of(state, rollout);
+    var policy = new CanaryPolicy(trial);
     return ParseExecutor.run(
-            isSlow, () -> new EvidenceReader(state, trial, registry, state::ageMillis).read())
+            isSlow,
+            () -> new EvidenceReader(state, trial, policy, registry, state::ageMillis).read())
         .thenCompose(
             evidence -> {
-              Decision.Halt halt = Reports.halt(trial, evidence);
+              Decision.Halt halt = Reports.halt(trial, policy, evidence);
               return halt == null
                   ? CompletableFuture.completedFuture(null)
                   : halt(List.of(), state, rollout, halt);
@@ -120,7 +123,7 @@ public final class RolloutUpdates {
       State state,
       ChangeRollout rollout,
       Roster roster,
-      String reason,
+      Reason reason,
       boolean announces) {
     List<Change> changes = new ArrayList<>();
     if (state.settings().has(Feature.CANARY_EVIDENCE) && !roster.equals(rollout.first().roster())) {
@@ -151,7 +154,7 @@ public final class RolloutUpdates {
       ChangeRollout rollout,
       boolean wasTried,
       Set<String> untried,
-      String basis) {
+      Reason basis) {
     Map<String, String> facts = wasTried ? Map.of() : Map.of("tried", "false");
     List<Change> changes =
         new ArrayList<>(AuditOutbox.recordSuccess(auditEvent(rollout, "promote", facts)));

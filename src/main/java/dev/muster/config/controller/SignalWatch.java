@@ -47,7 +47,7 @@ final class SignalWatch {
    */
   List<Trend> measure(Signal.Round round, Predicate<Cause> isSupported) {
     Retest current = round.openRetest();
-    if (current != null && !current.equals(retest) && !round.trial().isBake()) {
+    if (current != null && !current.equals(retest) && !round.rules().othersKeepChange()) {
       trends.clear(); // The retest decides about the failures so far.
     }
     retest = current;
@@ -57,7 +57,7 @@ final class SignalWatch {
           signal.cause(),
           (cause, before) -> latest == null ? null : Trend.of(before, cause, latest, round));
     }
-    if (!round.trial().isBake()) {
+    if (!round.rules().othersKeepChange()) {
       handOverBaselines(round);
     }
     return List.copyOf(trends.values());

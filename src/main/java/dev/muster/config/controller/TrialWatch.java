@@ -4,9 +4,7 @@ import dev.muster.config.controller.evidence.CohortFindings;
 import dev.muster.config.controller.evidence.Evidence;
 import dev.muster.config.controller.evidence.Member;
 import dev.muster.config.controller.evidence.ProcessWatch;
-import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.evidence.Trial;
-import dev.muster.config.controller.signal.Objection;
 import dev.muster.config.controller.signal.Signal;
 import dev.muster.config.controller.signal.Signals;
 import dev.muster.config.rollout.Cohort;
@@ -20,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -82,7 +81,7 @@ final class TrialWatch {
     RolloutPlan plan = trial.plan();
     Map<Cohort, List<Member>> members =
         evidence.members().stream().collect(Collectors.groupingBy(Member::cohort));
-    addCohorts(state, trial, members);
+    addCohorts(state, trial, policy, members);
     stepMillis += elapsedMillis;
     // Older members would serve the change to the clients that it is taken from.
     boolean mayRetest = state.settings().has(Feature.RETESTS) && !plan.checks().skipsRetest();
@@ -99,7 +98,8 @@ final class TrialWatch {
               signalWatches.computeIfAbsent(
                   cohort, first -> new SignalWatch(signals.create(), memory, trial, cohort));
           if (found != null) {
-            var round = new Signal.Round(trial, found, own, policy.isDue(found), elapsedMillis);
+            var round =
+                new Signal.Round(trial, policy, found, own, policy.isDue(found), elapsedMillis);
             var verdict =
                 new Verdict(
                     trial,
@@ -110,11 +110,11 @@ final class TrialWatch {
             verdicts.add(verdict);
 
             retests.compute(cohort, (key, before) -> verdict.next(mayRetest));
-            if (round.isDue()) {
-              markIfPassed(verdict, watch);
-            }
           }
-          if (trial.isBake() && memory.registers(trial.namespace(), cohort)) {
+          if (watch.needsStart()) {
+            baselines.put(new Roster.BaselineKey(cohort, Trial.NEEDS_START), "");
+          }
+          if (policy.othersKeepChange() && memory.registers(trial.namespace(), cohort)) {
             baselines.put(new Roster.BaselineKey(cohort, REGISTERS), "");
           }
           signalWatch
@@ -124,23 +124,25 @@ final class TrialWatch {
                       baselines.put(new Roster.BaselineKey(cohort, cause.name()), text));
         });
     isFirst = false;
-    return new Findings(stepMillis, verdicts, Set.copyOf(passed), retests, baselines);
+    var passing = new Passing(trial, policy, stepMillis, verdicts);
+    verdicts.forEach(verdict -> markIfPassed(passing, verdict));
+    return new Findings(passing, Set.copyOf(passed), retests, baselines);
   }
 
   /** A cohort that is passed over as untried needs its canary no more than one that has passed. */
-  private void markIfPassed(Verdict verdict, ProcessWatch watch) {
-    Objection objection = verdict.objection();
-    if (objection == null && verdict.cohort().has(Standing.TRYING)) {
-      passed.add(verdict.cohort().cohort());
-      watch.markPassed();
-    } else if (objection != null
-        && objection.kind() == Objection.Kind.UNTRIED
-        && verdict.trial().plan().checks().publishesUntried()) {
-      watch.markPassed();
+  private void markIfPassed(Passing passing, Verdict verdict) {
+    Cohort cohort = verdict.cohort().cohort();
+    boolean hasPassed = passing.hasPassed(verdict);
+    if (hasPassed) {
+      passed.add(cohort);
+    }
+    if (hasPassed || passing.isPassedOver(verdict)) {
+      Objects.requireNonNull(cohorts.get(cohort)).markPassed();
     }
   }
 
-  private void addCohorts(State state, Trial trial, Map<Cohort, List<Member>> members) {
+  private void addCohorts(
+      State state, Trial trial, Policy policy, Map<Cohort, List<Member>> members) {
     String namespace = trial.namespace();
     boolean wasDue = !isFirst && stepMillis >= trial.plan().stepMillis();
     Set<Cohort> known = new TreeSet<>(members.keySet());
@@ -164,6 +166,7 @@ final class TrialWatch {
             cohort,
             new ProcessWatch(
                 trial,
+                policy,
                 cohort,
                 registers,
                 wasDue && !identifies,

@@ -5,14 +5,14 @@ import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.controller.signal.Measurement;
-import dev.muster.config.controller.signal.Objection;
 import dev.muster.config.controller.signal.Wording;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest;
+import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
  *       Signals do not report failures that are older than the change.
  *   <li><b>Blame.</b> The failure must end without the change, and come back with it. Only the
  *       signal that raised the suspicion can clear it.
- *   <li><b>Pass.</b> At the end, the cohort is no worse than before the change.
- *   <li><b>Record.</b> Each outcome says what it rests on; for a pass, see {@link Findings#basis}.
  * </ol>
+ *
+ * <p>A canary is not restarted to repeat a failure. If its peers or its replacement are well, the
+ * first failure counts. {@link Passing} decides about a change that nothing counts against.
  *
  * <pre>
  * fails with the change -> WITHDRAWN -> recovers -> REPEATED -> fails again: CONFIRMED
@@ -70,11 +71,11 @@ record Verdict(
     Trend raising =
         trends.stream().filter(each -> each.cause() == retest.cause()).findFirst().orElse(null);
     if (raising == null) {
-      return retest.then(Phase.CLEARED, nowMillis, "That check was then turned off.");
+      return retest.then(Phase.CLEARED, nowMillis, ReasonKind.CHECK_TURNED_OFF.of());
     } else if (cohort.turnover().unrelated().contains(retest.cause())) {
-      return retest.then(Phase.CLEARED, nowMillis, "Processes did the same without the change.");
+      return retest.then(Phase.CLEARED, nowMillis, ReasonKind.SAME_WITHOUT.of());
     } else if (policy.othersKeepChange() && othersHaveRecovered(retest, raising.latest())) {
-      return retest.then(Phase.CLEARED, nowMillis, "The processes that kept it recovered.");
+      return retest.then(Phase.CLEARED, nowMillis, ReasonKind.OTHERS_RECOVERED.of());
     }
     return retest.phase() == Phase.WITHDRAWN
         ? awaitRecovery(retest, raising)
@@ -109,6 +110,11 @@ record Verdict(
   }
 
   private Retest accuse(Trend trend) {
+    return accuse(trend, trend.latest().wording().failure().apply(trend.latest().suspects()));
+  }
+
+  private Retest accuse(Trend trend, Reason failure) {
+    Reason reason = about(failure);
 
     List<Observed> suspects = trend.latest().suspects();
     // A suspicion that replaces an open one must not shorten its probation.
@@ -122,26 +128,30 @@ record Verdict(
         suspects.stream().mapToLong(Observed::onsetMillis).reduce(onsetMillis, Math::max),
         suspects.stream().allMatch(each -> each.member().use().isInUse()),
         suspects.stream().map(Observed::client).distinct().limit(CLIENTS_MAX).toList(),
-        about(trend.latest().wording().failure().apply(suspects)),
+        reason.text(),
+        reason.evidence(),
         !othersFail(trend.latest()));
   }
 
   private Retest withdraw(Trend trend) {
-    String from = policy.othersKeepChange() ? "one process, or the next to start" : "the canaries";
+    ReasonKind action =
+        policy.othersKeepChange() ? ReasonKind.TAKEN_FROM_ONE : ReasonKind.TAKEN_FROM_CANARIES;
     boolean isAlone =
         cohort.processes().size() == 1 && cohort.count(Observed::isWell) == 1 && cohort.hasCanary();
-    String outlook = isAlone ? " It tries again after two minutes without a failure." : "";
-    return accuse(trend)
-        .then(Phase.WITHDRAWN, nowMillis, "Muster took the change from " + from + "." + outlook);
+    Reason outlook = isAlone && !cohort.needsStart() ? ReasonKind.TRIES_AGAIN.of() : Reason.NONE;
+    return accuse(trend).then(Phase.WITHDRAWN, nowMillis, action.of().and(outlook));
   }
 
   // Rule 2: blame.
 
   private Retest awaitRecovery(Retest retest, Trend raising) {
     Measurement measured = raising.latest();
+    if (!policy.needsProof() && failsBesideWellPeers(retest, measured)) {
+      return blameWithoutRetest(retest, ReasonKind.PEERS_WELL);
+    }
     boolean hasControl = hasControl(retest, measured);
 
-    // A canary that reads its configuration only at startup cannot give up the change.
+    // A canary that has started with the change keeps it, and may recover all the same.
     Predicate<Observed> isWithout =
         each -> each.isAlive() && !(each.hasChange() && policy.othersKeepChange());
     Predicate<Observed> isSuspect = isWithout.and(retested(retest));
@@ -152,25 +162,64 @@ record Verdict(
     List<Observed> recovered = measured.wellFor(RECOVERY_MILLIS, isWitness);
     // If another rollout has borrowed all processes, this one learns no more by waiting.
     boolean isBorrowed = cohort.processes().isEmpty();
+    boolean needsAnotherStart =
+        !policy.needsProof() && !isBorrowed && wouldRepeatStart(retest, raising);
     boolean hasRecovered =
         cohort.phaseMillis() >= RECOVERY_MILLIS
             && (isBorrowed
                 || (!recovered.isEmpty()
-                    && (hasControl || raising.recovery().millis() >= CALM_MILLIS)))
+                    && (hasControl
+                        || needsAnotherStart
+                        || raising.recovery().millis() >= CALM_MILLIS)))
             && measured.objection() == null
             && measured.failing(isSuspect).isEmpty()
             && policy.hasCapacity(cohort, retest);
     if (!hasRecovered) {
-      return giveUpIfOverdue(retest, raising, "No recovery followed");
+      return giveUpIfOverdue(retest, raising, ReasonKind.NO_RECOVERY);
+    } else if (needsAnotherStart) {
+      return blameWithoutRetest(retest, ReasonKind.REPLACEMENT_WELL);
     }
     List<String> clients =
         policy.othersKeepChange()
             ? recovered.stream().map(Observed::client).toList()
             : retest.clients();
-    String subject = policy.othersKeepChange() ? Wording.names(recovered) : "The application";
-    return retest
-        .with(clients, hasControl)
-        .then(Phase.REPEATED, nowMillis, subject + " recovered, so Muster gave it again.");
+    Reason recovery =
+        policy.othersKeepChange()
+            ? ReasonKind.RECOVERED.of(Wording.names(recovered))
+            : ReasonKind.APPLICATION_RECOVERED.of();
+    return retest.with(clients, hasControl).then(Phase.REPEATED, nowMillis, recovery);
+  }
+
+  /**
+   * Returns whether a canary that cannot give up the change goes on failing alone. After a general
+   * outage it gets more time, because it may only be the last to recover.
+   */
+  private boolean failsBesideWellPeers(Retest retest, Measurement measured) {
+    long millis = retest.hadControl() ? WORSE_MILLIS : CALM_MILLIS;
+    return !retest.cause().endsProcess()
+        && cohort.phaseMillis() >= millis
+        && !measured.failing(retested(retest).and(each -> each.member().keepsChange())).isEmpty()
+        && othersAreWell(retest, measured, millis);
+  }
+
+  /**
+   * Returns whether only another start with the change could repeat a failure that has no other
+   * explanation. An outage explains a lost process, and a failure that goes on without the change.
+   */
+  private boolean wouldRepeatStart(Retest retest, Trend raising) {
+    boolean needsStart =
+        retest.cause() == Cause.NOT_STARTED
+            ? !cohort.turnover().hasStartedWith()
+            : cohort.needsStart() && retest.wasInUse() && cohort.startedWithChange().isEmpty();
+    boolean wasOutage =
+        retest.cause().endsProcess()
+            ? !retest.hadControl()
+            : raising.recovery().unrelatedMillis() >= PROBATION_MILLIS;
+    return needsStart && !wasOutage;
+  }
+
+  private Retest blameWithoutRetest(Retest retest, ReasonKind control) {
+    return retest.then(Phase.CONFIRMED, nowMillis, control.of().and(ReasonKind.NO_RETEST.of()));
   }
 
   /**
@@ -231,8 +280,8 @@ record Verdict(
             && !raising.isFailing()
             && !measured.wellFor(millis, each -> usesChange(retest, each)).isEmpty();
     return staysWell
-        ? retest.then(Phase.CLEARED, nowMillis, "The failure did not come back.")
-        : giveUpIfOverdue(retest, raising, "The retest had no result");
+        ? retest.then(Phase.CLEARED, nowMillis, ReasonKind.NOT_REPEATED.of())
+        : giveUpIfOverdue(retest, raising, ReasonKind.NO_RESULT);
   }
 
   /**
@@ -264,22 +313,22 @@ record Verdict(
     List<Observed> suspects = trend.latest().suspects();
     List<Observed> again =
         suspects.stream().filter(retested(retest).or(each -> !each.isAlive())).toList();
-    String account =
+    if (!policy.needsProof() && !again.isEmpty() && cohort.startedWithChange().containsAll(again)) {
+      return accuse(
+          trend, wording.failure().apply(again).and(ReasonKind.FAILED_AGAIN_WITHOUT_RESTART.of()));
+    }
+    return accuse(
+        trend,
         trend.cause() == retest.cause() && !again.isEmpty()
             ? wording.proof().apply(again)
-            : wording.failure().apply(suspects)
-                + " That is the second failure with this change, after a recovery without it.";
-    return accuse(trend).withAccount(about(account));
+            : wording.failure().apply(suspects).and(ReasonKind.FAILED_AGAIN.of()));
   }
 
-  private Retest giveUpIfOverdue(Retest retest, Trend raising, String missing) {
+  private Retest giveUpIfOverdue(Retest retest, Trend raising, ReasonKind missing) {
     long millis = policy.patienceMillis(cohort, retest, raising);
     return cohort.phaseMillis() < millis
         ? retest
-        : retest.then(
-            Phase.UNRESOLVED,
-            nowMillis,
-            "%s within %d minutes.".formatted(missing, millis / 60_000));
+        : retest.then(Phase.UNRESOLVED, nowMillis, missing.of(millis / 60_000));
   }
 
   private static Predicate<Observed> retested(Retest retest) {
@@ -290,42 +339,10 @@ record Verdict(
    * A process that awaits a restart cannot clear the failure of one that used all of the change.
    */
   private static boolean usesChange(Retest retest, Observed process) {
-    return retest.wasInUse() ? process.standing() == Standing.TRYING : process.runsChange();
+    return retest.wasInUse() ? process.usesChange() : process.runsChange();
   }
 
-  // Rule 3: pass.
-
-  /** Returns the gravest reason why the cohort cannot pass now, or null if it is no worse. */
-  @Nullable Objection objection() {
-    return trends.stream()
-        .flatMap(trend -> Stream.of(trouble(trend), trend.latest().objection()))
-        .filter(Objects::nonNull)
-        .max(Objection.BY_WEIGHT)
-        .orElse(null);
-  }
-
-  private @Nullable Objection trouble(Trend trend) {
-    String reason = about(trend.trouble().sentence());
-    if (trend.trouble().millis() < WORSE_MILLIS) {
-      return trend.isFailing() ? Objection.Kind.PENDING.because(reason) : null;
-    } else if (trend.trouble().millis() < LASTING_MILLIS || !trend.isFailing()) {
-      return Objection.Kind.UNSTABLE.because(reason);
-    }
-    List<Observed> failing = trend.latest().failing(Observed::hasChange);
-    long well = cohort.count(Observed::isWell) - failing.stream().filter(Observed::isWell).count();
-    if (failing.size() > well) {
-      return Objection.Kind.BROKEN.because(reason);
-    }
-    // In a large cohort, unrelated failures of single processes can follow each other.
-    return new Objection(
-        trend.trouble().millis() < 2 * LASTING_MILLIS
-            ? Objection.Kind.UNSTABLE
-            : Objection.Kind.WORSE,
-        reason);
-  }
-
-  /** A reason is hidden from other teams only if it names its application. */
-  private String about(String sentence) {
-    return cohort.cohort().describe() + ": " + sentence;
+  Reason about(Reason reason) {
+    return ReasonKind.ABOUT.of(cohort.cohort().describe()).and(reason);
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.JsonRecords;
 import dev.muster.config.item.Publication;
+import dev.muster.config.reason.Reason;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Feature;
@@ -51,7 +52,8 @@ public record ChangeRecord(
    * How a canary ended.
    *
    * @param revision the revision under which clients have reported on it
-   * @param reason why it was paused, halted or aborted, or empty
+   * @param reason the text of {@link #why}
+   * @param evidence the evidence of that reason
    * @param suspects the items that may have caused a halt
    * @param failed the applications whose failure no retest had cleared; null in older records
    */
@@ -59,8 +61,14 @@ public record ChangeRecord(
       End end,
       long revision,
       String reason,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String evidence,
       List<String> suspects,
-      @Nullable List<String> failed) {}
+      @Nullable List<String> failed) {
+    /** Returns why it was promoted, paused, halted or aborted. */
+    public Reason why() {
+      return Reason.decode(reason, evidence);
+    }
+  }
 
   /** The names are stored. */
   public enum End {

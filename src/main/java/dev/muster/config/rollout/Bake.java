@@ -1,9 +1,9 @@
 package dev.muster.config.rollout;
 
-import dev.muster.config.ConfigLimits;
-import dev.muster.config.DisplayText;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -26,7 +26,7 @@ import org.pcollections.TreePMap;
  * The bake time of a published change. A write stores nothing for it. The leader finds the change
  * among the latest releases, and keeps this record at {@code /muster/bakes/{namespace}/{revision}}.
  *
- * @param verdict why it has ended; may be empty
+ * @param why the reason for its outcome; may be empty
  * @param node null until the leader has stored the record
  */
 public record Bake(
@@ -35,7 +35,7 @@ public record Bake(
     long publishedMillis,
     RolloutPlan plan,
     Outcome outcome,
-    String verdict,
+    Reason why,
     Roster roster,
     @Nullable Node node) {
   /** How long after the end of a bake time a failure within it can still lead to a retest. */
@@ -61,7 +61,9 @@ public record Bake(
     /** Processes have failed, and the change was neither cleared nor rolled back. */
     FAILED,
     ROLLED_BACK,
-    /** An operator or a later write has ended it early. */
+    /**
+     * An operator or a later write has ended it early, or an application has not used the change.
+     */
     ENDED;
 
     public String text() {
@@ -89,7 +91,7 @@ public record Bake(
           release.millis(),
           RolloutPlan.of(attributes),
           Outcome.valueOf(attributes.getOrDefault(OUTCOME, "")),
-          attributes.getOrDefault(VERDICT, ""),
+          Reason.read(attributes, VERDICT),
           Roster.decode(node),
           node);
     }
@@ -108,7 +110,7 @@ public record Bake(
           release.millis(),
           plan,
           Outcome.BAKING,
-          "",
+          Reason.NONE,
           RolloutNotes.baselines(state, namespace, revision),
           null);
     }
@@ -121,7 +123,7 @@ public record Bake(
             release.millis(),
             plan,
             Outcome.UNVERIFIED,
-            "No leader has recorded a result.",
+            ReasonKind.NOT_RECORDED.of(),
             Roster.EMPTY,
             null)
         : null;
@@ -183,7 +185,7 @@ public record Bake(
 
   /** Returns the changes that store a roster, and serve the previous content to its clients. */
   public List<Change> setRoster(State state, Roster next) {
-    List<Change> changes = put(state, Outcome.BAKING, "", next);
+    List<Change> changes = put(state, Outcome.BAKING, Reason.NONE, next);
     changes.addAll(
         next.has(Phase.WITHDRAWN)
             ? Withdrawals.put(state, this, next.canaries().keySet())
@@ -192,7 +194,7 @@ public record Bake(
   }
 
   /** Returns the changes that end the bake time, and give all clients the published content. */
-  public List<Change> end(State state, Outcome result, String reason) {
+  public List<Change> end(State state, Outcome result, Reason reason) {
     List<Change> changes = put(state, result, reason, Roster.EMPTY);
     if (result != Outcome.ROLLED_BACK) { // Like any write, a rollback ends the withdrawal itself.
       changes.addAll(Withdrawals.end(state, namespace, revision));
@@ -200,7 +202,7 @@ public record Bake(
     return changes;
   }
 
-  private List<Change> put(State state, Outcome result, String reason, Roster next) {
+  private List<Change> put(State state, Outcome result, Reason reason, Roster next) {
     List<Change> changes = new ArrayList<>();
     if (!state.settings().has(Feature.RETESTS)) {
       return changes;
@@ -209,9 +211,7 @@ public record Bake(
     boolean isBrief = result != Outcome.BAKING && reason.isEmpty();
     int days = result == Outcome.PASSED && roster.retests().isEmpty() ? 1 : 7;
     var lifetime = new NodeLifetime.Ttl(isBrief ? OVERTIME_MILLIS : TimeUnit.DAYS.toMillis(days));
-    var attributes =
-        plan.addTo(TreePMap.singleton(OUTCOME, result.name()))
-            .plus(VERDICT, DisplayText.oneLine(reason, ConfigLimits.ROLLOUT_REASON_CHARS_MAX));
+    var attributes = reason.addTo(plan.addTo(TreePMap.singleton(OUTCOME, result.name())), VERDICT);
     changes.add(
         node == null
             ? new Change.Ensure(path(namespace), NodeLifetime.container())

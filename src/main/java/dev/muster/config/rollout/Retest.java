@@ -1,9 +1,11 @@
 package dev.muster.config.rollout;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.muster.config.reason.Reason;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The attempt to reproduce one cohort's failure, by taking a change away and giving it again. It is
@@ -14,7 +16,8 @@ import java.util.List;
  * @param onsetMillis how long the failed processes had been well with the change
  * @param wasInUse whether they used all of the change, unlike a process that awaits a restart
  * @param clients the processes that the retest is about
- * @param account tells people what has failed, what Muster has tried, and what happened then
+ * @param account the text of the {@link #reason}
+ * @param evidence the evidence of that reason
  * @param hadControl whether the other processes differed from the retested ones until the recovery
  */
 public record Retest(
@@ -26,10 +29,8 @@ public record Retest(
     boolean wasInUse,
     List<String> clients,
     String account,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String evidence,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hadControl) {
-  private static final String QUOTE = " Its check said: ";
-  private static final String OVERRIDE =
-      " If that is intended, run: muster rollout resume %s --requests ignore";
 
   /** The names are stored. */
   public enum Phase {
@@ -71,34 +72,18 @@ public record Retest(
     }
   }
 
-  /** Returns the end of an account that quotes a health check. */
-  public static String quote(String output) {
-    return QUOTE + output;
-  }
-
-  /** Returns an account for events and the history, because a check's output may hold a secret. */
-  public static String withoutQuote(String account) {
-    return account.split(QUOTE, 2)[0];
-  }
-
-  /** Returns the advice that follows the account of a failure that may be intended. */
-  public static String override(String item) {
-    return OVERRIDE.formatted(item);
-  }
-
-  /**
-   * Returns an account for a rollout that has ended, where that advice could affect a later one.
-   */
-  public static String withoutOverride(String account) {
-    return account.replaceFirst(OVERRIDE.formatted("\\S+"), "");
+  /** Returns what has failed, what Muster has tried, and what happened then. */
+  public Reason reason() {
+    return Reason.decode(account, evidence);
   }
 
   public boolean awaitsResult() {
     return phase == Phase.WITHDRAWN || phase == Phase.REPEATED;
   }
 
-  /** Returns the retest in its next phase, with one more sentence in its account. */
-  public Retest then(Phase next, long nowMillis, String sentence) {
+  /** Returns the retest in its next phase, with what has led to it. */
+  public Retest then(Phase next, long nowMillis, Reason event) {
+    Reason all = reason().and(event);
     return new Retest(
         next,
         cause,
@@ -107,17 +92,22 @@ public record Retest(
         onsetMillis,
         wasInUse,
         clients,
-        (account + " " + sentence).strip(),
+        all.text(),
+        all.evidence(),
         hadControl);
   }
 
   public Retest with(List<String> others, boolean hasControl) {
     return new Retest(
-        phase, cause, sinceMillis, wellBefore, onsetMillis, wasInUse, others, account, hasControl);
-  }
-
-  public Retest withAccount(String other) {
-    return new Retest(
-        phase, cause, sinceMillis, wellBefore, onsetMillis, wasInUse, clients, other, hadControl);
+        phase,
+        cause,
+        sinceMillis,
+        wellBefore,
+        onsetMillis,
+        wasInUse,
+        others,
+        account,
+        evidence,
+        hasControl);
   }
 }

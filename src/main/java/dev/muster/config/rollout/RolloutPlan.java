@@ -1,8 +1,8 @@
 package dev.muster.config.rollout;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.DisplayText;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.reason.Reason;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Feature;
@@ -20,7 +20,8 @@ import org.pcollections.PSortedMap;
  *
  * @param failuresMax how many processes may fail; 0 for the default rule
  * @param service the application of the clients that do not reveal theirs; may be empty
- * @param reason why the rollout is paused or halted or, if it runs, what it waits for; may be empty
+ * @param why the reason for a pause or a halt or, if the rollout runs, what it waits for; may be
+ *     empty
  * @param approvals the approval count of the change request that started it, valid for all steps
  * @param isForced whether its steps go on during a freeze
  * @param isCounted whether its percentage selects clients through a {@link Roster}. Otherwise it
@@ -33,7 +34,7 @@ public record RolloutPlan(
     String service,
     RolloutChecks checks,
     RolloutStatus status,
-    String reason,
+    Reason why,
     int approvals,
     boolean isForced,
     boolean isCounted) {
@@ -74,7 +75,7 @@ public record RolloutPlan(
         "",
         RolloutChecks.NONE,
         RolloutStatus.RUNNING,
-        "",
+        Reason.NONE,
         0,
         false,
         false);
@@ -114,15 +115,23 @@ public record RolloutPlan(
         newService,
         newChecks,
         status,
-        reason,
+        why,
         approvals,
         isForced,
         isCounted);
   }
 
-  /** Returns a copy with another status. A long reason is truncated. */
-  public RolloutPlan withStatus(RolloutStatus other, String newReason) {
-    String shortened = DisplayText.oneLine(newReason, ConfigLimits.ROLLOUT_REASON_CHARS_MAX);
+  /** Returns the words of {@link #why}. */
+  public String reason() {
+    return why.text();
+  }
+
+  /** Returns a copy with another status. A long message is truncated. */
+  public RolloutPlan withStatus(RolloutStatus other, String message) {
+    return withStatus(other, Reason.of(message));
+  }
+
+  public RolloutPlan withStatus(RolloutStatus other, Reason reason) {
     return new RolloutPlan(
         audience,
         steps,
@@ -130,7 +139,7 @@ public record RolloutPlan(
         service,
         checks,
         other,
-        shortened,
+        reason,
         approvals,
         isForced,
         isCounted);
@@ -179,16 +188,7 @@ public record RolloutPlan(
 
   private RolloutPlan with(int newApprovals, boolean forced, boolean counted) {
     return new RolloutPlan(
-        audience,
-        steps,
-        failuresMax,
-        service,
-        checks,
-        status,
-        reason,
-        newApprovals,
-        forced,
-        counted);
+        audience, steps, failuresMax, service, checks, status, why, newApprovals, forced, counted);
   }
 
   public boolean hasSteps() {
@@ -213,7 +213,7 @@ public record RolloutPlan(
 
   /** Returns whether the rollout runs, but lacks something that its {@link #reason} names. */
   public boolean isWaiting() {
-    return status == RolloutStatus.RUNNING && !reason.isEmpty();
+    return status == RolloutStatus.RUNNING && !why.isEmpty();
   }
 
   /** Returns whether this plan only pauses the previous one. */
@@ -259,7 +259,7 @@ public record RolloutPlan(
         RolloutChecks.of(attributes),
         RolloutStatus.valueOf(
             attributes.getOrDefault(STATUS_ATTRIBUTE, RolloutStatus.RUNNING.name())),
-        attributes.getOrDefault(REASON_ATTRIBUTE, ""),
+        Reason.read(attributes, REASON_ATTRIBUTE),
         Integer.parseInt(attributes.getOrDefault(APPROVALS, "0")),
         attributes.containsKey(FORCED),
         attributes.containsKey(COUNTED));
@@ -268,11 +268,10 @@ public record RolloutPlan(
   public PSortedMap<String, String> addTo(PSortedMap<String, String> attributes) {
     PSortedMap<String, String> all =
         audience
-            .addTo(checks.addTo(attributes))
+            .addTo(checks.addTo(why.addTo(attributes, REASON_ATTRIBUTE)))
             .plus(STEPS, steps.toString())
             .plus(FAILURES, Integer.toString(failuresMax))
-            .plus(STATUS_ATTRIBUTE, status.name())
-            .plus(REASON_ATTRIBUTE, reason);
+            .plus(STATUS_ATTRIBUTE, status.name());
     all = service.isEmpty() ? all.minus(SERVICE) : all.plus(SERVICE, service);
     all = isForced ? all.plus(FORCED, "true") : all;
     all = isCounted ? all.plus(COUNTED, "true") : all;

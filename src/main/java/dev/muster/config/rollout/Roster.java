@@ -1,9 +1,9 @@
 package dev.muster.config.rollout;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.DisplayText;
 import dev.muster.config.JsonRecords;
 import dev.muster.config.NodeCache;
+import dev.muster.config.reason.Reason;
 import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Feature;
@@ -14,7 +14,6 @@ import java.util.Comparator;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,14 +115,12 @@ public record Roster(
     return retests.values().stream().anyMatch(retest -> retest.phase() == phase);
   }
 
-  /** Returns the accounts of the retests, the cleared ones last, or an empty string. */
-  public String account() {
-    String all =
-        retests.values().stream()
-            .sorted(Comparator.comparing(retest -> retest.phase() == Phase.CLEARED))
-            .map(Retest::account)
-            .collect(Collectors.joining(" "));
-    return DisplayText.oneLine(all, ConfigLimits.ROLLOUT_REASON_CHARS_MAX);
+  /** Returns the accounts of the retests, the cleared ones last. */
+  public Reason account() {
+    return retests.values().stream()
+        .sorted(Comparator.comparing(retest -> retest.phase() == Phase.CLEARED))
+        .map(Retest::reason)
+        .reduce(Reason.NONE, Reason::and);
   }
 
   /** Returns the same clients for new content, which none of them has started with. */

@@ -59,7 +59,7 @@ public record Onset(long millis, RequestCounts before, SourceBaseline sourcesBef
   public @Nullable String describe(String application, List<List<Interval>> histories) {
     Regression requests = current(histories);
     if (requests != null) {
-      return requests.describe(application);
+      return requests.reason(application).text();
     }
     SourceRegression source =
         failingSource(sourcesBefore, applied(histories, millis, Long.MAX_VALUE), Long.MAX_VALUE);

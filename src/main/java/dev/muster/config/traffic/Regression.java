@@ -1,5 +1,7 @@
 package dev.muster.config.traffic;
 
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -117,15 +119,20 @@ public record Regression(Kind kind, int bucket, RequestCounts before, RequestCou
         : failures * Math.log(share) + (all - failures) * Math.log1p(-share);
   }
 
-  /** Returns a sentence with the numbers, about a process or an application. */
-  public String describe(String subject) {
-    String verb =
+  /** Returns the numbers as a statement about a process or an application. */
+  public Reason reason(String subject) {
+    ReasonKind statement =
         switch (kind) {
-          case SERVER_ERRORS -> "failed";
-          case CLIENT_ERRORS -> "returned a 4xx status for";
-          case SLOW -> "took over " + RequestCounts.BOUNDS_MILLIS.get(bucket) + " ms for";
+          case SERVER_ERRORS -> ReasonKind.SERVER_ERRORS;
+          case CLIENT_ERRORS -> ReasonKind.CLIENT_ERRORS;
+          case SLOW -> ReasonKind.SLOW_REQUESTS;
         };
-    return "%s %s %d of %d requests with the change, and %d of %d without it."
-        .formatted(subject, verb, failures(after), after.all(), failures(before), before.all());
+    return statement.of(
+        subject,
+        failures(after),
+        after.all(),
+        failures(before),
+        before.all(),
+        RequestCounts.BOUNDS_MILLIS.get(bucket));
   }
 }

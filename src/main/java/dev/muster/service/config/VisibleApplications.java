@@ -4,6 +4,7 @@ import dev.muster.access.permission.Verb;
 import dev.muster.config.application.Application;
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.reason.Reason;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.store.core.State;
@@ -61,6 +62,12 @@ public final class VisibleApplications {
 
   public boolean includesItem(String item) {
     return index == null || call.isAllowed(Verb.READ, Addresses.item(namespace, item));
+  }
+
+  /** Returns the words of a reason, as far as the caller may see them. */
+  public String describe(Reason reason) {
+    return redact(
+        reason.text(service -> call.isAllowed(Verb.READ, Addresses.service(namespace, service))));
   }
 
   /**

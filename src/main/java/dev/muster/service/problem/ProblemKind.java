@@ -41,6 +41,7 @@ public enum ProblemKind {
   APPLICATION_DENIED("applications", Severity.CRITICAL, Scope.APPLICATION),
   ACCESS_UNKNOWN("applications", Severity.ADVICE, Scope.APPLICATION),
   CONFIG_REJECTED("applications", Severity.CRITICAL, Scope.ITEM),
+  RESTART_NEEDED("applications", Severity.NOTICE, Scope.APPLICATION),
   NO_HEALTHY_INSTANCE("instances", Severity.CRITICAL, Scope.SERVICE),
   INSTANCES_UNHEALTHY("instances", Severity.NOTICE, Scope.SERVICE),
   SERVICE_DRAINED("instances", Severity.NOTICE, Scope.SERVICE),
@@ -63,7 +64,7 @@ public enum ProblemKind {
   WEBHOOK_FAILING("webhooks", Severity.WARNING, Scope.WEBHOOK),
   WEBHOOK_DROPPING("webhooks", Severity.WARNING, Scope.WEBHOOK);
 
-  /** The worst comes first. Advice is about the setup, and a notice needs no action. */
+  /** The worst comes first. Advice is about the setup, and a notice raises no alert. */
   public enum Severity {
     CRITICAL,
     WARNING,

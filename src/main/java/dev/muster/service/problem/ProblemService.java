@@ -112,6 +112,7 @@ public class ProblemService {
       List<Finding> found = data.find(scan == null ? Map.of() : scan.waits);
       found.addAll(new AccessProblems(state, store.clock().millis()).find(configs));
       found.addAll(requests.find(state));
+      found.addAll(RestartProblems.find(state, configs, found));
       found.addAll(addOns.find(state));
       scan =
           new Scan(

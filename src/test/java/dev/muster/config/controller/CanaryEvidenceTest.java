@@ -220,7 +220,7 @@ class CanaryEvidenceTest {
     "READS_ONCE, WRONG_TYPE",
     "READS_ONCE, WRONG_PASSWORD"
   })
-  void aRepeatedFailedStartHaltsAndTheOtherNewProcessesStart(Style style, Effect effect) {
+  void aFailedStartHaltsAndTheOtherNewProcessesStart(Style style, Effect effect) {
     fleet.deploy("cart", style, 3);
     fleet.commit(PLAN, effect, "cart.yml");
     fleet.run(30 * MINUTE);
@@ -228,14 +228,7 @@ class CanaryEvidenceTest {
     List<Pod> started = fleet.deploy("cart", style, 10);
     fleet.run(3 * MINUTE);
     assertEquals(Set.of(started.get(0)), fleet.exposed);
-    fleet.redeploy(started.get(0));
-    fleet.run(MINUTE);
-    assertOutcome("running: Restart one process of cart (prod) to try the change again.");
-
-    Pod second = fleet.deploy("cart", style, 10).get(0);
-    fleet.run(3 * MINUTE);
     assertHalted(effect == Effect.WRONG_PASSWORD ? "turned unhealthy" : "could not start");
-    assertEquals(Set.of(started.get(0), second), fleet.exposed);
   }
 
   @ParameterizedTest

@@ -183,7 +183,9 @@ class CanaryRetestTest {
           .forEach(fleet::redeploy);
     }
     assertOutcome("halted");
-    assertTrue(fleet.events().get(0).contains("exited both times"), fleet.events()::toString);
+    assertTrue(
+        fleet.events().get(0).contains("exited. That is the second failure"),
+        fleet.events()::toString);
   }
 
   @Test
@@ -193,7 +195,9 @@ class CanaryRetestTest {
     Pod started = fleet.deploy("cart", Style.OWN, 1).get(0);
     fleet.run(20 * SECOND);
     fleet.kill(started);
-    fleet.run(10 * MINUTE);
+    // The outage explains its death, so the change is tried again.
+    fleet.run(MINUTE, pod -> fleet.setUnready(pod, true));
+    fleet.run(10 * MINUTE, pod -> fleet.setUnready(pod, false));
     assertOutcome("running: Restart one process of cart (prod) to try the change again.");
     Pod brief = fleet.deploy("cart", Style.OWN, 1).get(0);
     fleet.run(20 * SECOND);
@@ -205,7 +209,7 @@ class CanaryRetestTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"GOOD, published", "WRONG_TYPE, running: cart (prod): "})
+  @CsvSource({"GOOD, published", "WRONG_TYPE, running: Start or restart one process of cart"})
   void theRestartOfOneOfManyCanariesCountsAlthoughItCannotReport(Effect effect, String outcome) {
     fleet.deploy("cart", Style.WATCHER, 40);
     commit(PLAN, effect);

@@ -281,7 +281,9 @@ final class Fleet implements AutoCloseable {
     RolloutPlan plan = rollout.plan();
     return plan.status().text()
         + ": "
-        + (plan.reason().isEmpty() ? plan.audience().percent() + "%" : plan.reason());
+        + (plan.reason().isEmpty()
+            ? plan.audience().percent() + "%"
+            : plan.why().text(service -> true));
   }
 
   void update(UnaryOperator<RolloutPlan> change) {
@@ -512,7 +514,9 @@ final class Fleet implements AutoCloseable {
         if (!pod.isUp) {
           pod.startupValues.put(item, value);
         } else if (!value.equals(pod.startupValues.getOrDefault(item, Bytes.EMPTY))
-            && (served == published || effect.actsAtStart())) {
+            && (served == published
+                || Rollouts.find(state, NS, item) == null
+                || effect.actsAtStart())) {
           putOff.add(item); // A report on a canary covers only the keys that it changes.
         }
         boolean isNew = !revisions.get(item).equals(pod.revisions.get(item));
@@ -583,7 +587,10 @@ final class Fleet implements AutoCloseable {
                           pod.client(),
                           revision,
                           putOff.contains(item),
-                          UnusedKeys.of(null, null, pod.overrides))
+                          pod.needsBuild
+                              ? UnusedKeys.of(List.of("effect"), null, false)
+                                  .withBuild(List.of("effect"), true)
+                              : UnusedKeys.of(null, null, pod.overrides))
                       : deliveries.recordReport(NS, item, pod.client(), revision, failure))
                   .join());
     }

@@ -42,6 +42,11 @@ final class Meter {
     counts = counts.plus(new RequestCounts(all, serverErrors, clientErrors, slower));
   }
 
+  /** Serves one more request, with a server error. */
+  void failOne() {
+    counts = counts.plus(new RequestCounts(1, 1, 0, RequestCounts.NONE.slower()));
+  }
+
   private long poisson(double mean) {
     if (mean > 50) {
       return Math.round(random.nextGaussian(mean, Math.sqrt(mean)));

@@ -18,6 +18,7 @@ import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
@@ -148,7 +149,7 @@ class OvertakingTest {
     commit(GATE, Effect.GOOD);
     run(5);
     assertPending("[application.yml] halted", "[till.yml] rolling-out");
-    assertEquals(Overtaking.reason("till", SHARED, true), rollout(TILL).plan().reason());
+    assertEquals(ReasonKind.CANNOT_OVERTAKE.of(SHARED, "till"), rollout(TILL).plan().why());
     fleet.electLeader();
     run(3);
     assertNotNull(rollout(TILL));

@@ -75,6 +75,9 @@ final class Pod {
   /** Whether its environment overrides every key. */
   boolean overrides;
 
+  /** Whether only a build could apply the keys that it puts off. */
+  boolean needsBuild;
+
   /** Whether its code cannot start with any configuration. */
   boolean isBadBuild;
 

@@ -5,11 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.controller.Pod.Effect;
 import dev.muster.config.controller.Pod.Style;
-import dev.muster.config.controller.signal.Wording;
 import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Bake;
-import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
@@ -17,9 +16,9 @@ import dev.muster.config.traffic.Regression;
 import dev.muster.config.traffic.Traffic;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Feature;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -103,8 +102,7 @@ class RequestSignalTest {
                     + sentence
                     + ".*resume cart.yml --requests ignore"),
         fleet.outcome());
-    assertEquals(fleet.outcome(), Wording.withoutRequestTotal(fleet.outcome()));
-    assertTrue(Retest.withoutOverride(fleet.outcome()).endsWith("without it."));
+
     assertTrue(exposedSeconds <= 30, exposedSeconds + " s");
 
     fleet.update(
@@ -179,8 +177,10 @@ class RequestSignalTest {
     commit(Effect.GOOD);
     assertOutcome(130 * SECOND, "published");
     assertTrue(
-        basis().matches("Muster watched 1 .* rests on their health and \\d+ requests."), basis());
-    assertTrue(Wording.withoutRequestTotal(basis()).endsWith("their health and their requests."));
+        basis()
+            .matches(
+                "1 of 3 processes .* their health and their requests. It covers \\d+ requests."),
+        basis());
   }
 
   @Test
@@ -239,21 +239,72 @@ class RequestSignalTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 3})
-  void aValueThatActsOnlyAtAStartHalts(int processes) {
-    Set<Pod> startedWithIt = new HashSet<>();
-    isHarmed = startedWithIt::contains;
-    deploy(processes);
-    commit(Effect.RESTART);
-    Pod pod = fleet.pods.get(0);
-    for (int i = 0; i < 3; i++) {
-      assertOutcome(150 * SECOND, "running");
-      pod = fleet.redeploy(pod);
-      if (pod.hasCanary) {
-        startedWithIt.add(pod);
+  @CsvSource({"999, halted", "1, published"})
+  void aCanaryThatFailsItsFewRequestsDoesNotPass(int failures, String outcome) {
+    requestsPerSecond = 0.00001;
+    deploy(3);
+    commit(Effect.GOOD);
+    for (int i = 0; i < 30 && fleet.outcome().startsWith("running"); i++) {
+      run(50 * SECOND);
+      if (i < failures) {
+        fleet.canaries().forEach(pod -> pod.meter.failOne());
       }
     }
-    assertOutcome(15 * SECOND, "halted");
+    assertOutcome(0, outcome);
+  }
+
+  @Test
+  void aDoubtThatNoFurtherRequestSettlesHaltsWithTheOverride() {
+    requestsPerSecond = 0.00001;
+    deploy(1);
+    commit(Effect.GOOD);
+    for (int i = 0; i < 3; i++) {
+      run(30 * SECOND);
+      fleet.pods.get(0).meter.failOne();
+    }
+    assertOutcome(4 * MINUTE, "running: cart (prod): Most requests");
+    assertOutcome(2 * MINUTE, "halted");
+    assertEquals(
+        List.of(
+            ReasonKind.ABOUT,
+            ReasonKind.FEW_AND_FAILING,
+            ReasonKind.INCONCLUSIVE,
+            ReasonKind.IGNORE_REQUESTS),
+        fleet.rollout().plan().why().kinds());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "GOOD, 0.00001, 5, halted",
+    "RESTART, 0.00001, 5, halted",
+    "RESTART, 0.5, 5, published",
+    "GOOD, 0.00001, 0.00001, published"
+  })
+  void aCanaryMustKeepTheTrafficThatItsPeersKeep(
+      Effect effect, double ownRate, double peerRate, String outcome) {
+    deploy(2);
+    commit(effect);
+    run(3 * SECOND);
+    if (effect == Effect.RESTART) {
+      fleet.redeploy(fleet.canaries().get(0));
+    }
+    fleet.run(8 * MINUTE, pod -> pod.requestsPerSecond = pod.hasCanary ? ownRate : peerRate);
+    assertOutcome(0, outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"GOOD, 0", "GOOD, 1", "RESTART, 0", "RESTART, 1"})
+  void aStandbyNeedsNoTraffic(Effect effect, int activeIndex) {
+    Pod active = fleet.deploy("cart", Style.OWN, 2).get(activeIndex);
+    Consumer<Pod> load = pod -> pod.requestsPerSecond = pod == active ? 5 : 0.00001;
+    fleet.run(MINUTE, load);
+    commit(effect);
+    fleet.run(5 * SECOND, load);
+    if (effect == Effect.RESTART) {
+      fleet.redeploy(fleet.pods.get(1 - activeIndex));
+    }
+    fleet.run(140 * SECOND, load);
+    assertOutcome(0, "published");
   }
 
   @Test

@@ -42,7 +42,8 @@ import org.jspecify.annotations.Nullable;
 final class TeamsSimulation implements AutoCloseable {
   private static final long HOUR = 60 * MINUTE;
   private static final String SHARED = "application.yml";
-  private static final Pattern RESTART_REQUEST = Pattern.compile("[Rr]estart [a-z ]+ of (app\\d+)");
+  private static final Pattern RESTART_REQUEST =
+      Pattern.compile("[Rr]estart (?:[a-z ]+ of|[^:]+ until then\\.) (app\\d+)");
 
   /** How long each good commit has taken, as a multiple of the plan's duration. */
   final List<Double> teamDurations = new ArrayList<>();
@@ -202,7 +203,8 @@ final class TeamsSimulation implements AutoCloseable {
                 file.actedMillis = fleet.now();
                 Comparator<Pod> isAskedFor =
                     Comparator.comparing(
-                        pod -> pod.hasCanary == reason.contains("Restart the canaries"));
+                        pod ->
+                            reason.contains("until then") ? pod.uses(file.head) : !pod.hasCanary);
                 world.after(
                     MINUTE, () -> world.replace(team, Collections.max(team.pods, isAskedFor)));
               });

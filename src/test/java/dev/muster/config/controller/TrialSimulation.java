@@ -385,7 +385,7 @@ final class TrialSimulation implements AutoCloseable {
     }
 
     private boolean isFixWithdrawn(Roster roster) {
-      account = roster.account();
+      account = roster.account().text();
       return isFix && roster.has(Phase.WITHDRAWN) && owner.faultMillis < startMillis - MINUTE;
     }
 
@@ -418,7 +418,7 @@ final class TrialSimulation implements AutoCloseable {
       if (bake.outcome() == Bake.Outcome.BAKING) {
         return isFixWithdrawn(bake.roster()) ? Fate.FIX_WITHDRAWN : null;
       }
-      account = bake.verdict();
+      account = bake.why().text();
       boolean hasPassed =
           bake.outcome() == Bake.Outcome.PASSED || bake.outcome() == Bake.Outcome.ENDED;
       if (bake.outcome() == Bake.Outcome.PASSED && !users.containsAll(readers)) {

@@ -62,7 +62,7 @@ class VerdictTest {
 
   private void assertBake(Bake.Outcome outcome) {
     Bake bake = fleet.bake("cart.yml");
-    assertEquals(outcome, bake.outcome(), bake.verdict() + bake.roster());
+    assertEquals(outcome, bake.outcome(), bake.why().text() + bake.roster());
   }
 
   private void assertOutcome(String start) {
@@ -282,8 +282,8 @@ class VerdictTest {
     bake(null);
     fleet.run(11 * MINUTE);
     assertEquals(
-        "Muster watched 2 process(es) with the change for 600 s. The verdict rests only on their health.",
-        fleet.bake("cart.yml").verdict());
+        "2 of 2 processes used the change, for up to 590 s. The verdict rests only on their health.",
+        fleet.bake("cart.yml").why().text());
     fleet.store.submitFromOtherNode(
         new Command.Transact(List.of(), List.of(new Change.DeleteSubtree(Bake.path(Fleet.NS)))));
     fleet.runWithoutLeader(1_500 * MINUTE);

@@ -1,5 +1,8 @@
 package dev.muster.service.problem;
 
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.Secrets;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +22,11 @@ public final class ProblemScans {
 
   /** Returns the details of all problems, including notices. */
   public List<String> details() {
-    return scan().stream().map(Finding::detail).toList();
+    List<Finding> found = scan();
+    found.addAll(
+        RestartProblems.find(
+            store.local(), new EffectiveConfigs(new Secrets(MasterKeys.NONE)), found));
+    return found.stream().map(Finding::detail).toList();
   }
 
   private List<Finding> scan() {

@@ -12,6 +12,7 @@ import dev.muster.config.history.Origin;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
@@ -29,7 +30,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Follows one rollout's place among the other changes to its applications. Publishing it before an
@@ -37,14 +37,6 @@ import java.util.stream.Stream;
  * must have tried it. Not thread-safe, and for a worker thread.
  */
 public final class Overtaking {
-  /** Starts the stored reason of a rollout that waits, by which a sync recognizes it. */
-  private static final String BLOCKED = "It cannot overtake ";
-
-  /** The reasons of a rollout that goes on by itself once it is its turn. */
-  public static final String PROCESSES_BUSY = "All processes of %s are trying another change.";
-
-  public static final String EARLIER_STEP =
-      "An earlier change to the same application is about to finish its step.";
 
   private static final NodeCache<Backlog> BACKLOGS =
       new NodeCache<>(
@@ -67,37 +59,26 @@ public final class Overtaking {
     this.seenRevision = request == null ? rollout.first().revision() : request.plannedRevision();
   }
 
-  /**
-   * Returns why a rollout waits if an application has not tried it.
-   *
-   * @param isDue whether the application has had the whole step to do so
-   */
-  public static String reason(String application, String item, boolean isDue) {
-    return (isDue ? BLOCKED : "It will not overtake ")
-        + "the pending change to '%s' until %s has tried it. Start or restart one process of %s."
-            .formatted(item, application, application);
-  }
-
-  /** Returns whether a plan has that {@link #reason} for an item, after the whole step. */
+  /** Returns whether a plan still cannot overtake the change to an item after the whole step. */
   static boolean isBlockedBy(RolloutPlan plan, String item) {
-    return plan.reason().contains(BLOCKED + "the pending change to '" + item + "'");
+    return plan.why().has(ReasonKind.CANNOT_OVERTAKE, item);
   }
 
   /** Returns whether a waiting rollout needs nothing but its turn. */
   public static boolean awaitsItsTurn(RolloutPlan plan) {
-    return Stream.of(plan.reason().split("(?<=\\.) ", -1))
-        .allMatch(
-            sentence ->
-                sentence.equals(EARLIER_STEP) || sentence.matches(PROCESSES_BUSY.formatted(".*")));
+    return Set.of(ReasonKind.EARLIER_STEP, ReasonKind.PROCESSES_BUSY)
+        .containsAll(plan.why().kinds());
   }
 
-  /** Returns the revision since which a change's canary waits for that {@link #reason}, or 0. */
+  /** Returns the revision since which a change's canary cannot overtake another one, or 0. */
   static long blockedSince(State state, String namespace, PendingChange change) {
     Rollout part =
         change.stage() == Stage.ROLLING_OUT
             ? Rollouts.find(state, namespace, change.items().first())
             : null;
-    return part != null && part.plan().isWaiting() && part.plan().reason().startsWith(BLOCKED)
+    return part != null
+            && part.plan().isWaiting()
+            && part.plan().why().has(ReasonKind.CANNOT_OVERTAKE)
         ? part.node().stat().modifiedRevision()
         : 0;
   }

@@ -58,6 +58,37 @@ public record CohortFindings(
         && (!needsStart || turnover.hasFailedToStart() || busy.get(0).readsOnce());
   }
 
+  /** Returns the processes that only a restart can take the change from. */
+  public List<Observed> startedWithChange() {
+    return processes.stream()
+        .filter(each -> each.hasChange() && each.isAlive() && each.standing() != Standing.LEAVING)
+        .filter(
+            each -> each.member().keepsChange() || (needsStart && each.member().use().isInUse()))
+        .toList();
+  }
+
+  /** Returns whether a canary is being restarted, and no other one uses the change meanwhile. */
+  public boolean awaitsSuccessor() {
+    return turnover.restartMillis() > 0 && !has(Standing.TRYING);
+  }
+
+  /**
+   * Returns whether all of its clients have read once and never registered, so they may have ended.
+   */
+  public boolean mayHaveEnded() {
+    return !processes.isEmpty()
+        && count(each -> !each.member().readsOnce() || each.member().isRegistered()) == 0;
+  }
+
+  /** Returns whether the processes lack nothing but keys that only a build can apply. */
+  public boolean needsBuild() {
+    return count(
+            each ->
+                each.hasChange()
+                    && each.member().exposure().restart() == Member.Restart.INSUFFICIENT)
+        > 0;
+  }
+
   public boolean hasCanary() {
     return processes.stream().anyMatch(Observed::hasChange);
   }

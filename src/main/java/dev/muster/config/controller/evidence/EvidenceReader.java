@@ -17,6 +17,7 @@ import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Phase;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Roster;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
@@ -41,12 +42,13 @@ public final class EvidenceReader {
   /** How long an instance may be critical without counting as failed. */
   static final long SETTLE_MILLIS = 10_000;
 
-  /** How the Spring Boot starter begins the report of a start that has failed for any reason. */
+  /** How Muster's own clients begin the report of a start that has failed for any reason. */
   private static final String FAILED_START = "The application failed to start";
 
   private final State state;
   private final String namespace;
   private final Trial trial;
+  private final EvidenceRules rules;
   private final Roster roster;
   private final Processes processes;
   private final LongUnaryOperator ageMillis;
@@ -59,14 +61,19 @@ public final class EvidenceReader {
   private final Set<String> unjudged = new HashSet<>();
 
   public EvidenceReader(
-      State state, Trial trial, RegisteredInstance.Decoder registry, LongUnaryOperator ageMillis) {
+      State state,
+      Trial trial,
+      EvidenceRules rules,
+      RegisteredInstance.Decoder registry,
+      LongUnaryOperator ageMillis) {
     this.state = state;
     this.namespace = trial.namespace();
     this.trial = trial;
+    this.rules = rules;
     this.roster = trial.roster();
     this.processes = Processes.of(state, namespace, registry);
     this.ageMillis = ageMillis;
-    this.others = new OtherChanges(state, trial);
+    this.others = new OtherChanges(state, trial, rules);
     this.readers = new TrialReaders(state, trial);
     this.deliveries = new TrialDeliveries(state, trial);
     this.rejections = Evidence.rejections(state, namespace, trial.revisions());
@@ -109,8 +116,8 @@ public final class EvidenceReader {
   /** Returns whether a rejection needs no retest, because the process was well until the change. */
   private boolean isConclusive(Rejection rejection, @Nullable Member member) {
     if (member == null) {
-      return !trial.isBake() && !unjudged.contains(rejection.client());
-    } else if (trial.isBake() && member.traits().isReader()) {
+      return !rules.needsProof() && !unjudged.contains(rejection.client());
+    } else if (rules.needsProof() && member.traits().isReader()) {
       return false;
     } else if (!trial.plan().hasSteps()) {
       return true; // An operator runs this rollout by hand, and no step could repeat a start.
@@ -126,7 +133,7 @@ public final class EvidenceReader {
             && member.condition() != Condition.ALREADY_CRITICAL;
     return !wasRejecting
         && !rejection.detail().startsWith(FAILED_START)
-        && (wasRunning || !trial.isBake());
+        && (wasRunning || !rules.needsProof());
   }
 
   private Member member(ClientProcess process, SortedSet<String> items) {
@@ -157,12 +164,16 @@ public final class EvidenceReader {
     } else if (use == Use.APPLIED && deliveries.isOverridden(client)) {
       use = Use.OVERRIDDEN;
     }
-    // A dropped client stops being a canary, unless it reads configuration only at startup.
+    // The recorded address and labels may differ from those of the request that got the canary.
     boolean mayBeTargeted =
-        !roster.has(Phase.WITHDRAWN)
+        use != Use.NONE
+            && !rules.othersKeepChange()
+            && trial.plan().status() != RolloutStatus.HALTED
+            && !roster.has(Phase.WITHDRAWN)
             && (!trial.plan().isCounted() || !trial.plan().audience().addresses().isEmpty());
-    boolean isCanary =
-        isTargeted || (use != Use.NONE && !trial.isBake() && (readsOnce || mayBeTargeted));
+    boolean isServed = isTargeted || mayBeTargeted;
+    Member.Restart restart = restart(process, cohort, use, isServed);
+    boolean isCanary = isServed || restart == Member.Restart.REMOVES_CHANGE;
     Retest retest = trial.retest(cohort);
     boolean startedLater =
         process.createdRevision() > trial.revision()
@@ -203,7 +214,7 @@ public final class EvidenceReader {
             startMillis,
             result,
             use,
-            deliveries.awaitsRestart(client),
+            restart,
             (retest == null || !retest.awaitsResult()) && others.hasNewer(process),
             retest == null
                 ? Long.MAX_VALUE
@@ -215,6 +226,30 @@ public final class EvidenceReader {
             processes.isAmbiguous(process) ? Condition.AMBIGUOUS : condition,
             process.isEnded(),
             instances));
+  }
+
+  private Member.Restart restart(ClientProcess process, Cohort cohort, Use use, boolean isServed) {
+    if (!isServed && keepsChange(process, cohort, use)) {
+      return Member.Restart.REMOVES_CHANGE;
+    } else if (deliveries.needsBuild(process.client())) {
+      return Member.Restart.INSUFFICIENT;
+    }
+    return deliveries.awaitsRestart(process.client())
+        ? Member.Restart.APPLIES_LATEST
+        : Member.Restart.UNNEEDED;
+  }
+
+  /**
+   * Returns whether a process that is not served the change has started with it, and still runs it.
+   */
+  private boolean keepsChange(ClientProcess process, Cohort cohort, Use use) {
+    if (process.identity().kind() == Kind.READS_ONCE) {
+      return use != Use.NONE;
+    }
+    // An older process that has applied a live change may await a restart for an earlier one.
+    boolean hasStartedWithIt =
+        trial.needsStart(cohort) || process.createdRevision() > trial.firstRevision();
+    return use.isInUse() && hasStartedWithIt && deliveries.awaitsRestartWithoutChange(process);
   }
 
   private Member.Vitals vitals(
@@ -297,7 +332,8 @@ public final class EvidenceReader {
       String client, Cohort cohort, SortedSet<String> items, @Nullable Long startMillis) {
     Result result = deliveries.result(client, items);
     List<RegisteredInstance> instances = processes.instancesOf(client, cohort.application());
-    boolean isCanary = trial.isBake() ? startMillis == null : result != null || startMillis != null;
+    boolean isCanary =
+        rules.othersKeepChange() ? startMillis == null : result != null || startMillis != null;
     Use use = use(result, startMillis != null || deliveries.hasReported(client));
     return new Member(
         client,
@@ -305,7 +341,14 @@ public final class EvidenceReader {
         items,
         new Member.Traits(false, false, false, false, ""),
         new Member.Exposure(
-            isCanary, triedMillis(client), startMillis, result, use, false, false, Long.MAX_VALUE),
+            isCanary,
+            triedMillis(client),
+            startMillis,
+            result,
+            use,
+            Member.Restart.UNNEEDED,
+            false,
+            Long.MAX_VALUE),
         vitals(condition(client, cohort, instances), false, instances));
   }
 
@@ -361,7 +404,14 @@ public final class EvidenceReader {
             instance.createdRevision() < trial.revision(),
             instance.address()),
         new Member.Exposure(
-            isTargeted, triedMillis(instance.id()), null, null, use, false, false, Long.MAX_VALUE),
+            isTargeted,
+            triedMillis(instance.id()),
+            null,
+            null,
+            use,
+            Member.Restart.UNNEEDED,
+            false,
+            Long.MAX_VALUE),
         vitals(condition(instance.id(), cohort, List.of(instance)), false, List.of(instance)));
   }
 

@@ -38,7 +38,7 @@ public record Member(
    * @param millis the time since it was selected, or else since the trial began
    * @param startMillis when it started with the change, or null if it ran before it got it
    * @param result the worst that is recorded for its items, or null
-   * @param awaitsRestart whether it has put off the latest revision that it received
+   * @param restart what a restart would do for it
    * @param hasNewerChange whether it got a later change before it turned critical, if it has
    * @param publishedAgeMillis the time since any of its items was published; known only in a retest
    */
@@ -48,9 +48,25 @@ public record Member(
       @Nullable Long startMillis,
       @Nullable Result result,
       Use use,
-      boolean awaitsRestart,
+      Restart restart,
       boolean hasNewerChange,
-      long publishedAgeMillis) {}
+      long publishedAgeMillis) {
+    /** Returns whether it has put off what it is served now. */
+    public boolean awaitsRestart() {
+      return restart != Restart.UNNEEDED;
+    }
+  }
+
+  /** What a restart would do for a process. */
+  public enum Restart {
+    UNNEEDED,
+    /** The process would use the latest revision that it received. */
+    APPLIES_LATEST,
+    /** The process has started with the change, which it is no longer served. */
+    REMOVES_CHANGE,
+    /** The process has put off keys that only a build can apply. */
+    INSUFFICIENT
+  }
 
   /**
    * How it is doing.
@@ -100,6 +116,11 @@ public record Member(
 
   public boolean isCanary() {
     return exposure.isCanary;
+  }
+
+  /** Returns whether it still runs a change that has been taken from it. */
+  public boolean keepsChange() {
+    return exposure.restart == Restart.REMOVES_CHANGE;
   }
 
   public Use use() {

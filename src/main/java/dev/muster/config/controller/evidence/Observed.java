@@ -23,11 +23,16 @@ public record Observed(
         || (standing == Standing.NEEDS_RESTART && member.use() != Use.NONE);
   }
 
+  /** Returns whether it is well with all of the change. Only such a process can pass it. */
+  public boolean usesChange() {
+    return standing == Standing.TRYING;
+  }
+
   public String client() {
     return member.client();
   }
 
-  /** Returns whether it is served the change. */
+  /** Returns whether it is served the change, or has started with it and still runs it. */
   public boolean hasChange() {
     return member.isCanary();
   }

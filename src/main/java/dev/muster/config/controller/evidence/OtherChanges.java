@@ -24,17 +24,19 @@ import java.util.stream.Stream;
 final class OtherChanges {
   private final State state;
   private final Trial trial;
+  private final EvidenceRules rules;
   private final Map<String, Optional<Release>> laterReleases = new HashMap<>();
   private final Map<String, List<DeliveryRecord>> earlierRejections = new HashMap<>();
 
   /** When each client got a later canary. */
   private final Map<String, Long> laterCanaries = new HashMap<>();
 
-  OtherChanges(State state, Trial trial) {
+  OtherChanges(State state, Trial trial, EvidenceRules rules) {
+    this.rules = rules;
     this.state = state;
     this.trial = trial;
     for (ChangeRollout rollout : ChangeRollout.list(state, trial.namespace())) {
-      if (trial.isBake() && rollout.first().revision() > trial.revision()) {
+      if (rules.yieldsToLaterChanges() && rollout.first().revision() > trial.revision()) {
         rollout.items().stream()
             .flatMap(
                 part ->
@@ -58,7 +60,7 @@ final class OtherChanges {
             .items()
             .flatMap(item -> laterReleases.computeIfAbsent(item, this::firstLater).stream())
             .map(Release::millis);
-    return trial.isBake()
+    return rules.yieldsToLaterChanges()
         && Stream.concat(released, Stream.ofNullable(laterCanaries.get(process.client())))
             .anyMatch(millis -> millis <= failedMillis);
   }
@@ -73,7 +75,7 @@ final class OtherChanges {
 
   /** Returns whether a process lacks a source's change that was published during a canary. */
   boolean isOutdated(ClientProcess process) {
-    return !trial.isBake()
+    return rules.needsLatestFiles()
         && process
             .readings()
             .flatMap(reading -> reading.revisions().entrySet().stream())
@@ -97,7 +99,7 @@ final class OtherChanges {
     // A canary that is meant to correct a rejected item is judged by that item.
     return process
         .items()
-        .filter(item -> trial.isBake() || !trial.revisions().containsKey(item))
+        .filter(item -> rules.needsProof() || !trial.revisions().containsKey(item))
         .flatMap(
             item ->
                 earlierRejections.computeIfAbsent(item, this::rejectionsBefore).stream()

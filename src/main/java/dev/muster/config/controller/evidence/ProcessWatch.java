@@ -43,6 +43,7 @@ public final class ProcessWatch {
   private final Map<String, Life> lives = new HashMap<>();
 
   private final Turnover turnover;
+  private final EvidenceRules rules;
   private final ToLongFunction<Member> runs;
   private Set<String> items = Set.of();
   private List<Member> busy = List.of();
@@ -115,15 +116,22 @@ public final class ProcessWatch {
    */
   public ProcessWatch(
       Trial trial,
+      EvidenceRules rules,
       Cohort cohort,
       boolean registers,
       boolean isExcused,
       ToLongFunction<Member> runs) {
-    this.turnover = new Turnover(trial.isBake());
+    this.turnover = new Turnover(rules);
+    this.rules = rules;
+    this.needsStart = trial.needsStart(cohort);
     this.runs = runs;
     this.cohort = cohort;
     this.registers = registers;
     this.isExcused = isExcused;
+  }
+
+  public boolean needsStart() {
+    return needsStart;
   }
 
   public void startStep() {
@@ -199,7 +207,7 @@ public final class ProcessWatch {
         returns = true;
         continue;
       }
-      Life life = life(member, isFirst || wereBusy.contains(member.client()), trial);
+      Life life = life(member, isFirst || wereBusy.contains(member.client()));
       if (life.isGone) {
         continue;
       }
@@ -219,7 +227,7 @@ public final class ProcessWatch {
         .forEach(ended::add);
     // The end of a process without the change explains the exits of canaries, so it comes last.
     ended.sort(Comparator.comparing(life -> !life.hadChange));
-    ended.forEach(life -> end(life, trial, isTakenOver(life, running)));
+    ended.forEach(life -> end(life, isTakenOver(life, running)));
     return summarize(trial.plan(), running, elapsedMillis, isDue);
   }
 
@@ -247,7 +255,7 @@ public final class ProcessWatch {
   }
 
   /** Returns a member's life, which is a new one if it has started again under the same name. */
-  private Life life(Member member, boolean isFirst, Trial trial) {
+  private Life life(Member member, boolean isFirst) {
     Life known = lives.get(member.client());
     long run = runs.applyAsLong(member);
     boolean isNewRun =
@@ -265,7 +273,7 @@ public final class ProcessWatch {
     }
     // Other restarts may be mere refreshes of the configuration, or are what the rollout asked for.
     if (known != null && !known.isGone && (isNewRun || known.last.isLeaseExpired())) {
-      end(known, trial, member.isRegistered());
+      end(known, member.isRegistered());
     }
     Life life = new Life(member, !isFirst, known != null);
     life.run = run;
@@ -288,7 +296,7 @@ public final class ProcessWatch {
     return tookSeat || (!member.isEnded() && (hasReadAgain || isBack));
   }
 
-  private void end(Life life, Trial trial, boolean leftInstance) {
+  private void end(Life life, boolean leftInstance) {
     Member last = life.last;
     life.isGone = true;
     returns = needsStart || last.isRegistered() || !life.hadChange;
@@ -303,7 +311,9 @@ public final class ProcessWatch {
       if (life.standing == Standing.FAILED
           || (life.standing != Standing.LEAVING && (leftInstance || last.isLeaseExpired()))) {
         turnover.lost(Cause.DIED, life.as(Standing.LOST));
-      } else if (life.isYoung || !trial.isBake()) {
+      } else if (last.use() == Use.NEEDS_RESTART || last.keepsChange()) {
+        turnover.restarted();
+      } else if (life.isYoung || !rules.needsProof()) {
         turnover.lost(Cause.EXITED, life.as(Standing.LOST));
       } else {
         turnover.retired(life.onsetMillis);
@@ -344,13 +354,10 @@ public final class ProcessWatch {
     if (staysWell) {
       // A new process may have been on its way out since before it was selected.
       long usedMillis = life.isYoung ? life.ageMillis : member.exposure().millis();
-      // No trial promises to find a failure that takes longer than its plan. A canary that has
-      // outlasted the plan only waits for other applications, and its retest must not hold them up.
-      boolean isOnlyWaiting = !trial.isBake() && hasPassed && usedMillis > trial.durationMillis();
       life.onsetMillis =
           Math.min(
               usedMillis,
-              Math.max(isOnlyWaiting ? 0 : trial.durationMillis(), 2 * START_MILLIS_MIN));
+              Math.max(rules.onsetMillisMax(usedMillis, hasPassed), 2 * START_MILLIS_MIN));
     }
   }
 
@@ -385,7 +392,7 @@ public final class ProcessWatch {
         turnover.failedToStartWithoutChange();
         returns = true;
       } else if (!member.exposure().hasNewerChange()) {
-        turnover.lost(Cause.NOT_STARTED, life.as(Standing.LOST));
+        turnover.failedToStart(life.as(Standing.LOST), life.waitedMillis);
       }
     }
     return life.isStartCounted ? Standing.UNWELL : Standing.STARTING;
@@ -423,7 +430,10 @@ public final class ProcessWatch {
     long healthyMillis = hasPassed ? plan.stepMillis() : 0;
     idleMillis = wasQueued ? 0 : idleMillis + elapsedMillis;
     for (Life life : running) {
-      needsStart |= life.standing == Standing.NEEDS_RESTART || life.last.readsOnce();
+      needsStart |=
+          life.standing == Standing.NEEDS_RESTART
+              || life.last.readsOnce()
+              || life.last.keepsChange();
       idleMillis = life.last.isCanary() && life.standing.isActive() ? 0 : idleMillis;
       if (life.standing == Standing.TRYING) {
         life.stepMillis += isSettling ? 0 : elapsedMillis;

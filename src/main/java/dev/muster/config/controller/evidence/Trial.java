@@ -49,6 +49,9 @@ public record Trial(
     boolean judgesRequests,
     @Nullable ChangeRollout rollout) {
 
+  /** The name of the baseline that stores {@link #needsStart}. */
+  public static final String NEEDS_START = "startup";
+
   public static Trial of(State state, ChangeRollout rollout) {
     SortedMap<String, Long> revisions = new TreeMap<>();
     Set<String> additions = new HashSet<>();
@@ -127,13 +130,19 @@ public record Trial(
     return revisions.values().iterator().next();
   }
 
-  public boolean isBake() {
-    return rollout == null;
+  /** Returns the revision at which the trial began. Resuming a rollout does not change it. */
+  long firstRevision() {
+    return rollout == null ? revision() : rollout.first().node().stat().createdRevision();
+  }
+
+  /** Returns whether a leader has seen that a cohort uses the change only after a start. */
+  boolean needsStart(Cohort cohort) {
+    return roster.baselines().containsKey(new Roster.BaselineKey(cohort, NEEDS_START));
   }
 
   /** Returns the planned time of all steps, or the bake time. */
   public long durationMillis() {
-    return isBake()
+    return rollout == null
         ? plan.checks().bakeMillis()
         : plan.steps().steps().stream().mapToLong(RolloutSteps.Step::waitMillis).sum();
   }

@@ -1,5 +1,6 @@
 package dev.muster.config.controller.evidence;
 
+import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Result;
@@ -22,6 +23,7 @@ public final class TrialDeliveries {
   private static final List<Result> BEST_FIRST =
       List.of(Result.APPLIED, Result.RECEIVED, Result.NEEDS_RESTART, Result.FAILED);
 
+  private final State state;
   private final Trial trial;
 
   /** Each client's records by item, newest first. */
@@ -29,6 +31,7 @@ public final class TrialDeliveries {
       new LinkedHashMap<>();
 
   public TrialDeliveries(State state, Trial trial) {
+    this.state = state;
     this.trial = trial;
     for (String item : trial.items()) {
       for (Deliveries.Recipient each : Deliveries.recipients(state, trial.namespace(), item)) {
@@ -77,6 +80,28 @@ public final class TrialDeliveries {
   public boolean awaitsRestart(String client) {
     return deliveriesTo(client).values().stream()
         .anyMatch(records -> records.get(0).result() == Result.NEEDS_RESTART);
+  }
+
+  /**
+   * Returns whether a process needs a restart for what it is served instead of the change. The loss
+   * of an added item can only be reported on another one.
+   */
+  boolean awaitsRestartWithoutChange(ClientProcess process) {
+    return awaitsRestart(process.client())
+        || (!trial.additions().isEmpty()
+            && process
+                .items()
+                .flatMap(item -> Deliveries.recipients(state, trial.namespace(), item).stream())
+                .anyMatch(
+                    each ->
+                        each.client().equals(process.client())
+                            && each.last().result() == Result.NEEDS_RESTART));
+  }
+
+  /** Returns whether only a build can apply the rest of a client's latest revision. */
+  boolean needsBuild(String client) {
+    return deliveriesTo(client).values().stream()
+        .anyMatch(records -> records.get(0).keys().isBuildOnly());
   }
 
   boolean isOverridden(String client) {

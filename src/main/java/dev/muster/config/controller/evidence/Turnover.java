@@ -42,8 +42,10 @@ public final class Turnover {
    * @param departures how many have ended in this phase without ever having the change
    * @param retiredMillis the longest time that a process from before a bake time ran the change
    *     until its orderly exit
+   * @param restartMillis the time since a process that needed a restart has ended, until another is
+   *     up; or else 0
    * @param hasStartedWith whether one has come up with the change since it was taken away
-   * @param hasStartedWithout whether one has come up without it since then
+   * @param hasStartedWithout whether one has come up without it since the latest failed start began
    * @param hasFailedToStart whether the latest start with the change has failed
    * @param unrelated the ways in which processes without the change fail too
    */
@@ -52,6 +54,7 @@ public final class Turnover {
       int wellBefore,
       int departures,
       long retiredMillis,
+      long restartMillis,
       boolean hasStartedWith,
       boolean hasStartedWithout,
       boolean hasFailedToStart,
@@ -59,10 +62,10 @@ public final class Turnover {
 
   private final List<Loss> losses = new ArrayList<>();
   private final Set<Cause> unrelated = EnumSet.noneOf(Cause.class);
-  private final boolean isBake;
+  private final EvidenceRules rules;
   private @Nullable Retest retest;
   private boolean hasStartedWith;
-  private boolean hasStartedWithout;
+
   private boolean hasFailedToStart;
   private int wellBefore;
   private int departures;
@@ -74,21 +77,23 @@ public final class Turnover {
 
   private long lastStartMillis = -1;
   private long unrelatedStartMillis;
+  private long restartedMillis = -1;
+  private long startWithoutMillis = -1;
+  private long failedStartMillis;
 
-  Turnover(boolean isBake) {
-    this.isBake = isBake;
+  Turnover(EvidenceRules rules) {
+    this.rules = rules;
   }
 
   /** In a bake time, the lost processes keep the change, so their losses outlast a phase. */
   void startPhase(Retest next) {
     retest = next;
-    losses.removeIf(loss -> !isBake || next.phase() == Phase.CLEARED);
+    losses.removeIf(loss -> !rules.othersKeepChange() || next.phase() == Phase.CLEARED);
     losses.replaceAll(Loss::settled);
     departures = 0;
     shortLives = 0;
     if (next.phase() == Phase.WITHDRAWN) {
       hasStartedWith = false;
-      hasStartedWithout = false;
     }
   }
 
@@ -102,11 +107,13 @@ public final class Turnover {
   void started(boolean withChange) {
     lastStartMillis = watchedMillis;
     unrelated.remove(Cause.NOT_STARTED);
-    hasStartedWithout |= !withChange;
+
     if (withChange) {
       hasStartedWith = true;
       hasFailedToStart = false;
       losses.removeIf(loss -> loss.cause == Cause.NOT_STARTED);
+    } else {
+      startWithoutMillis = watchedMillis;
     }
   }
 
@@ -122,7 +129,18 @@ public final class Turnover {
 
   void lost(Cause cause, Observed process) {
     losses.add(new Loss(cause, process, watchedMillis, true));
-    hasFailedToStart |= cause == Cause.NOT_STARTED;
+  }
+
+  /** A start that leaves no report may be seen to fail only after its replacement is up. */
+  void failedToStart(Observed process, long waitedMillis) {
+    lost(Cause.NOT_STARTED, process);
+    hasFailedToStart = true;
+    failedStartMillis = watchedMillis - waitedMillis;
+  }
+
+  /** Notes the orderly end of a process that needed a restart, which is no failure. */
+  void restarted() {
+    restartedMillis = watchedMillis;
   }
 
   /**
@@ -144,7 +162,7 @@ public final class Turnover {
     if ((isNew && mayBeJob && !mayBeDeployment) || shortLives > Math.max(1, wellBefore)) {
       unrelated.add(Cause.EXITED);
     }
-    if (!isBake) {
+    if (!rules.othersKeepChange()) {
       losses.removeIf(loss -> loss.cause == Cause.EXITED); // A deployment ends the canaries too.
     }
   }
@@ -177,7 +195,7 @@ public final class Turnover {
         loss ->
             unrelated.contains(loss.cause)
                 || (loss.cause == Cause.EXITED && idleMillis >= ProcessWatch.START_MILLIS_MAX)
-                || (isOutlived.test(loss) && !(isBake && lingers(loss, well))));
+                || (isOutlived.test(loss) && !(rules.remembersLosses() && lingers(loss, well))));
     if (losses.isEmpty() && !isRetesting() && well == running.size() && well > 0) {
       // The lowest number leaves out the extra processes of a deployment.
       wellBefore = wellBefore == 0 ? well : Math.min(well, wellBefore);
@@ -201,8 +219,9 @@ public final class Turnover {
         wellBefore == 0 ? well + failed : wellBefore,
         departures,
         retiredMillis,
+        restartedMillis > lastStartMillis ? 1 + watchedMillis - restartedMillis : 0,
         hasStartedWith,
-        hasStartedWithout,
+        startWithoutMillis >= failedStartMillis,
         hasFailedToStart,
         Set.copyOf(unrelated));
   }

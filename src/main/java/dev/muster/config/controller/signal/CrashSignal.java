@@ -6,6 +6,7 @@ import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.evidence.Turnover;
 import dev.muster.config.controller.signal.Measurement.Sample;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest.Cause;
 import java.util.List;
 
@@ -33,10 +34,10 @@ final class CrashSignal implements Signal {
           process.member().use() == Use.NONE || Turnover.isOutlived(process, cohort.processes());
       boolean lingers =
           !isComplete || process.member().vitals().criticalMillis() < Turnover.AFTERMATH_MILLIS;
-      if (!isOutlived || (lingers && round.trial().isBake())) {
+      if (!isOutlived || (lingers && round.rules().remembersLosses())) {
         samples.add(Sample.failing(process, process.standing() == Standing.FAILED));
       }
     }
-    return new Measurement(samples, 0, null, Wording.ofLoss("died"));
+    return new Measurement(samples, 0, null, Wording.ofLoss(ReasonKind.DIED));
   }
 }

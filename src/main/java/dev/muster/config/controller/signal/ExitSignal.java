@@ -6,6 +6,7 @@ import dev.muster.config.controller.evidence.ProcessWatch;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.evidence.Turnover;
 import dev.muster.config.controller.signal.Measurement.Sample;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
@@ -29,19 +30,19 @@ final class ExitSignal implements Signal {
   @Override
   public Measurement measure(Round round) {
     CohortFindings cohort = round.cohort();
-    boolean isBake = round.trial().isBake();
+    boolean needsProof = round.rules().needsProof();
     long exits =
         cohort.turnover().losses().stream()
             .filter(loss -> loss.cause() == cause() && loss.isSuspicious())
             .count();
     // In a bake time only new processes count as exits, and their successors look well at first.
     List<Sample> samples =
-        Sample.ofLosses(cohort, cause(), each -> !isBake || exits == 0 || !each.hasChange());
+        Sample.ofLosses(cohort, cause(), each -> !needsProof || exits == 0 || !each.hasChange());
     boolean isDeserted =
-        !isBake && cohort.processes().isEmpty() && cohort.idleMillis() >= DESERTED_MILLIS;
+        !needsProof && cohort.processes().isEmpty() && cohort.idleMillis() >= DESERTED_MILLIS;
     int routineExits = exits == 1 && !isDeserted ? 1 : 0;
     return new Measurement(
-        samples, routineExits, objection(round, exits), Wording.ofLoss("exited"));
+        samples, routineExits, objection(round, exits), Wording.ofLoss(ReasonKind.EXITED));
   }
 
   private @Nullable Objection objection(Round round, long exits) {
@@ -50,10 +51,9 @@ final class ExitSignal implements Signal {
     if (retest != null && round.retests(this, Phase.WITHDRAWN)) {
       return haveOutlived(cohort, retest) ? null : pending(round);
     } else if (exits > 0
-        && !round.trial().isBake()
+        && !round.rules().needsProof()
         && cohort.idleMillis() >= ProcessWatch.CONFIRM_MILLIS) {
-      return Objection.Kind.MISSING.because(
-          "Canaries of " + round.name() + " have exited, and no process has taken their place.");
+      return Objection.Kind.MISSING.because(ReasonKind.NOT_REPLACED.of(round.name()));
     }
     return exits > 0 || mayExitAgain(cohort) ? pending(round) : null;
   }
@@ -70,8 +70,7 @@ final class ExitSignal implements Signal {
   }
 
   private static Objection pending(Round round) {
-    return Objection.Kind.PENDING.because(
-        "A process of " + round.name() + " has exited, and none has outlived it yet.");
+    return Objection.Kind.PENDING.because(ReasonKind.NOT_OUTLIVED.of(round.name()));
   }
 
   /** A process that exits late looks well until then, so its successors must run for longer. */

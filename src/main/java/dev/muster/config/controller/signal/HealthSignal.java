@@ -1,17 +1,15 @@
 package dev.muster.config.controller.signal;
 
-import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.controller.evidence.CohortFindings;
 import dev.muster.config.controller.evidence.Member;
 import dev.muster.config.controller.evidence.Member.Condition;
 import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.signal.Measurement.Sample;
-import dev.muster.config.rollout.Retest;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest.Cause;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** A process is failing once the health checks of its instance have been critical for 10 s. */
 final class HealthSignal implements Signal {
@@ -41,30 +39,22 @@ final class HealthSignal implements Signal {
     }
     Objection objection = null;
     if (cohort.has(Standing.SETTLING)) {
-      objection =
-          Objection.Kind.PENDING.because(
-              "A process of " + round.name() + " has just turned unhealthy.");
+      objection = Objection.Kind.PENDING.because(ReasonKind.JUST_UNHEALTHY.of(round.name()));
     }
     return new Measurement(
         samples,
         0,
         objection,
         new Wording(
-            failing -> Wording.names(failing) + " turned unhealthy.",
-            HealthSignal::proof,
-            "their health",
-            cohort.count(each -> each.runsChange() && each.member().isRegistered())));
-  }
-
-  private static String proof(List<Observed> failing) {
-    Member first = failing.get(0).member();
-    return first.name()
-        + " was unhealthy both times that it had this change, and healthy without it."
-        + first.instances().stream()
-            .map(RegisteredInstance::output)
-            .filter(Objects::nonNull)
-            .findFirst()
-            .map(Retest::quote)
-            .orElse("");
+            failing ->
+                ReasonKind.UNHEALTHY.of(Wording.names(failing)).and(Wording.checkOutput(failing)),
+            failing ->
+                ReasonKind.UNHEALTHY_TWICE
+                    .of(failing.get(0).member().name())
+                    .and(Wording.checkOutput(failing)),
+            cohort.count(each -> each.usesChange() && each.member().isRegistered()) > 0
+                ? "their health"
+                : "",
+            0));
   }
 }

@@ -5,6 +5,8 @@ import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.signal.Measurement.Sample;
 import dev.muster.config.controller.signal.MetricQuery.Answer;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.MetricCheck;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
@@ -13,7 +15,6 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -52,7 +53,7 @@ final class MetricSignal implements Signal {
   private long exceededAgoMillis = WINDOW_MILLIS_MAX;
 
   /** A lasting problem keeps its first wording, or each longer window would be a new reason. */
-  private Map.Entry<String, String> problem = Map.entry("", "");
+  private Reason problem = Reason.NONE;
 
   MetricSignal(MetricSource source) {
     this.ofSubjects = new MetricQuery(source);
@@ -107,22 +108,21 @@ final class MetricSignal implements Signal {
     if (ofOthers.passingMillis() > 0 || (others.isEmpty() && coversAll && value <= check.max())) {
       before = CompletableFuture.completedFuture(Double.NaN);
     }
-    Function<List<Observed>, String> excess =
+    Function<List<Observed>, Reason> excess =
         failing ->
             value > check.max()
-                ? "The metric is %s for %s, above its limit of %s"
-                    .formatted(number(value), Wording.names(failing), number(check.max()))
-                : "The metric is above its limit for " + Wording.names(failing);
+                ? ReasonKind.METRIC_VALUE.of(
+                    number(value), Wording.names(failing), number(check.max()))
+                : ReasonKind.METRIC_EXCEEDED.of(Wording.names(failing));
+    boolean supportsPass = value <= check.max() && subjects.stream().anyMatch(Observed::usesChange);
     return new Measurement(
         samples,
         0,
-        round.isDue() && !subjects.isEmpty() ? objection(round, answer, isOlder) : null,
-        new Wording(
-            excess.andThen(start -> start + "."),
-            excess.andThen(
-                start -> start + ", for the second time with this change, and was not without it."),
-            "the metric",
-            value <= check.max() ? 1 : 0));
+        round.isDue()
+                && subjects.stream().anyMatch(each -> each.standing() != Standing.NEEDS_RESTART)
+            ? objection(round, answer, isOlder)
+            : null,
+        Wording.of(excess, supportsPass ? "the metric" : ""));
   }
 
   private void followRetest(Round round) {
@@ -194,46 +194,55 @@ final class MetricSignal implements Signal {
                 each ->
                     isWithdrawn
                         ? each.standing() == Standing.OTHER
+                            || (each.runsChange() && !round.rules().othersKeepChange())
                         : each.runsChange() && !each.member().exposure().hasNewerChange())
             .toList();
     List<Observed> own = all.stream().filter(round::isRetested).toList();
-    return own.isEmpty() ? all : own;
+    // The processes that await a restart would dilute the errors of those that use all of the
+    // change.
+    List<Observed> users = all.stream().filter(Observed::usesChange).toList();
+    return !own.isEmpty() ? own : users.isEmpty() || isWithdrawn ? all : users;
   }
 
   /** Returns some processes on the published configuration, or any that could not give it up. */
   private static List<Observed> others(Round round, List<Observed> subjects) {
     Set<String> taken = subjects.stream().map(Observed::client).collect(Collectors.toSet());
-    boolean wantsChange = round.trial().isBake() || subjects.isEmpty();
+    boolean usesAll = round.cohort().has(Standing.TRYING);
+    boolean wantsChange = round.rules().othersKeepChange() || subjects.isEmpty();
     return round.cohort().processes().stream()
-        .filter(each -> wantsChange ? each.runsChange() : each.standing() == Standing.OTHER)
+        .filter(
+            each ->
+                wantsChange
+                    ? (usesAll ? each.usesChange() : each.runsChange())
+                    : each.standing() == Standing.OTHER)
         .filter(each -> !taken.contains(each.client()))
         .limit(OTHERS_MAX)
         .toList();
   }
 
   private @Nullable Objection objection(Round round, @Nullable Answer answer, boolean isOlder) {
-    String subject = "The metric query for " + round.name();
+
     if (answer == null || !answer.isFinal() || omitsSuspect(round, answer)) {
-      return Objection.Kind.PENDING.because(subject + " has no result yet.");
+      return Objection.Kind.PENDING.because(ReasonKind.METRIC_PENDING.of(round.name()));
     } else if (!isOlder && !Double.isNaN(answer.value())) {
       return null;
     }
-    boolean isEmpty = !isOlder && answer.error() == null;
-    String failure =
-        isOlder ? "is above its limit, as it was before the change" : "fails: " + answer.error();
-    String predicate = isEmpty ? "returns no data" : failure;
-    if (!predicate.equals(problem.getKey())) {
-      problem =
-          Map.entry(predicate, "%s %s. Query: %s".formatted(subject, predicate, answer.query()));
+    String error = answer.error();
+    Reason latest =
+        error != null
+            ? ReasonKind.METRIC_FAILS.of(round.name(), error)
+            : (isOlder ? ReasonKind.METRIC_WAS_HIGH : ReasonKind.METRIC_EMPTY).of(round.name());
+    if (!latest.equals(problem.without(ReasonKind.METRIC_QUERY))) {
+      problem = latest.and(ReasonKind.METRIC_QUERY.of(answer.query()));
     }
     return new Objection(
-        isEmpty ? Objection.Kind.UNTRIED : Objection.Kind.MISSING, problem.getValue());
+        isOlder || error != null ? Objection.Kind.MISSING : Objection.Kind.UNTRIED, problem);
   }
 
   /** A process that has just got a published change back is measured only a window later. */
   private boolean omitsSuspect(Round round, Answer answer) {
     List<String> suspects =
-        retest == null || !round.trial().isBake() ? List.of() : retest.clients();
+        retest == null || !round.rules().othersKeepChange() ? List.of() : retest.clients();
     return round.openRetest() == null
         && subjects(round).stream()
             .map(Observed::client)

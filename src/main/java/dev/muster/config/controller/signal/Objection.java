@@ -1,27 +1,34 @@
 package dev.muster.config.controller.signal;
 
+import dev.muster.config.reason.Reason;
 import java.util.Comparator;
 
 /** A reason why a cohort cannot pass now. */
-public record Objection(Kind kind, String reason) {
+public record Objection(Kind kind, Reason reason) {
   public static final Comparator<Objection> BY_WEIGHT = Comparator.comparing(Objection::kind);
 
   /** From the lightest to the gravest. */
   public enum Kind {
+    /** No process uses the change. {@code untried=publish} accepts that. */
+    UNUSED,
     /** There is nothing to measure. {@code untried=publish} accepts that. */
     UNTRIED,
     /** The evidence is expected soon. */
     PENDING,
+    /** There are signs of harm, and more evidence may settle them. */
+    DOUBTFUL,
     /** The evidence should be there, and is not. */
     MISSING,
     /** Processes have failed for 30 s, and may yet recover or stay recovered. */
     UNSTABLE,
+    /** The signs of harm have lasted, and no more evidence is awaited. */
+    INCONCLUSIVE,
     /** Some processes keep failing. */
-    WORSE,
+    SOME_FAILING,
     /** Most processes keep failing. */
-    BROKEN;
+    MOST_FAILING;
 
-    public Objection because(String reason) {
+    public Objection because(Reason reason) {
       return new Objection(this, reason);
     }
   }

@@ -5,6 +5,8 @@ import dev.muster.config.controller.evidence.Member.Use;
 import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.signal.Measurement.Sample;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
@@ -36,6 +38,7 @@ final class RequestSignal implements Signal {
 
   private final RequestHistory history;
   private final ClusterClock clock;
+  private final Doubts doubts;
   private @Nullable RequestBaseline baseline;
   private boolean isBaselineFinal;
   private @Nullable Long dueMillis;
@@ -46,6 +49,7 @@ final class RequestSignal implements Signal {
   RequestSignal(RequestHistory history, ClusterClock clock) {
     this.history = history;
     this.clock = clock;
+    this.doubts = new Doubts(clock);
   }
 
   @Override
@@ -85,37 +89,40 @@ final class RequestSignal implements Signal {
             .toList();
     Regression common = commonRegression(ofCanaries);
     List<Sample> samples = new ArrayList<>();
-    Map<String, String> sentences = new HashMap<>();
+    Map<String, Reason> sentences = new HashMap<>();
     for (Observed process : round.cohort().processes()) {
       Comparison own = comparisons.get(process.client());
       if (own != null && own.regression() != null && baseline != null) {
         samples.add(Sample.failing(process, true));
         sentences.put(
             process.client(),
-            baseline.ownView(process.client(), own.regression()).describe(process.member().name()));
+            baseline.ownView(process.client(), own.regression()).reason(process.member().name()));
       } else if (own != null && common != null && process.runsChange()) {
         samples.add(Sample.failing(process, true));
-        sentences.put(process.client(), common.describe(ofCanaries.size() + " processes"));
+        sentences.put(process.client(), common.reason(ofCanaries.size() + " processes"));
       } else if (own != null && isWell(round, process, own)) {
         samples.add(
             Sample.well(
                 process, Math.min(clock.ageMillis(own.wellSinceMillis()), process.wellMillis())));
       }
     }
-    Function<List<Observed>, String> sentence =
-        failing -> sentences.getOrDefault(failing.get(0).client(), "");
+    Function<List<Observed>, Reason> sentence =
+        failing -> sentences.getOrDefault(failing.get(0).client(), Reason.NONE);
+    long requests =
+        round.cohort().processes().stream()
+            .filter(Observed::usesChange)
+            .map(each -> comparisons.get(each.client()))
+            .filter(Objects::nonNull)
+            .filter(each -> each.before().all() > 0)
+            .mapToLong(Comparison::requests)
+            .sum();
+    Objection doubt = doubts.update(round, comparisons, each -> intervals(round, each));
+    Objection missing = objection(round, ofCanaries);
     return new Measurement(
         samples,
         0,
-        objection(round, ofCanaries),
-        new Wording(
-            sentence,
-            sentence,
-            Wording.REQUESTS,
-            ofCanaries.stream()
-                .filter(each -> each.before().all() > 0)
-                .mapToLong(Comparison::requests)
-                .sum()));
+        missing == null ? doubt : missing,
+        new Wording(sentence, sentence, requests > 0 ? "their requests" : "", requests));
   }
 
   /** Measures the baseline when the first process gets the change, and once more a little later. */
@@ -270,7 +277,7 @@ final class RequestSignal implements Signal {
       dueMillis = null;
       // The part of a change that needs no restart may already fail. A restart would spread that.
       return baseline != null && !isBaselineFinal && round.cohort().has(Standing.NEEDS_RESTART)
-          ? Objection.Kind.PENDING.because("The first counts of " + round.name() + " are due.")
+          ? Objection.Kind.PENDING.because(ReasonKind.FIRST_COUNTS_DUE.of(round.name()))
           : null;
     }
     dueMillis = dueMillis == null ? clock.millis() : dueMillis;
@@ -286,7 +293,7 @@ final class RequestSignal implements Signal {
     if (lacksCounts) {
       return new Objection(
           waitedMillis < EXTENSION_MILLIS ? Objection.Kind.PENDING : Objection.Kind.MISSING,
-          "Processes of " + round.name() + " have stopped sending their request counts.");
+          ReasonKind.COUNTS_STOPPED.of(round.name()));
     }
     // Slowness becomes conclusive only some time after the warm-up.
     Predicate<Comparison> isUndecided =
@@ -296,8 +303,7 @@ final class RequestSignal implements Signal {
                     || clock.ageMillis(each.newest().startedMillis())
                         < Comparison.WARM_UP_MILLIS + EXTENSION_MILLIS);
     return ofCanaries.stream().anyMatch(isUndecided)
-        ? Objection.Kind.PENDING.because(
-            "The requests of " + round.name() + " look worse, but are too few to tell.")
+        ? Objection.Kind.PENDING.because(ReasonKind.TOO_FEW_REQUESTS.of(round.name()))
         : null;
   }
 }

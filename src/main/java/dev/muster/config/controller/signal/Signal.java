@@ -1,6 +1,7 @@
 package dev.muster.config.controller.signal;
 
 import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.EvidenceRules;
 import dev.muster.config.controller.evidence.Member;
 import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.controller.evidence.Trial;
@@ -36,7 +37,12 @@ public interface Signal {
    * @param isDue whether the cohort has lasted its step or bake time, and awaits the result
    */
   record Round(
-      Trial trial, CohortFindings cohort, List<Member> members, boolean isDue, long elapsedMillis) {
+      Trial trial,
+      EvidenceRules rules,
+      CohortFindings cohort,
+      List<Member> members,
+      boolean isDue,
+      long elapsedMillis) {
     /** Returns the cohort's retest if that awaits its result, or else null. */
     public @Nullable Retest openRetest() {
       Retest retest = trial.retest(cohort.cohort());

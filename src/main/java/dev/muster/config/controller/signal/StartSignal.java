@@ -5,6 +5,8 @@ import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.evidence.Turnover;
 import dev.muster.config.controller.signal.Measurement.Sample;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
 import java.util.List;
@@ -26,13 +28,16 @@ final class StartSignal implements Signal {
     List<Sample> samples =
         Sample.ofLosses(cohort, cause(), each -> !each.hasChange() || startsWithChange);
     // In a bake time every start has the change, so one failure may be that of a bad build.
-    int routineFailures = round.trial().isBake() && cohort.count(Observed::isWell) > 0 ? 1 : 0;
-    boolean isCritical = samples.stream().anyMatch(each -> each.process().member().isCritical());
+    int routineFailures = round.rules().needsProof() && cohort.count(Observed::isWell) > 0 ? 1 : 0;
+
     return new Measurement(
-        samples,
-        routineFailures,
-        objection(round),
-        Wording.ofLoss(isCritical ? "turned unhealthy at the start" : "could not start"));
+        samples, routineFailures, objection(round), Wording.of(StartSignal::failure, ""));
+  }
+
+  private static Reason failure(List<Observed> lost) {
+    return lost.get(0).member().isCritical()
+        ? ReasonKind.STARTED_UNHEALTHY.of(Wording.names(lost)).and(Wording.checkOutput(lost))
+        : ReasonKind.NOT_STARTED.of(Wording.names(lost));
   }
 
   private @Nullable Objection objection(Round round) {
@@ -40,10 +45,10 @@ final class StartSignal implements Signal {
     if (round.retests(this, Phase.WITHDRAWN)) {
       return turnover.hasStartedWithout() || turnover.hasStartedWith()
           ? null
-          : Objection.Kind.MISSING.because("No process of " + round.name() + " has started since.");
+          : Objection.Kind.MISSING.because(ReasonKind.NO_START_SINCE.of(round.name()));
     }
     return round.cohort().has(Standing.STARTING)
-        ? Objection.Kind.PENDING.because("A process of " + round.name() + " is still starting.")
+        ? Objection.Kind.PENDING.because(ReasonKind.STILL_STARTING.of(round.name()))
         : null;
   }
 }

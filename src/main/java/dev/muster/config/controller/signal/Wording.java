@@ -1,48 +1,53 @@
 package dev.muster.config.controller.signal;
 
+import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import java.util.List;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
  * How a signal tells people what it has measured.
  *
- * @param failure returns the sentence about some failing processes
- * @param proof returns the sentence about processes whose failure a retest has reproduced
- * @param basis what a pass rests on, such as {@code %d requests}
- * @param amount the number for the basis; 0 if the signal has contributed nothing
+ * @param failure returns the statement about some failing processes
+ * @param proof returns the statement about processes whose failure a retest has reproduced
+ * @param basis what a pass rests on, such as "their health"; empty if the signal has contributed
+ *     nothing
+ * @param requests how many requests that covers
  */
 public record Wording(
-    Function<List<Observed>, String> failure,
-    Function<List<Observed>, String> proof,
+    Function<List<Observed>, Reason> failure,
+    Function<List<Observed>, Reason> proof,
     String basis,
-    long amount) {
+    long requests) {
   /** How many items, processes or reasons a message names. */
   public static final int LISTED_MAX = 3;
 
-  /** The basis of a pass that rests on request counts. */
-  static final String REQUESTS = "%d requests";
-
-  /**
-   * Finds the number of that basis. Those of a failure, "41 of 44 requests", are about one cohort.
-   */
-  private static final Pattern REQUEST_TOTAL = Pattern.compile("(?<! of )\\b\\d+(?= requests)");
-
-  /** Returns a stored verdict without the number of requests that all applications have served. */
-  public static String withoutRequestTotal(String verdict) {
-    return REQUEST_TOTAL.matcher(verdict).replaceAll("their");
+  /** Returns the wording for a loss of processes. */
+  static Wording ofLoss(ReasonKind kind) {
+    return of(lost -> kind.of(names(lost)), "");
   }
 
-  /** Returns the wording for a loss of processes, with a verb such as "died". */
-  static Wording ofLoss(String verb) {
+  /** Returns a wording that has no words of its own for a reproduced failure. */
+  static Wording of(Function<List<Observed>, Reason> failure, String basis) {
     return new Wording(
-        lost -> "%s %s.".formatted(names(lost), verb),
-        lost ->
-            "Processes %s both times that they had this change, and not without it. The last was %s."
-                .formatted(verb, lost.get(lost.size() - 1).member().name()),
-        "",
-        0);
+        failure, failure.andThen(first -> first.and(ReasonKind.FAILED_AGAIN.of())), basis, 0);
+  }
+
+  /** Returns the output of the first process's failing health check, if there is one. */
+  static Reason checkOutput(List<Observed> failing) {
+    for (RegisteredInstance instance : failing.get(0).member().instances()) {
+      String output = instance.output();
+      if (output != null) {
+        return ReasonKind.CHECK_OUTPUT.of(instance.service(), output);
+      }
+    }
+    return Reason.NONE;
+  }
+
+  public static String processes(long count) {
+    return count + (count == 1 ? " process" : " processes");
   }
 
   public static String names(List<Observed> processes) {

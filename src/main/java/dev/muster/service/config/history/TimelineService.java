@@ -7,7 +7,6 @@ import dev.muster.config.change.CanaryDiffs;
 import dev.muster.config.change.ChangeTimeline;
 import dev.muster.config.change.ChangeTimeline.Entry;
 import dev.muster.config.change.PlanReaders;
-import dev.muster.config.controller.signal.Wording;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.ItemDiff;
@@ -18,6 +17,8 @@ import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
@@ -43,8 +44,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -211,8 +212,8 @@ public class TimelineService {
       boolean seesTotals =
           !visibility.isFiltered()
               || (entry.size() <= ITEMS_MAX && affected.stream().allMatch(applications::includes));
-      UnaryOperator<String> redaction =
-          why -> applications.redact(seesTotals ? why : Wording.withoutRequestTotal(why));
+      Function<Reason, String> redaction =
+          why -> applications.describe(seesTotals ? why : why.without(ReasonKind.REQUEST_TOTAL));
       Origin origin = record.origin();
       return new TimelineChange(
           entry.revision(),
@@ -223,7 +224,7 @@ public class TimelineService {
           canary != null && canary.end() == ChangeRecord.End.UNTRIED,
           canary == null || canary.reason().isEmpty() || !seesAll
               ? null
-              : redaction.apply(canary.reason()),
+              : redaction.apply(canary.why()),
           entry.releases().values().stream()
               .findFirst()
               .map(

@@ -188,7 +188,7 @@ public class ChangeProgressQueries {
                   .toList(),
           List.of(),
           List.of(),
-          aborted == null || aborted.reason().isEmpty() ? null : visible.redact(aborted.reason()),
+          aborted == null || aborted.reason().isEmpty() ? null : visible.describe(aborted.why()),
           published == 0 ? null : published,
           bakeEnd(state, namespace, request),
           request.rollbackRevision(state, namespace) != 0,

@@ -56,9 +56,9 @@ public record RolloutSummary(
         rollout.revision(),
         rollout.node().stat().modifiedRevision(),
         plan.status().text(),
-        plan.reason().isEmpty()
+        plan.why().isEmpty()
             ? null
-            : new VisibleApplications(call, state, namespace).redact(plan.reason()),
+            : new VisibleApplications(call, state, namespace).describe(plan.why()),
         plan.isWaiting() ? true : null,
         audience.percent(),
         audience.where().toString(),

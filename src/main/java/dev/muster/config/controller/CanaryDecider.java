@@ -1,0 +1,271 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.controller.Decision.Halt;
+import dev.muster.config.controller.Decision.Pace;
+import dev.muster.config.controller.Decision.Wait;
+import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Evidence;
+import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.ProcessWatch;
+import dev.muster.config.controller.evidence.Standing;
+import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.controller.signal.Objection;
+import dev.muster.config.controller.signal.Wording;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.rollout.Retest;
+import dev.muster.config.rollout.Retest.Cause;
+import dev.muster.config.rollout.Retest.Phase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns one round's findings into a rollout's next action, and says what it waits for. It is pure.
+ */
+record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findings findings) {
+
+  /**
+   * Decides about a rollout that has not halted.
+   *
+   * @param obstacle what else would prevent the next step, such as a freeze; may be empty
+   * @param overtaken the item of the earlier change that each application would overtake
+   * @param failedBefore the applications in which an earlier version of the change has failed
+   */
+  Decision decide(Reason obstacle, Map<String, String> overtaken, Set<String> failedBefore) {
+    Halt halt = halt();
+    if (halt != null) {
+      return halt;
+    }
+    for (CohortFindings cohort : findings.cohorts()) {
+      Retest retest = findings.retests().get(cohort.cohort());
+      if (retest != null && retest.awaitsResult()) {
+        return waitForRetest(retest, cohort);
+      }
+    }
+    Integer percent = trial.plan().nextPercent();
+    // The result of a retest is stored before the next step.
+    if (percent == null || !findings.retests().equals(trial.roster().retests())) {
+      return new Wait(Reason.NONE, percent == null ? Pace.STALLED : Pace.RUNNING);
+    }
+    List<Wait> waits = new ArrayList<>();
+    overtaken.forEach((application, item) -> waits.addAll(waitToOvertake(application, item)));
+    if (!obstacle.isEmpty() && isStepOver()) {
+      waits.add(new Wait(obstacle));
+    }
+    List<Wait> endless = new ArrayList<>();
+    for (Verdict verdict : findings.passing().verdicts()) {
+      waitFor(verdict).ifPresent(mayNeverTry(verdict) ? endless::add : waits::add);
+    }
+    if (waits.isEmpty() && isStepOver()) {
+      evidence.applications().keySet().stream()
+          .filter(failedBefore::contains)
+          .filter(this::isPassedOver)
+          .forEach(name -> waits.add(new Wait(ReasonKind.RESTART_AFTER_FAILURE.of(name))));
+    }
+    if (!waits.isEmpty() || !isStepOver()) {
+      waits.addAll(endless);
+      return combine(waits, Reason.NONE);
+    } else if (!trial.plan().promotesNext()) {
+      // Only at its last step can a person publish an approved rollout without another review.
+      return new Decision.Step(percent);
+    }
+    return endless.isEmpty()
+        ? new Decision.Publish()
+        : combine(endless, command(ReasonKind.PROMOTE_UNTRIED, trial.items()));
+  }
+
+  private boolean isStepOver() {
+    return findings.stepMillis() >= trial.plan().stepMillis();
+  }
+
+  /** Returns whether no restart may ever come or help, as with a job that has ended unseen. */
+  private boolean mayNeverTry(Verdict verdict) {
+    CohortFindings cohort = verdict.cohort();
+    Objection objection =
+        cohort.needsBuild() || (cohort.mayHaveEnded() && !findings.passed().isEmpty())
+            ? findings.passing().objection(verdict)
+            : null;
+    return objection != null && objection.kind() == Objection.Kind.UNUSED;
+  }
+
+  private static Wait combine(List<Wait> waits, Reason advice) {
+    List<Reason> reasons =
+        waits.stream().map(Wait::reason).filter(each -> !each.isEmpty()).distinct().toList();
+    int unlisted = reasons.size() - Wording.LISTED_MAX;
+    return new Wait(
+        reasons.stream()
+            .limit(Wording.LISTED_MAX)
+            .reduce(Reason.NONE, Reason::and)
+            .and(unlisted > 0 ? ReasonKind.MORE.of(unlisted) : Reason.NONE)
+            .and(advice),
+        waits.stream()
+            .map(Wait::pace)
+            .filter(each -> each != Pace.RUNNING)
+            .max(Pace::compareTo)
+            .orElse(Pace.RUNNING));
+  }
+
+  /** Returns nothing if a cohort has passed the step, or is not waited for. */
+  private Optional<Wait> waitFor(Verdict verdict) {
+    CohortFindings cohort = verdict.cohort();
+    if (cohort.isQueued()) {
+      return policy.isDue(cohort)
+          ? Optional.empty()
+          : Optional.of(
+              new Wait(ReasonKind.PROCESSES_BUSY.of(cohort.cohort().describe()), Pace.QUEUED));
+    }
+    return Optional.ofNullable(findings.passing().objection(verdict))
+        .filter(each -> !findings.passing().isWaived(each))
+        .map(
+            each ->
+                each.kind() == Objection.Kind.PENDING || each.reason().isEmpty()
+                    ? Wait.FOR_TIME
+                    : new Wait(each.reason()));
+  }
+
+  /** Returns whether an application does not run, or has not used the change with some profile. */
+  private boolean isPassedOver(String application) {
+    List<CohortFindings> own = cohortsOf(application);
+    return own.isEmpty()
+        || own.stream()
+            .anyMatch(
+                each ->
+                    policy.canBeTried(each)
+                        && each.healthyMillis() == 0
+                        && !each.turnover().hasStartedWith());
+  }
+
+  private List<CohortFindings> cohortsOf(String application) {
+    return findings.cohorts().stream()
+        .filter(
+            each ->
+                each.cohort().application().equals(application)
+                    && !findings.passing().isScript(each))
+        .toList();
+  }
+
+  /** An application is never passed over by a change that overtakes another one. */
+  private List<Wait> waitToOvertake(String application, String item) {
+    Wait blocked =
+        new Wait(
+            (isStepOver() ? ReasonKind.CANNOT_OVERTAKE : ReasonKind.WILL_NOT_OVERTAKE)
+                .of(item, application));
+    List<CohortFindings> own = cohortsOf(application);
+    return own.isEmpty()
+        ? List.of(blocked)
+        : own.stream()
+            .filter(each -> !policy.isDue(each))
+            .map(
+                each ->
+                    each.isQueued() || each.idleMillis() < ProcessWatch.CONFIRM_MILLIS
+                        ? Wait.FOR_TIME
+                        : blocked)
+            .toList();
+  }
+
+  private Wait waitForRetest(Retest retest, CohortFindings cohort) {
+    // The cohort's time still belongs to the previous phase until the new one is stored.
+    long phaseMillis = retest.equals(trial.retest(cohort.cohort())) ? cohort.phaseMillis() : 0;
+    boolean isOverdue = phaseMillis >= retest.onsetMillis() + Policy.PATIENCE_MILLIS;
+    Reason request =
+        retest.phase() == Phase.WITHDRAWN
+            ? requestRecovery(retest, cohort, phaseMillis)
+            : requestRepetition(retest, cohort, isOverdue);
+    Pace pace = request.isEmpty() ? Pace.RUNNING : Pace.STALLED;
+    return new Wait(
+        request
+            .and(retest.reason())
+            .and(isOverdue && retest.cause().mayBeIntended() ? override(cohort) : Reason.NONE),
+        cohort.isQueued() ? Pace.QUEUED : pace);
+  }
+
+  /**
+   * Asks for a start without the change, unless the canaries may yet recover or halt the rollout.
+   */
+  private Reason requestRecovery(Retest retest, CohortFindings cohort, long phaseMillis) {
+    if (phaseMillis < Verdict.WORSE_MILLIS) {
+      return Reason.NONE;
+    }
+    boolean lacksStart =
+        retest.cause() == Cause.NOT_STARTED && !cohort.turnover().hasStartedWithout();
+    boolean isFailing =
+        findings.passing().verdicts().stream()
+            .filter(each -> each.cohort() == cohort)
+            .flatMap(each -> each.trends().stream())
+            .anyMatch(Trend::isFailing);
+    if (!cohort.startedWithChange().isEmpty() && (isFailing || lacksStart)) {
+      return requestRestart(cohort);
+    }
+    return lacksStart && cohort.count(each -> each.standing() == Standing.STARTING) == 0
+        ? ReasonKind.START_WITHOUT.of(cohort.cohort().describe())
+        : Reason.NONE;
+  }
+
+  /** Asks for what a retest needs to try the change again, if anything. */
+  private static Reason requestRepetition(Retest retest, CohortFindings cohort, boolean isOverdue) {
+    String name = cohort.cohort().describe();
+    if (cohort.isQueued() || cohort.isInDoubt()) {
+      return Reason.NONE;
+    } else if (CanarySelection.repeatsStart(retest, cohort)
+        || (cohort.needsStart() && retest.wasInUse() && !cohort.has(Standing.TRYING))) {
+      return ReasonKind.RESTART_TO_RETRY.of(name);
+    }
+    return isOverdue ? ReasonKind.CHECK_CANARIES.of(name) : Reason.NONE;
+  }
+
+  private static Reason requestRestart(CohortFindings cohort) {
+    List<Observed> started = cohort.startedWithChange();
+    return started.isEmpty() ? Reason.NONE : ReasonKind.RESTART_WITHOUT.of(Wording.names(started));
+  }
+
+  /** Returns the halt that the findings call for in any state of a rollout, or null. */
+  private @Nullable Halt halt() {
+    for (Verdict verdict : findings.passing().verdicts()) {
+      CohortFindings cohort = verdict.cohort();
+      Retest retest = findings.retests().get(cohort.cohort());
+      if (retest != null
+          && (retest.phase() == Phase.CONFIRMED || retest.phase() == Phase.UNRESOLVED)) {
+        return halt(
+            cohort,
+            retest.phase() == Phase.CONFIRMED
+                ? retest.reason().without(ReasonKind.TAKEN_FROM_CANARIES)
+                : retest.reason(),
+            retest.cause().mayBeIntended());
+      }
+      // A doubt holds up a step, so it does not halt a rollout that a person advances.
+      Objection objection =
+          trial.plan().nextPercent() == null ? null : findings.passing().objection(verdict);
+      if (objection != null && objection.kind() == Objection.Kind.INCONCLUSIVE) {
+        return halt(cohort, objection.reason(), true);
+      }
+    }
+    return Reports.halt(trial, policy, evidence);
+  }
+
+  private Halt halt(CohortFindings cohort, Reason failure, boolean mayBeIntended) {
+    return new Halt(
+        failure.and(requestRestart(cohort)).and(mayBeIntended ? override(cohort) : Reason.NONE),
+        suspects(cohort));
+  }
+
+  /** Any item of a cohort may be the cause of its failure. */
+  private SortedSet<String> suspects(CohortFindings cohort) {
+    return cohort.items().isEmpty() ? trial.items() : new TreeSet<>(cohort.items());
+  }
+
+  /** The command also works for a Git commit and for an approved request. */
+  private Reason override(CohortFindings cohort) {
+    return command(ReasonKind.IGNORE_REQUESTS, suspects(cohort));
+  }
+
+  /** People paste a command, so it contains no name that a shell would interpret. */
+  private static Reason command(ReasonKind kind, SortedSet<String> items) {
+    return kind.of(items.first().matches("\\w[\\w./-]{0,80}") ? items.first() : "ITEM");
+  }
+}

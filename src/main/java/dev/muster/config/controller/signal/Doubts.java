@@ -1,0 +1,165 @@
+package dev.muster.config.controller.signal;
+
+import dev.muster.config.controller.evidence.Member;
+import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.traffic.Interval;
+import dev.muster.config.traffic.Regression;
+import dev.muster.config.traffic.RequestCounts;
+import dev.muster.config.traffic.Stretch;
+import dev.muster.store.replicated.ClusterClock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalDouble;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds signs of harm in a cohort's requests that prove no failure, but allow no pass either: most
+ * of a few requests fail, or the processes with the change have lost their traffic. Not
+ * thread-safe.
+ */
+final class Doubts {
+  /** How long a result waits for a doubt to be settled. */
+  private static final long WAIT_MILLIS = 300_000;
+
+  /** The latest time in which traffic is compared. */
+  private static final long WINDOW_MILLIS = 120_000;
+
+  /** If fewer requests were to be expected, their absence may be chance. */
+  private static final int EXPECTED_REQUESTS_MIN = 10;
+
+  /** A process has lost its traffic if it gets at most this share of it. */
+  private static final double LOST_SHARE = 0.02;
+
+  private final ClusterClock clock;
+
+  /** Requests per millisecond before the change, by client. A long step outlasts the history. */
+  private final Map<String, Double> earlierRates = new HashMap<>();
+
+  private long waitedMillis;
+
+  Doubts(ClusterClock clock) {
+    this.clock = clock;
+  }
+
+  /** Takes one round, and returns the doubt that stands in the way of its result, or null. */
+  @Nullable Objection update(
+      Signal.Round round,
+      Map<String, Comparison> comparisons,
+      Function<Member, List<Interval>> history) {
+    List<Observed> users =
+        round.cohort().processes().stream()
+            .filter(each -> each.usesChange() && comparisons.containsKey(each.client()))
+            .toList();
+    List<Observed> peers =
+        round.cohort().processes().stream()
+            .filter(each -> each.isWell() && !each.usesChange())
+            .limit(RequestBaseline.PROCESSES_MAX)
+            .toList();
+    earlierRates.keySet().retainAll(comparisons.keySet());
+    if (!peers.isEmpty()) {
+      users.forEach(
+          each ->
+              earlierRates.computeIfAbsent(
+                  each.client(), first -> earlierRate(each.member(), round, history)));
+    }
+    ReasonKind kind;
+    if (!round.isDue() || users.isEmpty() || round.openRetest() != null) {
+      kind = null;
+    } else if (mostFail(
+        users.stream()
+            .map(each -> Objects.requireNonNull(comparisons.get(each.client())))
+            .toList())) {
+      kind = ReasonKind.FEW_AND_FAILING;
+    } else {
+      kind =
+          users.stream().allMatch(each -> hasLostTraffic(each, peers, history))
+              ? ReasonKind.LOST_TRAFFIC
+              : null;
+    }
+    if (kind == null) {
+      waitedMillis = 0;
+      return null;
+    }
+    waitedMillis += round.elapsedMillis();
+    Reason doubt = ReasonKind.ABOUT.of(round.name()).and(kind.of(Wording.names(users)));
+    return waitedMillis < WAIT_MILLIS
+        ? Objection.Kind.DOUBTFUL.because(doubt)
+        : Objection.Kind.INCONCLUSIVE.because(
+            doubt.and(ReasonKind.INCONCLUSIVE.of(WAIT_MILLIS / 60_000)));
+  }
+
+  /**
+   * One stray error is no doubt, and neither is a failure that is clear or older than the change.
+   */
+  private static boolean mostFail(List<Comparison> all) {
+    RequestCounts before = all.get(0).before();
+    RequestCounts after =
+        all.stream().map(Comparison::after).reduce(RequestCounts.NONE, RequestCounts::plus);
+    // The first callers of an idle application may be scanners.
+    boolean wasIdle = before.all() < Comparison.REQUESTS_MIN;
+    ToLongFunction<RequestCounts> failures =
+        counts -> counts.serverErrors() + (wasIdle ? 0 : counts.clientErrors());
+    return failures.applyAsLong(after) > Math.max(1, after.all() / 2)
+        && 4 * failures.applyAsLong(before) <= before.all()
+        && Regression.find(before, after) == null;
+  }
+
+  private boolean hasLostTraffic(
+      Observed process, List<Observed> peers, Function<Member, List<Interval>> history) {
+    long millis = Math.min(WINDOW_MILLIS, process.wellMillis());
+    Predicate<Interval> isRecent = each -> clock.ageMillis(each.fromMillis()) <= millis;
+    // Peers report less often, so their latest interval may begin before the window.
+    Predicate<Interval> overlaps = each -> clock.ageMillis(each.toMillis()) <= millis;
+    double ofPeers =
+        peers.stream()
+            .flatMapToDouble(each -> rate(history.apply(each.member()), overlaps).stream())
+            .average()
+            .orElse(0);
+    double expected = Math.min(ofPeers, earlierRates.getOrDefault(process.client(), 0.0));
+    return expected * millis >= EXPECTED_REQUESTS_MIN
+        && rate(history.apply(process.member()), isRecent).orElse(expected)
+            <= LOST_SHARE * expected;
+  }
+
+  /**
+   * Returns a process's traffic just before the change. Muster does not know which process a new
+   * one replaces, so it expects no more than the least busy one had, which may be a standby.
+   */
+  private double earlierRate(
+      Member process, Signal.Round round, Function<Member, List<Interval>> history) {
+    long ageMillis = process.exposure().millis();
+    Predicate<Interval> isEarlier =
+        each ->
+            clock.ageMillis(each.appliedMillis()) > ageMillis + RequestBaseline.TOLERANCE_MILLIS
+                && clock.ageMillis(each.toMillis()) < ageMillis + WINDOW_MILLIS;
+    // A new process begins to count a moment before it is selected.
+    OptionalDouble own =
+        process.exposure().startMillis() == null
+            ? rate(history.apply(process), isEarlier)
+            : OptionalDouble.empty();
+    return own.orElseGet(
+        () ->
+            round.members().stream()
+                .filter(each -> each.traits().ranBefore() && !each.use().isInUse())
+                .flatMapToDouble(each -> rate(history.apply(each), any -> true).stream())
+                .limit(RequestBaseline.PROCESSES_MAX)
+                .min()
+                .orElse(0));
+  }
+
+  /** Returns the requests per millisecond in some intervals, unless there are none. */
+  private static OptionalDouble rate(List<Interval> history, Predicate<Interval> filter) {
+    List<Interval> selected = history.stream().filter(filter).toList();
+    long millis = selected.stream().mapToLong(each -> each.toMillis() - each.fromMillis()).sum();
+    return millis == 0
+        ? OptionalDouble.empty()
+        : OptionalDouble.of((double) Stretch.sum(selected).all() / millis);
+  }
+}

@@ -1,0 +1,139 @@
+package dev.muster.config.reason;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The statements that a {@link Reason} consists of, with their wording. The names and the order of
+ * the values are stored, but the wording may change.
+ */
+public enum ReasonKind {
+  /** An operator's message, an error, or a reason that release 0.6.0 has stored. */
+  TEXT("%s"),
+  /** Introduces a cohort. A reason is hidden from other teams only if it names its application. */
+  ABOUT("%s:"),
+  MORE("And %s more."),
+
+  // Failures.
+  REJECTED("%s failed to apply the new content."),
+  REJECTED_BY("%s rejected it."),
+  /** A client, its items and its message, which may contain a secret. */
+  CLIENT_MESSAGE("%s%s: %s"),
+  NO_LONGER_LOADS("The files of '%s' have changed, and no longer load with this change."),
+  UNHEALTHY("%s turned unhealthy."),
+  UNHEALTHY_TWICE("%s was unhealthy both times that it had this change, and healthy without it."),
+  /** A service and the output of a health check, which may contain a secret. */
+  CHECK_OUTPUT("Its check said: %2$s"),
+  DIED("%s died."),
+  EXITED("%s exited."),
+  NOT_STARTED("%s could not start."),
+  STARTED_UNHEALTHY("%s turned unhealthy at the start."),
+  SERVER_ERRORS("%s failed %s of %s requests with the change, and %s of %s without it."),
+  CLIENT_ERRORS(
+      "%s returned a 4xx status for %s of %s requests with the change, and %s of %s without it."),
+  SLOW_REQUESTS(
+      "%s took over %6$s ms for %s of %s requests with the change, and %s of %s without it."),
+  METRIC_VALUE("The metric is %s for %s, above its limit of %s."),
+  METRIC_EXCEEDED("The metric is above its limit for %s."),
+
+  // The course of a retest.
+  TAKEN_FROM_CANARIES("Muster took the change from the canaries."),
+  TAKEN_FROM_ONE("Muster took the change from one process, or the next to start."),
+  TRIES_AGAIN("It tries again after two minutes without a failure."),
+  APPLICATION_RECOVERED("The application recovered, so Muster gave it again."),
+  RECOVERED("%s recovered, so Muster gave it again."),
+  FAILED_AGAIN("That is the second failure with this change, after a recovery without it."),
+  FAILED_AGAIN_WITHOUT_RESTART("That is its second failure since it started with the change."),
+  PEERS_WELL("The processes without the change stayed well."),
+  REPLACEMENT_WELL("A process without the change then ran well."),
+  NO_RETEST("There was no retest, because that would take another start with the change."),
+  CHECK_TURNED_OFF("That check was then turned off."),
+  SAME_WITHOUT("Processes did the same without the change."),
+  OTHERS_RECOVERED("The processes that kept it recovered."),
+  NOT_REPEATED("The failure did not come back."),
+  NO_RECOVERY("No recovery followed within %s minutes."),
+  NO_RESULT("The retest had no result within %s minutes."),
+  OUT_OF_TIME("The time ran out before the result."),
+  NOT_WITHDRAWN("That failed, because %s."),
+
+  // Missing evidence.
+  JUST_UNHEALTHY("A process of %s has just turned unhealthy."),
+  STILL_STARTING("A process of %s is still starting."),
+  NO_START_SINCE("No process of %s has started since."),
+  NOT_REPLACED("Canaries of %s have exited, and no process has taken their place."),
+  NOT_OUTLIVED("A process of %s has exited, and none has outlived it yet."),
+  KEEP_ENDING("Processes of %s keep ending, with and without the change."),
+  ALL_ENDED("All processes of %s have ended, and none has returned."),
+  NO_WELL_CANARY("No canary of %s is known to be healthy and to reject nothing."),
+  NO_WELL_PROCESS("No process of %s has stayed well."),
+  NOT_CONFIRMED("No process of %s has confirmed the change."),
+  NOT_RESTARTED("No process of %s has used the change, because none has restarted."),
+  NEEDS_BUILD("Only a new build of %s can apply some of the changed keys. A restart does not."),
+  USED_BRIEFLY("No process of %s has used the change for long enough."),
+  NOT_WATCHED("No leader has watched the change for long enough."),
+  NOT_RECORDED("No leader has recorded a result."),
+  FIRST_COUNTS_DUE("The first counts of %s are due."),
+  COUNTS_STOPPED("Processes of %s have stopped sending their request counts."),
+  TOO_FEW_REQUESTS("The requests of %s look worse, but are too few to tell."),
+  FEW_AND_FAILING("Most requests to %s fail with the change, but they are too few to be sure."),
+  LOST_TRAFFIC(
+      "Almost no requests reach %s with the change, while the other processes still get theirs."),
+  INCONCLUSIVE("That has lasted %s minutes, so the trial is inconclusive."),
+  METRIC_PENDING("The metric query for %s has no result yet."),
+  METRIC_EMPTY("The metric query for %s returns no data."),
+  METRIC_FAILS("The metric query for %s fails: %s."),
+  METRIC_WAS_HIGH("The metric query for %s is above its limit, as it was before the change."),
+  METRIC_QUERY("Query: %s"),
+  DELIVERIES_DROPPED(
+      "The storage quota for delivery records is used up, so the canary's clients are unknown."),
+  PROCESSES_DROPPED(
+      "The storage quota for process records is used up, so some processes are unknown."),
+
+  // Other changes.
+  PROCESSES_BUSY("All processes of %s are trying another change."),
+  EARLIER_STEP("An earlier change to the same application is about to finish its step."),
+  /** An application has not tried the change yet, but has the rest of the step to do so. */
+  WILL_NOT_OVERTAKE(
+      "It will not overtake the pending change to '%s' until %s has tried it. Start or restart one process of %2$s."),
+  CANNOT_OVERTAKE(
+      "It cannot overtake the pending change to '%s' until %s has tried it. Start or restart one process of %2$s."),
+
+  // What a person can do.
+  RESTART_TO_TRY("Restart one process of %s to try the change."),
+  RESTART_TO_RETRY("Restart one process of %s to try the change again."),
+  RESTART_AFTER_FAILURE(
+      "Restart one process of %s, where an earlier version of the change has failed."),
+  RESTART_WITHOUT("Restart %s, where the change stays in use until then."),
+  START_WITHOUT("Start or restart one process of %s, to show that it runs without the change."),
+  CHECK_CANARIES("The retest lacks evidence. Check that the canaries of %s run and get requests."),
+  IGNORE_REQUESTS("If the failure is intended, run: muster rollout resume %s --requests ignore"),
+  PROMOTE_UNTRIED("To publish the change without that, run: muster rollout promote %s"),
+
+  // What a pass rests on.
+  NOBODY_USED("No process was seen to use the change."),
+  USED_BY("%s of %s used the change, for up to %s s."),
+  RESTS_ON("The verdict rests on %s and %s."),
+  RESTS_ONLY_ON("The verdict rests only on %s."),
+  RESTS_ON_SILENCE("The verdict rests only on the absence of rejections and exits."),
+  /** The total of all applications, which a single team may not see. */
+  REQUEST_TOTAL("It covers %s requests."),
+  ENDED_BY("Ended by %s.");
+
+  private final String format;
+
+  ReasonKind(String format) {
+    this.format = format;
+  }
+
+  /** Returns a reason that consists of this statement. */
+  public Reason of(Object... values) {
+    return new Reason(
+        List.of(
+            new Reason.Statement(
+                this, Stream.of(values).map(value -> Reason.shorten(value.toString())).toList())));
+  }
+
+  String word(List<String> values) {
+    return format.formatted(values.toArray());
+  }
+}

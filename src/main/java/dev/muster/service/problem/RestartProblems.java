@@ -1,0 +1,157 @@
+package dev.muster.service.problem;
+
+import dev.muster.config.application.process.ClientProcess;
+import dev.muster.config.application.process.ProcessRecord.Kind;
+import dev.muster.config.application.process.ProcessStatuses;
+import dev.muster.config.application.process.ProcessStatuses.ItemStatus;
+import dev.muster.config.application.process.ProcessStatuses.ProcessStatus;
+import dev.muster.config.application.process.Processes;
+import dev.muster.config.application.process.RegisteredInstance;
+import dev.muster.config.application.process.Status;
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
+import dev.muster.config.rollout.Bake;
+import dev.muster.config.rollout.Cohort;
+import dev.muster.config.rollout.Retest;
+import dev.muster.config.rollout.Retest.Phase;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.rollout.Roster;
+import dev.muster.config.rollout.Withdrawals;
+import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Names the processes that use other values than they should until they restart: those that lack a
+ * published change, and those that have started with one that was then taken back.
+ *
+ * <p>People act on this list, so it asks for no restart that would spread a suspected change.
+ *
+ * @param suspicions the problems that speak against a published change
+ */
+record RestartProblems(State state, EffectiveConfigs configs, List<Finding> suspicions) {
+  private static final int NAMES_MAX = 10;
+  private static final Set<ProblemKind> SUSPICIONS =
+      Set.of(ProblemKind.BAKE_FAILED, ProblemKind.CONFIG_REJECTED, ProblemKind.REQUESTS_FAILING);
+
+  /** Returns one problem for each application, given the other problems that have been found. */
+  static List<Finding> find(State state, EffectiveConfigs configs, List<Finding> others) {
+    return new RestartProblems(
+            state,
+            configs,
+            others.stream().filter(each -> SUSPICIONS.contains(each.kind())).toList())
+        .find();
+  }
+
+  private List<Finding> find() {
+    List<Finding> found = new ArrayList<>();
+    for (String namespace : state.tree().children(NamespaceNodes.PROCESSES).keySet()) {
+      Processes processes = Processes.of(state, namespace, new RegisteredInstances());
+      var statuses = new ProcessStatuses(state, namespace, processes, configs);
+
+      for (String application :
+          processes.all().stream()
+              .map(ClientProcess::application)
+              .filter(Objects::nonNull)
+              .distinct()
+              .sorted()
+              .toList()) {
+        List<String> names =
+            statuses.of(application, List.of()).stream()
+                .flatMap(row -> nameIfDue(namespace, application, row).stream())
+                .sorted()
+                .toList();
+        if (!names.isEmpty()) {
+          found.add(ProblemKind.RESTART_NEEDED.at(namespace, application, request(names)));
+        }
+      }
+    }
+    return found;
+  }
+
+  private Optional<String> nameIfDue(String namespace, String application, ProcessStatus row) {
+    ClientProcess process = row.process();
+    RegisteredInstance instance = row.instance();
+    if (process == null
+        || process.isEnded()
+        || (instance != null && (instance.isLeaseExpired() || instance.isDrained()))) {
+      return Optional.empty();
+    }
+    // A client that has read once and never registered may have ended long ago.
+    boolean readsOnce = process.identity().kind() == Kind.READS_ONCE && instance != null;
+    boolean isDue = false;
+    for (ItemStatus item : row.items()) {
+      boolean isOutdated =
+          (item.status() == Status.NEEDS_RESTART && !item.keys().isBuildOnly())
+              || (readsOnce && item.status() == Status.BEHIND);
+      // Without a withdrawal, no retest needs a process that is up to date.
+      if (isOutdated || Withdrawals.revision(state, namespace, item.item()) != 0) {
+        Roster roster = roster(namespace, item.item());
+        List<Cohort> retested =
+            roster.retests().entrySet().stream()
+                .filter(
+                    each ->
+                        each.getKey().application().equals(application)
+                            && each.getValue().awaitsResult())
+                .map(Map.Entry::getKey)
+                .toList();
+        boolean isWanted =
+            retested.isEmpty()
+                ? isOutdated && !isSuspected(namespace, application, item.item())
+                : retested.stream()
+                    .anyMatch(cohort -> isAwaited(roster, cohort, process.client(), isOutdated));
+        if (isOutdated && !isWanted) {
+          return Optional.empty();
+        }
+        isDue |= isWanted;
+      }
+    }
+    return isDue
+        ? Optional.of(instance == null ? process.client() : instance.id())
+        : Optional.empty();
+  }
+
+  /** Returns the roster of an item's running rollout, or else of its bake time. */
+  private Roster roster(String namespace, String item) {
+    Rollout rollout = Rollouts.find(state, namespace, item);
+    if (rollout != null && !rollout.isHalted()) {
+      return rollout.roster();
+    }
+    Release release = Releases.latest(state, namespace, item);
+    Bake bake = release == null ? null : Bake.find(state, namespace, release);
+    return bake == null ? Roster.EMPTY : bake.roster();
+  }
+
+  /**
+   * A retest needs one restart without the change, for which it has a seat, and then one with it.
+   */
+  private static boolean isAwaited(
+      Roster roster, Cohort cohort, String client, boolean isOutdated) {
+    Retest retest = Objects.requireNonNull(roster.retests().get(cohort));
+    return retest.clients().indexOf(client) == 0
+        && (retest.phase() == Phase.WITHDRAWN ? roster.seats().containsKey(cohort) : isOutdated);
+  }
+
+  private boolean isSuspected(String namespace, String application, String item) {
+    return suspicions.stream()
+        .anyMatch(
+            each ->
+                each.namespace().equals(namespace)
+                    && each.items().contains(item)
+                    && each.applications().contains(application));
+  }
+
+  private static String request(List<String> names) {
+    String more =
+        names.size() > NAMES_MAX ? " and %d more".formatted(names.size() - NAMES_MAX) : "";
+    return "Restart " + String.join(", ", names.stream().limit(NAMES_MAX).toList()) + more + ".";
+  }
+}
