@@ -258,6 +258,21 @@ record Verdict(
     return failing < (failuresMax > 0 ? Math.min(failuresMax, well) : well);
   }
 
+  /** A process that is restarted to get a startup value again may return under another name. */
+  private List<String> successors(Retest retest) {
+    return !policy.othersKeepChange() || !cohort.needsStart() || cohort.count(retested(retest)) > 0
+        ? List.of()
+        : cohort.processes().stream()
+            .filter(
+                each ->
+                    each.usesChange()
+                        && each.isNew()
+                        && each.onsetMillis() < Math.min(cohort.phaseMillis(), PROBATION_MILLIS))
+            .map(Observed::client)
+            .limit(1)
+            .toList();
+  }
+
   private Retest awaitRelapse(Retest retest, Trend raising) {
     for (Trend trend : trends) {
       if (hasComeBack(retest, raising, trend)) {
@@ -271,6 +286,10 @@ record Verdict(
       if (!policy.othersKeepChange() && isSuspicious(trend)) {
         return withdraw(trend);
       }
+    }
+    List<String> successors = successors(retest);
+    if (!successors.isEmpty()) {
+      return retest.with(successors, retest.hadControl());
     }
     Measurement measured = raising.latest();
     long millis = retest.onsetMillis() + PROBATION_MILLIS;

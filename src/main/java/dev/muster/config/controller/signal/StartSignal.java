@@ -27,8 +27,9 @@ final class StartSignal implements Signal {
     boolean startsWithChange = turnover.hasStartedWith() && !turnover.hasFailedToStart();
     List<Sample> samples =
         Sample.ofLosses(cohort, cause(), each -> !each.hasChange() || startsWithChange);
-    // In a bake time every start has the change, so one failure may be that of a bad build.
-    int routineFailures = round.rules().needsProof() && cohort.count(Observed::isWell) > 0 ? 1 : 0;
+    // In a bake time every start has the change, so one failure may be that of a bad build,
+    // as long as other processes use the change.
+    int routineFailures = round.rules().needsProof() && cohort.has(Standing.TRYING) ? 1 : 0;
 
     return new Measurement(
         samples, routineFailures, objection(round), Wording.of(StartSignal::failure, ""));
