@@ -2,6 +2,8 @@ package dev.muster.service.config.traffic;
 
 import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.Reading;
+import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
@@ -11,13 +13,17 @@ import dev.muster.config.rollout.Withdrawals;
 import dev.muster.config.traffic.Arrival.Role;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What the trials in progress mean for one process.
  *
- * @param isRetested whether a rollout is retesting a failure of its application
+ * @param role by what the process uses, which may differ from what it is served until it restarts
+ * @param isWatched whether a verdict depends on the process's next counts
  */
-record TrialPart(Role role, boolean isRetested) {
+record TrialPart(Role role, boolean isWatched) {
   static TrialPart of(State state, String namespace, String application, ProcessRecord process) {
     Node rollouts = state.tree().find(Rollouts.path(namespace));
     if (rollouts == null || rollouts.children().isEmpty()) {
@@ -25,7 +31,21 @@ record TrialPart(Role role, boolean isRetested) {
     }
     Role role = roleByItems(state, namespace, rollouts, process);
     boolean isRetested = false;
+    boolean awaitsRestart = false;
+    boolean keepsChange = false;
     for (ChangeRollout rollout : ChangeRollout.list(state, namespace)) {
+      for (Rollout part : rollout.items()) {
+        if (process.readings().values().stream()
+            .noneMatch(each -> each.revisions().containsKey(part.item()))) {
+          continue;
+        }
+        Set<Result> results = results(state, namespace, process, part.item(), part.revision());
+        if (results.contains(Result.APPLIED)) {
+          keepsChange |= !hasReturned(state, namespace, process, part);
+        } else {
+          awaitsRestart |= results.contains(Result.NEEDS_RESTART);
+        }
+      }
       if (!rollout.first().isHalted()) {
         Roster roster = rollout.first().roster();
         // The process's items do not show a canary that adds or deletes one.
@@ -38,12 +58,31 @@ record TrialPart(Role role, boolean isRetested) {
         }
       }
     }
-    return new TrialPart(role, isRetested);
+    boolean isWatched = role != Role.NONE || isRetested;
+    if (awaitsRestart) {
+      return new TrialPart(role == Role.CANARY ? Role.NONE : role, isWatched);
+    }
+    return new TrialPart(keepsChange ? Role.CANARY : role, isWatched);
   }
 
-  /** Returns whether a verdict depends on the process's next counts. */
-  boolean isWatched() {
-    return role != Role.NONE || isRetested;
+  /** Returns whether a process that has applied a canary now uses another revision of its item. */
+  private static boolean hasReturned(
+      State state, String namespace, ProcessRecord process, Rollout part) {
+    return process.readings().values().stream()
+        .map(reading -> reading.revisions().get(part.item()))
+        .filter(Objects::nonNull)
+        .allMatch(
+            revision ->
+                revision != part.revision()
+                    && results(state, namespace, process, part.item(), revision)
+                        .contains(Result.APPLIED));
+  }
+
+  private static Set<Result> results(
+      State state, String namespace, ProcessRecord process, String item, long revision) {
+    return Deliveries.history(state, namespace, item, revision, process.identity().client())
+        .map(Deliveries.DeliveryRecord::result)
+        .collect(Collectors.toSet());
   }
 
   private static Role roleByItems(
