@@ -163,7 +163,8 @@ record Passing(Trial trial, Policy policy, long stepMillis, List<Verdict> verdic
     return ReasonKind.USED_BY
         .of(users(), Wording.processes(running), usedMillis / 1_000)
         .and(evidence)
-        .and(requests == 0 ? Reason.NONE : ReasonKind.REQUEST_TOTAL.of(requests));
+        .and(requests == 0 ? Reason.NONE : ReasonKind.REQUEST_TOTAL.of(requests))
+        .and(wordings.stream().map(Wording::omitted).reduce(Reason.NONE, Reason::and));
   }
 
   Stream<CohortFindings> cohorts() {

@@ -33,6 +33,10 @@ public enum ReasonKind {
       "%s returned a 4xx status for %s of %s requests with the change, and %s of %s without it."),
   SLOW_REQUESTS(
       "%s took over %6$s ms for %s of %s requests with the change, and %s of %s without it."),
+  LOGGED_ERRORS("%s logged %s errors from %s with the change, and %s in the %s before."),
+  LOGGED_MORE_THAN_OTHERS(
+      "%s logged %s errors from %s with the change, against %s in as much time without it."),
+  FAILED_CALLS("%s failed %s of %s calls through %s with the change, and %s of %s without it."),
   METRIC_VALUE("The metric is %s for %s, above its limit of %s."),
   METRIC_EXCEEDED("The metric is above its limit for %s."),
 
@@ -74,7 +78,7 @@ public enum ReasonKind {
   NOT_RECORDED("No leader has recorded a result."),
   FIRST_COUNTS_DUE("The first counts of %s are due."),
   COUNTS_STOPPED("Processes of %s have stopped sending their request counts."),
-  TOO_FEW_REQUESTS("The requests of %s look worse, but are too few to tell."),
+  TOO_FEW_REQUESTS("The counts of %s look worse, but are too few to tell."),
   FEW_AND_FAILING("Most requests to %s fail with the change, but they are too few to be sure."),
   LOST_TRAFFIC(
       "Almost no requests reach %s with the change, while the other processes still get theirs."),
@@ -117,6 +121,7 @@ public enum ReasonKind {
   RESTS_ON_SILENCE("The verdict rests only on the absence of rejections and exits."),
   /** The total of all applications, which a single team may not see. */
   REQUEST_TOTAL("It covers %s requests."),
+  LOGGERS_SKIPPED("Errors from `%s` were not compared, because the change turns them on or off."),
   ENDED_BY("Ended by %s.");
 
   private final String format;

@@ -54,7 +54,8 @@ public record Retest(
     NOT_STARTED,
     EXITED,
     METRIC,
-    REQUESTS;
+    REQUESTS,
+    SOURCES;
 
     /** Returns whether only another start can cure the failure. */
     public boolean endsProcess() {
@@ -63,12 +64,16 @@ public record Retest(
 
     /** Returns whether a change may cause the failure on purpose, as a kill switch does. */
     public boolean mayBeIntended() {
-      return this == REQUESTS;
+      return this == REQUESTS || this == SOURCES;
     }
 
     /** Returns whether all members of the cluster can read the name. */
     public boolean isSupported(State state) {
-      return this != REQUESTS || state.settings().has(Feature.SIGNALS);
+      return switch (this) {
+        case REQUESTS -> state.settings().has(Feature.SIGNALS);
+        case SOURCES -> state.settings().has(Feature.STARTUP_VALUES);
+        default -> true;
+      };
     }
   }
 

@@ -40,7 +40,7 @@ public record Roster(
           Collections.emptySortedMap());
 
   /** Further baselines stay in the leader's memory, so that a roster always fits in a node. */
-  private static final int BASELINES_MAX = 1_000;
+  private static final int BASELINE_CHARS_MAX = 300_000;
 
   /** The name of the plan's child node. */
   static final String NODE = "canaries";
@@ -100,11 +100,14 @@ public record Roster(
   /** Returns the part of the roster that fits in a node, and that all members can read. */
   public Roster storableIn(State state) {
     if (state.settings().has(Feature.SIGNALS)) {
-      return baselines.keySet().stream()
-          .skip(BASELINES_MAX)
-          .findFirst()
-          .map(end -> new Roster(canaries, seats, retests, baselines.headMap(end)))
-          .orElse(this);
+      int chars = 0;
+      for (var each : baselines.entrySet()) {
+        chars += line(each.getKey(), each.getValue()).length();
+        if (chars > BASELINE_CHARS_MAX) {
+          return new Roster(canaries, seats, retests, baselines.headMap(each.getKey()));
+        }
+      }
+      return this;
     }
     SortedMap<Cohort, Retest> plain = new TreeMap<>(retests);
     plain.replaceAll((cohort, retest) -> retest.with(retest.clients(), false));
@@ -142,10 +145,12 @@ public record Roster(
         (cohort, retest) ->
             lines.append(
                 "retest " + cohort.encode() + " " + JsonRecords.encode(retest).utf8() + "\n"));
-    baselines.forEach(
-        (key, text) ->
-            lines.append("baseline " + key.cohort.encode() + " " + key.name + " " + text + "\n"));
+    baselines.forEach((key, text) -> lines.append(line(key, text)));
     return Bytes.utf8(lines.toString());
+  }
+
+  private static String line(BaselineKey key, String baseline) {
+    return "baseline " + key.cohort.encode() + " " + key.name + " " + baseline + "\n";
   }
 
   static Roster decode(Node node) {

@@ -65,7 +65,7 @@ public record Onset(long millis, RequestCounts before, SourceBaseline sourcesBef
         failingSource(sourcesBefore, applied(histories, millis, Long.MAX_VALUE), Long.MAX_VALUE);
     return source == null
         ? null
-        : source.describe("a process of " + application, SourceBaseline.NONE);
+        : source.reason("a process of " + application, SourceBaseline.NONE).text();
   }
 
   /**

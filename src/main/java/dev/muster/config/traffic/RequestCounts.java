@@ -2,7 +2,10 @@ package dev.muster.config.traffic;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The requests that one or more processes have served. A request that hangs is counted before its
@@ -39,6 +42,15 @@ public record RequestCounts(long all, long serverErrors, long clientErrors, List
       values[offset + 3 + i] = slower.get(i);
     }
     return values;
+  }
+
+  /** Returns the stored form. */
+  public String encode() {
+    return LongStream.of(toArray(0)).mapToObj(String::valueOf).collect(Collectors.joining(","));
+  }
+
+  public static RequestCounts decode(String text) {
+    return ofArray(Stream.of(text.split(",", -1)).mapToLong(Long::parseLong).toArray(), 0);
   }
 
   public RequestCounts plus(RequestCounts other) {

@@ -1,5 +1,7 @@
 package dev.muster.config.traffic;
 
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.traffic.SourceCounts.Count;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,7 +35,7 @@ public record SourceRegression(
   private static final double POSSIBLE_BURSTS = 1.5;
 
   /** How long a new process may fail, for example because its providers are still starting. */
-  public static final long WARM_UP_MILLIS = 90_000;
+  private static final long WARM_UP_MILLIS = 90_000;
 
   /** A short past without any error counts this many times, up to the length of the window. */
   private static final int PRESUMED_FACTOR = 4;
@@ -124,22 +126,21 @@ public record SourceRegression(
   }
 
   /**
-   * Returns a sentence with the source and the numbers.
+   * Returns a statement with the source and the numbers.
    *
-   * @param own the process's own past, which the sentence quotes if it shows the difference
+   * @param own the process's own past, which the statement quotes if it shows the difference
    */
-  public String describe(String subject, SourceBaseline own) {
+  public Reason reason(String subject, SourceBaseline own) {
     boolean isOwn = after.evidenceAgainst(source.kind(), own.of(source)) > 0;
     SourceSample past = isOwn ? own.of(source) : before;
     if (source.kind() == Source.Kind.CALL) {
-      return "%s failed %d of %d calls through %s with the change, and %d of %d without it."
-          .formatted(
-              subject,
-              after.failures(),
-              after.calls(),
-              source.describe(),
-              past.failures(),
-              past.calls());
+      return ReasonKind.FAILED_CALLS.of(
+          subject,
+          after.failures(),
+          after.calls(),
+          source.describe(),
+          past.failures(),
+          past.calls());
     }
     long errors =
         isOwn
@@ -149,12 +150,12 @@ public record SourceRegression(
         past.millis() < 90_000
             ? past.millis() / 1_000 + " s"
             : Math.round(past.millis() / 60_000.0) + " minutes";
-    return "%s logged %d errors from %s with the change, and %s in the %s."
-        .formatted(
-            subject,
-            after.failures(),
-            source.describe(),
-            errors == 0 ? "none" : String.valueOf(errors),
-            isOwn ? time + " before" : "same time without it");
+    ReasonKind kind = isOwn ? ReasonKind.LOGGED_ERRORS : ReasonKind.LOGGED_MORE_THAN_OTHERS;
+    return kind.of(
+        subject,
+        after.failures(),
+        source.describe(),
+        errors == 0 ? "none" : String.valueOf(errors),
+        time);
   }
 }

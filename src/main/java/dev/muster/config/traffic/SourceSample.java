@@ -72,6 +72,11 @@ public record SourceSample(long millis, long requests, Count count) {
         millis + other.millis, requests + other.requests, count.plus(other.count));
   }
 
+  /** Returns how long such failures must stay away to be over. There must be some. */
+  public long silenceMillisMin() {
+    return (long) (PAUSES_MAX * (millis / count.bursts()));
+  }
+
   /** Returns whether the failures go on, although the sample ends with some time without any. */
   boolean isOngoing(long silenceMillis) {
     return silenceMillis * count.bursts() < PAUSES_MAX * (double) (millis - silenceMillis);

@@ -443,8 +443,8 @@ final class Fleet implements AutoCloseable {
     now += millis;
     termMillis += millis;
     for (Pod pod : List.copyOf(pods)) {
-      if (pod.isUp && pod.requestsPerSecond > 0) {
-        pod.meter.serve(millis);
+      if (pod.isUp && (pod.requestsPerSecond > 0 || pod.sources != null)) {
+        pod.meter.serve(now, millis);
         if (!dropsCounts) {
           pod.meter.reportIfDue(traffic, now);
         }

@@ -72,6 +72,7 @@ final class HostileWorld {
 
     Harm harm;
     Incident incident;
+    NoisySources sources;
 
     Deployment(String name, Style style, int size) {
       this.name = name;
@@ -99,6 +100,10 @@ final class HostileWorld {
       deployment.pods.forEach(pod -> pod.slot = deployment.pods.indexOf(pod));
       deployment.requestsPerSecond = between(100, 100_000) / 1e3;
       deployment.errorShare = between(5, 300) / 1e4;
+      deployment.sources =
+          new NoisySources(
+              deployment,
+              Double.doubleToLongBits(deployment.requestsPerSecond + deployment.errorShare));
       deployments.add(deployment);
     }
     fleet.prometheus =
@@ -148,6 +153,9 @@ final class HostileWorld {
     for (Deployment deployment : deployments) {
       supervise(deployment, running);
       injectFaults(deployment, millis);
+      if (deployment.style.kind == Kind.OWN) {
+        deployment.sources.advance(fleet.now(), millis);
+      }
     }
     running.clear();
     running.addAll(fleet.pods);

@@ -3,6 +3,8 @@ package dev.muster.config.controller;
 import dev.muster.config.traffic.Arrival;
 import dev.muster.config.traffic.RequestCounts;
 import dev.muster.config.traffic.RequestReport;
+import dev.muster.config.traffic.SourceCounter;
+import dev.muster.config.traffic.SourceNoise;
 import dev.muster.config.traffic.Traffic;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +18,8 @@ final class Meter {
   private final Pod pod;
   private final long startedMillis;
   private final Random random;
+  private final Random sourcesRandom;
+  private final SourceCounter sources = new SourceCounter();
   private final List<RequestReport.Snapshot> changes = new ArrayList<>();
   private RequestCounts counts = RequestCounts.NONE;
   private long reportedMillis;
@@ -23,11 +27,12 @@ final class Meter {
   Meter(Pod pod, long nowMillis) {
     this.pod = pod;
     this.startedMillis = nowMillis;
-    this.random =
-        new Random(new SplittableRandom(nowMillis * 31 + pod.client().hashCode()).nextLong());
+    var seeds = new SplittableRandom(nowMillis * 31 + pod.client().hashCode());
+    this.random = new Random(seeds.nextLong());
+    this.sourcesRandom = new Random(seeds.nextLong());
   }
 
-  void serve(long millis) {
+  void serve(long nowMillis, long millis) {
     double mean = pod.requestsPerSecond * millis / 1_000;
     long serverErrors = poisson(mean * pod.serverErrorShare);
     long clientErrors = poisson(mean * pod.clientErrorShare);
@@ -40,6 +45,11 @@ final class Meter {
             .map(bound -> pod.latencyMillis > bound ? all : 0)
             .toList();
     counts = counts.plus(new RequestCounts(all, serverErrors, clientErrors, slower));
+    if (pod.sources != null) {
+      pod.sources.accept(
+          sources,
+          new SourceNoise.Tick(nowMillis, millis, nowMillis - startedMillis, all, sourcesRandom));
+    }
   }
 
   /** Serves one more request, with a server error. */
@@ -48,20 +58,14 @@ final class Meter {
   }
 
   private long poisson(double mean) {
-    if (mean > 50) {
-      return Math.round(random.nextGaussian(mean, Math.sqrt(mean)));
-    }
-    long events = 0;
-    for (double time = random.nextExponential(); time < mean; time += random.nextExponential()) {
-      events++;
-    }
-    return events;
+    return SourceNoise.poisson(random, mean);
   }
 
   /** Notes that the process applies a change. */
   void split(long nowMillis) {
     changes.add(new RequestReport.Snapshot(nowMillis - startedMillis, counts));
     changes.subList(0, Math.max(0, changes.size() - 4)).clear();
+    sources.split();
   }
 
   void reportIfDue(Traffic traffic, long nowMillis) {
@@ -76,7 +80,7 @@ final class Meter {
               new Arrival.Sender("token", pod.identity.isRegistrar()),
               Arrival.Role.NONE,
               nowMillis,
-              new RequestReport(Fleet.NS, startedMillis, snapshots)));
+              sources.addTo(new RequestReport(Fleet.NS, startedMillis, snapshots))));
     }
   }
 }

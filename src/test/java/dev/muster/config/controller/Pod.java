@@ -3,6 +3,8 @@ package dev.muster.config.controller;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.traffic.SourceCounter;
+import dev.muster.config.traffic.SourceNoise;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.Bytes;
 import java.util.HashMap;
@@ -11,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /** A simulated process, which reads {@code application.yml} and its application's own file. */
 final class Pod {
@@ -117,6 +120,9 @@ final class Pod {
   double clientErrorShare;
   long latencyMillis;
   Meter meter;
+
+  /** Counts what fails inside it, even without requests; null if it counts no sources. */
+  BiConsumer<SourceCounter, SourceNoise.Tick> sources;
 
   /** The share of server errors that is due to a change or an incident. */
   double extraErrorShare;

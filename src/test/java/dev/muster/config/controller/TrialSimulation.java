@@ -18,6 +18,7 @@ import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.rollout.Roster;
+import dev.muster.config.traffic.HiddenHarm;
 import dev.muster.store.core.Bytes;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -180,6 +181,28 @@ final class TrialSimulation implements AutoCloseable {
     for (Deployment victim : victims) {
       Content content = fleet.content(Effect.GOOD);
       victim.harm = new Harm(victim, content.data(), Effect.ERRORS, Harm.Shape.IMMEDIATE, 0, 0.2);
+      attempts.add(new Attempt(victim, content, victim.harm, false));
+    }
+    settle();
+  }
+
+  /** Commits a change that only its sources show to each application that counts them. */
+  void runHiddenFailures() {
+    List<Deployment> victims =
+        world.deployments.stream()
+            .filter(each -> each.style == Style.OWN || each.style == Style.JOB)
+            .toList();
+    for (Deployment victim : victims) {
+      victim.requestsPerSecond = Math.max(2, victim.requestsPerSecond);
+      victim.sources.hiddenHarm =
+          victim.style == Style.JOB
+              ? HiddenHarm.FREQUENT_JOB
+              : HiddenHarm.values()[random.nextInt(HiddenHarm.values().length)];
+    }
+    pause(15 * MINUTE);
+    for (Deployment victim : victims) {
+      Content content = fleet.content(Effect.GOOD);
+      victim.harm = new Harm(victim, content.data(), Effect.ERRORS, Harm.Shape.IMMEDIATE, 0, 0);
       attempts.add(new Attempt(victim, content, victim.harm, false));
     }
     settle();

@@ -101,6 +101,16 @@ class TrialSimulationTest {
     assertTrue(count(Fate.BAD_HALTED) >= 0.95 * count(Fate.values()), score::toString);
   }
 
+  @Test
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void sourcesAloneHaltAChangeWhoseRequestsSucceed() {
+    simulate(
+        SEEDS,
+        Fleet.plan("10:2m,100").withChecks(new RolloutChecks(false, null, 1_000)),
+        TrialSimulation::runHiddenFailures);
+    assertTrue(count(Fate.BAD_HALTED) >= 0.9 * count(Fate.values()), score::toString);
+  }
+
   /** In this seed, a bake time's end finds its only failing process missing from the query. */
   @Test
   void aMetricPassesNothingWithoutItsSuspects() {

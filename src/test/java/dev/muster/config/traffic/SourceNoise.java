@@ -20,15 +20,9 @@ public final class SourceNoise {
    * A short time in the life of a process.
    *
    * @param readyMillis how long it has been ready
-   * @param isOutage whether a dependency is down
    */
-  public record Tick(
-      long nowMillis,
-      long millis,
-      long readyMillis,
-      long requests,
-      boolean isOutage,
-      Random random) {
+  public record Tick(long nowMillis, long millis, long readyMillis, long requests, Random random) {
+
     /** Returns the number of independent events at a rate. */
     public long events(double perSecond) {
       return poisson(random, perSecond * millis / SECOND);
@@ -59,17 +53,20 @@ public final class SourceNoise {
     return random.nextBoolean() ? 0 : min * Math.pow(max / min, random.nextDouble());
   }
 
-  public void addTo(SourceCounter counter, Tick tick) {
+  /** Returns whether the hourly job has run in some time up to now. */
+  public boolean runsJob(long nowMillis, long millis) {
+    return jobMillis > 0 && (nowMillis + jobOffsetMillis) % HOUR < Math.max(jobMillis, millis);
+  }
+
+  public void addTo(SourceCounter counter, Tick tick, boolean isDependencyDown) {
     counter.log("com.acme.Gateway", tick.share(errorsPerRequest));
     for (int i = 0; i < errorsPerSecond.length; i++) {
       counter.log("com.acme.Noisy" + i, tick.events(errorsPerSecond[i]));
     }
     counter.log("com.acme.Noisy0", 50 * tick.events(burstsPerSecond));
-    boolean runsJob =
-        jobMillis > 0
-            && (tick.nowMillis + jobOffsetMillis) % HOUR < Math.max(jobMillis, tick.millis);
-    counter.log("com.acme.HourlyJob", runsJob ? tick.events(2) : 0);
-    boolean lacksProvider = tick.isOutage || tick.readyMillis < providerDelayMillis;
+
+    counter.log("com.acme.HourlyJob", runsJob(tick.nowMillis, tick.millis) ? tick.events(2) : 0);
+    boolean lacksProvider = isDependencyDown || tick.readyMillis < providerDelayMillis;
     counter.log("com.acme.Pool", lacksProvider ? tick.events(0.6) : 0);
     // A failed call is tried three times.
     long failed = lacksProvider ? tick.requests : tick.share(failedCallShare);

@@ -47,7 +47,7 @@ class SourceRegressionTest {
                     .filter(each -> each.appliedMillis() >= changedMillis)
                     .toList());
         if (found != null && found.isClear()) {
-          return found.describe("cart-2", baseline);
+          return found.reason("cart-2", baseline).text();
         }
       }
       return null;
@@ -160,10 +160,9 @@ class SourceRegressionTest {
     IntConsumer events =
         i -> {
           long requests = SourceNoise.poisson(random, i < 0 ? load : laterLoad);
-          var tick =
-              new SourceNoise.Tick(run.now, 5_000, 5_000L * (i + 120), requests, false, random);
+          var tick = new SourceNoise.Tick(run.now, 5_000, 5_000L * (i + 120), requests, random);
           run.process.serve(requests, 0);
-          noise.addTo(run.process.sources, tick);
+          noise.addTo(run.process.sources, tick, false);
           if (harm != null) {
             harm.addTo(run.process.sources, tick, i >= 0);
           }

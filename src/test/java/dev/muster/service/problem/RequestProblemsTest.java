@@ -99,7 +99,7 @@ class RequestProblemsTest {
     idle(MINUTE);
     assertEquals(
         List.of(
-            "(revision %d): a process of cart logged 24 errors from `Job` with the change, and none in the same time without it."
+            "(revision %d): a process of cart logged 24 errors from `Job` with the change, against none in as much time without it."
                 .formatted(revision)),
         found.stream().map(Finding::detail).toList());
     idle(30 * MINUTE);

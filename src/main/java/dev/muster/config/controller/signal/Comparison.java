@@ -7,17 +7,13 @@ import dev.muster.config.traffic.Stretch;
 import dev.muster.store.replicated.ClusterClock;
 import java.util.List;
 import java.util.function.LongPredicate;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A process's latest requests, beside its baseline. Immutable.
  *
- * @param newest the last interval that it has reported
  * @param requests how many it has served since it got or lost the change
  * @param regression null unless it is clearly worse
- * @param isRaised whether it looks worse, clearly or not
- * @param wellSinceMillis when it last looked worse
  */
 record Comparison(
     Interval newest,
@@ -26,7 +22,8 @@ record Comparison(
     RequestCounts after,
     @Nullable Regression regression,
     boolean isRaised,
-    long wellSinceMillis) {
+    long wellSinceMillis)
+    implements CountSignal.Compared<RequestCounts> {
   /** Fewer requests do not show that a process is well. */
   static final int REQUESTS_MIN = 5;
 
@@ -54,12 +51,8 @@ record Comparison(
       @Nullable Comparison last) {
     Interval newest = history.get(history.size() - 1);
     LongPredicate isSince =
-        millis -> clock.ageMillis(millis) <= ageMillis + RequestBaseline.TOLERANCE_MILLIS;
-    // A process splits its counts where it applies a change, so that date is the more exact one.
-    ToLongFunction<Interval> date =
-        isSince.test(newest.appliedMillis()) ? Interval::appliedMillis : Interval::fromMillis;
-    List<Interval> since =
-        history.stream().filter(each -> isSince.test(date.applyAsLong(each))).toList();
+        millis -> clock.ageMillis(millis) <= ageMillis + Baseline.TOLERANCE_MILLIS;
+    List<Interval> since = CountSignal.since(clock, history, ageMillis);
     Stretch stretch = latest(clock, since);
     Regression regression = Regression.find(before, stretch.counts());
     if (regression != null && regression.kind() == Regression.Kind.SLOW) {
@@ -81,6 +74,12 @@ record Comparison(
         regression,
         isRaised,
         isRaised ? clock.millis() : wellSinceMillis);
+  }
+
+  /** Users may have left a failed canary, so it needs no requests to get the change again. */
+  @Override
+  public boolean isConclusive(boolean isRecovering) {
+    return requests >= REQUESTS_MIN || isRecovering;
   }
 
   /** The history merges old intervals, after which a burst of errors no longer stands out. */

@@ -60,7 +60,7 @@ final class Doubts {
     List<Observed> peers =
         round.cohort().processes().stream()
             .filter(each -> each.isWell() && !each.usesChange())
-            .limit(RequestBaseline.PROCESSES_MAX)
+            .limit(Baseline.PROCESSES_MAX)
             .toList();
     earlierRates.keySet().retainAll(comparisons.keySet());
     if (!peers.isEmpty()) {
@@ -137,7 +137,7 @@ final class Doubts {
     long ageMillis = process.exposure().millis();
     Predicate<Interval> isEarlier =
         each ->
-            clock.ageMillis(each.appliedMillis()) > ageMillis + RequestBaseline.TOLERANCE_MILLIS
+            clock.ageMillis(each.appliedMillis()) > ageMillis + Baseline.TOLERANCE_MILLIS
                 && clock.ageMillis(each.toMillis()) < ageMillis + WINDOW_MILLIS;
     // A new process begins to count a moment before it is selected.
     OptionalDouble own =
@@ -149,7 +149,7 @@ final class Doubts {
             round.members().stream()
                 .filter(each -> each.traits().ranBefore() && !each.use().isInUse())
                 .flatMapToDouble(each -> rate(history.apply(each), any -> true).stream())
-                .limit(RequestBaseline.PROCESSES_MAX)
+                .limit(Baseline.PROCESSES_MAX)
                 .min()
                 .orElse(0));
   }

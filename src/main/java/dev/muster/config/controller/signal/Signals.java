@@ -17,6 +17,7 @@ public record Signals(MetricSource metrics, RequestHistory requests, ClusterCloc
         new StartSignal(),
         new ExitSignal(),
         new RequestSignal(requests, clock),
+        new SourceSignal(requests, clock),
         new MetricSignal(metrics));
   }
 

@@ -15,14 +15,24 @@ import java.util.function.Function;
  * @param basis what a pass rests on, such as "their health"; empty if the signal has contributed
  *     nothing
  * @param requests how many requests that covers
+ * @param omitted what the signal has left out of that basis
  */
 public record Wording(
     Function<List<Observed>, Reason> failure,
     Function<List<Observed>, Reason> proof,
     String basis,
-    long requests) {
+    long requests,
+    Reason omitted) {
   /** How many items, processes or reasons a message names. */
   public static final int LISTED_MAX = 3;
+
+  public Wording(
+      Function<List<Observed>, Reason> failure,
+      Function<List<Observed>, Reason> proof,
+      String basis,
+      long requests) {
+    this(failure, proof, basis, requests, Reason.NONE);
+  }
 
   /** Returns the wording for a loss of processes. */
   static Wording ofLoss(ReasonKind kind) {

@@ -262,6 +262,32 @@ class RequestCountsTest extends AccessFixture {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theChartFollowsWhatAProcessUses(boolean hasStartedWithIt) {
+    write("/rollouts/till.yml?clients=till-1", "a: 2");
+    start(admin);
+    report(!hasStartedWithIt);
+    if (hasStartedWithIt) {
+      as(admin).post(base + "/rollouts/till.yml?state=halted").then().statusCode(200);
+      report(true);
+    }
+    poll(counting(admin, SNAPSHOT), null);
+    traffic(admin)
+        .body("points.any { it.total }", equalTo(true))
+        .body("points.any { it.withChange }", equalTo(hasStartedWithIt));
+  }
+
+  /** Reads the configuration, and reports on it. */
+  private void report(boolean needsRestart) {
+    int revision = client(admin).get(base + "/effective/till").path("layers[0].revision");
+    readAsTill(admin, "/effective/till");
+    client(admin)
+        .put(base + "/reports/till.yml?revision=" + revision + "&restart=" + needsRestart)
+        .then()
+        .statusCode(200);
+  }
+
   @Test
   void failuresSinceAChangeAreAProblemUntilTheRollback() {
     start(admin);

@@ -1,0 +1,171 @@
+package dev.muster.config.controller.signal;
+
+import dev.muster.config.controller.evidence.Member;
+import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.rollout.Retest.Cause;
+import dev.muster.config.traffic.Interval;
+import dev.muster.config.traffic.RequestHistory;
+import dev.muster.config.traffic.SourceBaseline;
+import dev.muster.config.traffic.SourceRegression;
+import dev.muster.store.replicated.ClusterClock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A process is failing if one of its loggers, or a client for its outgoing calls, fails clearly
+ * more often than before the change.
+ */
+final class SourceSignal extends CountSignal<SourceBaseline, SourceSignal.Finding> {
+  private static final Baseline.Type<SourceBaseline> TYPE =
+      new Baseline.Type<>(
+          SourceBaseline.NONE,
+          SourceBaseline::measure,
+          SourceBaseline::isEmpty,
+          SourceBaseline::plus,
+          SourceBaseline::encode,
+          SourceBaseline::decode);
+
+  /** A source can fail for days without anybody caring, so a canary waits no longer for it. */
+  private static final long OUTAGE_MILLIS_MAX = 300_000;
+
+  private static final long PEERS_REUSE_MILLIS = 30_000;
+
+  private @Nullable SourceBaseline peers;
+  private long peersMillis;
+
+  /**
+   * How a process's sources are doing.
+   *
+   * @param worst null unless one looks worse
+   * @param watchedMillis the time that it has reported since it got or lost the change
+   * @param silenceMillisMin how long its latest clear failure must stay away to be over
+   */
+  record Finding(
+      Interval newest,
+      SourceBaseline before,
+      @Nullable SourceRegression worst,
+      long wellSinceMillis,
+      long watchedMillis,
+      long silenceMillisMin)
+      implements CountSignal.Compared<SourceBaseline> {
+    @Override
+    public boolean isRaised() {
+      return worst != null;
+    }
+
+    @Override
+    public boolean isConclusive(boolean isRecovering) {
+      return watchedMillis >= silenceMillisMin;
+    }
+
+    boolean isFailing() {
+      return worst != null && worst.isClear();
+    }
+  }
+
+  SourceSignal(RequestHistory history, ClusterClock clock) {
+    super(TYPE, history, clock);
+  }
+
+  @Override
+  public Cause cause() {
+    return Cause.SOURCES;
+  }
+
+  @Override
+  List<Interval> intervals(Round round, Member member) {
+    return super.intervals(round, member).stream().filter(each -> each.sources() != null).toList();
+  }
+
+  @Override
+  SourceBaseline usual(Round round, SourceBaseline total) {
+    if (peers == null || clock.ageMillis(peersMillis) > PEERS_REUSE_MILLIS) {
+      peersMillis = clock.millis();
+      peers = peers(round);
+    }
+    return total.correctedBy(peers);
+  }
+
+  @Override
+  SourceBaseline expected(SourceBaseline own, SourceBaseline total, SourceBaseline usual) {
+    return usual.forProcess(own, total);
+  }
+
+  @Override
+  Finding compare(
+      List<Interval> history, long ageMillis, SourceBaseline before, @Nullable Finding last) {
+    Interval newest = history.get(history.size() - 1);
+    List<Interval> since = since(clock, history, ageMillis);
+    long fromMillis = since.isEmpty() ? newest.toMillis() : since.get(0).fromMillis();
+    SourceRegression worst = SourceRegression.find(before, since);
+    long wellSinceMillis = last == null ? fromMillis : last.wellSinceMillis;
+    long silenceMillisMin = last == null ? 1 : last.silenceMillisMin;
+    return new Finding(
+        newest,
+        before,
+        worst,
+        worst == null ? wellSinceMillis : clock.millis(),
+        newest.toMillis() - fromMillis,
+        worst != null && worst.isClear() ? worst.after().silenceMillisMin() : silenceMillisMin);
+  }
+
+  @Override
+  Map<String, Reason> failures(Round round, Baseline<SourceBaseline> past) {
+    Map<String, Reason> failures = new HashMap<>();
+    for (Observed process : round.cohort().processes()) {
+      Finding own = comparisons().get(process.client());
+      if (own != null && own.worst != null && own.isFailing()) {
+        failures.put(
+            process.client(),
+            own.worst.reason(process.member().name(), past.own(process.client())));
+      }
+    }
+    return failures;
+  }
+
+  /**
+   * Returns whether a source goes on failing without the change: in processes that never had it, or
+   * in a single process whose past was too short or too idle to show what is normal.
+   */
+  @Override
+  boolean hasNewNormal(Round round, SourceBaseline total) {
+    List<Finding> others = comparisons(round, each -> !round.isRetested(each));
+    return round.cohort().phaseMillis() >= OUTAGE_MILLIS_MAX
+        && (others.isEmpty()
+            ? comparisons().values().stream()
+                .anyMatch(each -> each.worst != null && each.worst.isPresumed())
+            : others.stream().anyMatch(Finding::isFailing));
+  }
+
+  @Override
+  Wording wording(Round round, Function<List<Observed>, Reason> failure) {
+    List<Finding> judged =
+        comparisons(round, Observed::usesChange).stream()
+            .filter(each -> !each.before.isEmpty())
+            .toList();
+    String skipped =
+        judged.stream()
+            .flatMap(
+                each ->
+                    Objects.requireNonNull(each.newest.levels())
+                        .differences(each.before.levels())
+                        .stream())
+            .distinct()
+            .collect(Collectors.joining("`, `"));
+    return new Wording(
+        failure,
+        failure,
+        judged.isEmpty() ? "" : "their logs and calls",
+        0,
+        skipped.isEmpty()
+            ? Reason.NONE
+            : ReasonKind.ABOUT.of(round.name()).and(ReasonKind.LOGGERS_SKIPPED.of(skipped)));
+  }
+}
