@@ -24,14 +24,13 @@ public final class CountingBench {
   private static final int PAIRS = Integer.getInteger("bench.pairs", 400);
 
   private final Program application;
-  private final List<Socket> sockets = new ArrayList<>();
   private final byte[] buffer = new byte[1_024];
 
-  private CountingBench(Program application) throws IOException {
+  /** Counting leaves a handler on a Quarkus connection, which the other rounds must not pay for. */
+  private final Map<String, List<Socket>> socketsByHandler = new HashMap<>();
+
+  private CountingBench(Program application) {
     this.application = application;
-    for (int i = 0; i < CONNECTIONS; i++) {
-      sockets.add(new Socket(InetAddress.getLoopbackAddress(), application.port()));
-    }
   }
 
   /** Takes the stacks to measure, by default {@code quarkus} and {@code starter}. */
@@ -95,6 +94,10 @@ public final class CountingBench {
     byte[] request =
         ("GET " + path + " HTTP/1.1\r\nHost: localhost\r\nUser-Agent: Mozilla/5.0\r\n\r\n")
             .getBytes(US_ASCII);
+    List<Socket> sockets = socketsByHandler.computeIfAbsent(handler, unused -> new ArrayList<>());
+    while (sockets.size() < CONNECTIONS) {
+      sockets.add(new Socket(InetAddress.getLoopbackAddress(), application.port()));
+    }
     Map<Path, Long> before = cpuNanosByThread();
     for (int i = 0; i < REQUESTS_PER_CONNECTION; i++) {
       for (Socket socket : sockets) {
