@@ -8,7 +8,7 @@ ApplicationChange:
   keys: The changed keys; fewer than `keyCount` if a limit is reached
   secrets: The changed secret items that the application reads. Their keys and values are never listed
   problem: Why the application's configuration would fail to load; absent if it loads
-  instanceCount: The number of registered instances of the service with this name that the labels select
+  instanceCount: The number of registered instances of the service with this name that the labels select, without those that are known to run other profiles
   instances: The first of these instances
 
 ValueChange:

@@ -2,26 +2,36 @@ package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Prints the plan or the result of an import, promotion, rollback or restore. */
 final class PlanText {
+  private static final int SCREEN_LINES = 40;
+
   private PlanText() {}
 
   /** Prints a {@code Transfer} and returns the exit code, which is 3 if it has blockers. */
   static int print(Terminal terminal, JsonNode transfer) {
-    terminal.result(transfer, String.join("\n", lines(transfer)));
+    String full = String.join("\n", lines(transfer, false));
+    // The details of a first import only repeat its files, once for each profile.
+    boolean isBrief =
+        transfer.path("replaced").asInt() + transfer.path("deleted").asInt() == 0
+            && transfer.path("created").asInt() > 0
+            && full.lines().count() > SCREEN_LINES;
+    terminal.result(transfer, isBrief ? String.join("\n", lines(transfer, true)) : full);
     terminal.problems(transfer);
     return transfer.path("blockers").isEmpty() ? 0 : Cli.EXIT_CHECK_FAILED;
   }
 
-  private static List<String> lines(JsonNode transfer) {
+  private static List<String> lines(JsonNode transfer, boolean isBrief) {
     List<String> lines = new ArrayList<>();
     for (JsonNode step : transfer.path("steps")) {
       if (!step.path("action").asText().equals("unchanged")) {
-        lines.addAll(step(step));
+        lines.addAll(step(step, isBrief));
       }
     }
     for (JsonNode skipped : transfer.path("skipped")) {
@@ -29,7 +39,10 @@ final class PlanText {
           "skip %s: %s".formatted(skipped.path("file").asText(), skipped.path("why").asText()));
     }
     boolean isDryRun = transfer.path("dryRun").asBoolean();
-    lines.addAll(applications(transfer));
+    lines.addAll(applications(transfer, isBrief));
+    if (isBrief && isDryRun) {
+      lines.add("New files and keys are summarized. Add --json to see them.");
+    }
     String counts =
         Stream.of("created", "replaced", "deleted", "unchanged")
             .map(count -> transfer.path(count) + " " + count)
@@ -74,7 +87,7 @@ final class PlanText {
     return (detail.contains(item) ? "" : item + ": ") + detail;
   }
 
-  private static List<String> step(JsonNode step) {
+  private static List<String> step(JsonNode step, boolean isBrief) {
     List<String> lines = new ArrayList<>();
     lines.add(
         step.path("action").asText()
@@ -84,7 +97,7 @@ final class PlanText {
     for (JsonNode field : step.path("metadata")) {
       lines.add(change(field.path("field").asText(), field.path("before"), field.path("after")));
     }
-    if (!step.path("unified").asText("").isEmpty()) {
+    if (!isBrief && !step.path("unified").asText("").isEmpty()) {
       lines.add(step.path("unified").asText().replaceFirst("\n\\z", ""));
     }
     return lines;
@@ -92,34 +105,82 @@ final class PlanText {
 
   /** Describes the {@code applications} of a plan or a change request. */
   static List<String> applications(JsonNode plan) {
-    List<String> lines = new ArrayList<>();
+    return applications(plan, false);
+  }
+
+  private static List<String> applications(JsonNode plan, boolean isBrief) {
+    Map<String, List<JsonNode>> byName = new LinkedHashMap<>();
     for (JsonNode app : plan.path("applications")) {
-      lines.add(heading(app));
-      for (JsonNode key : app.path("keys")) {
-        lines.add(change(key.path("key").asText(), key.path("before"), key.path("after")));
-      }
-      int omittedKeys = app.path("keyCount").asInt() - app.path("keys").size();
-      if (omittedKeys > 0) {
-        lines.add("  changed keys that are not shown: " + omittedKeys);
-      }
-      app.path("secrets").forEach(item -> lines.add("  the secret " + item.asText() + " changes"));
-      if (app.hasNonNull("problem")) {
-        lines.add("  would fail to load: " + app.path("problem").asText());
-      }
-      lines.add("  " + instances(app));
+      byName.computeIfAbsent(nameOf(app), first -> new ArrayList<>()).add(app);
     }
+    List<String> lines = new ArrayList<>();
+    byName.forEach(
+        (name, entries) -> {
+          if (isBrief && entries.stream().allMatch(PlanText::onlyAddsKeys)) {
+            lines.add(summary(name, entries));
+          } else {
+            entries.forEach(app -> lines.addAll(details(app)));
+          }
+        });
     if (plan.path("applicationsTruncated").asBoolean()) {
       lines.add("More applications may be affected. A limit or a missing permission hides them.");
     }
     return lines;
   }
 
-  private static String heading(JsonNode app) {
+  private static boolean onlyAddsKeys(JsonNode app) {
+    return !app.hasNonNull("problem")
+        && app.path("keys").valueStream().noneMatch(key -> key.hasNonNull("before"));
+  }
+
+  /** Describes all profiles and variants of an application in one line. */
+  private static String summary(String name, List<JsonNode> entries) {
+    var keys = entries.stream().mapToInt(app -> app.path("keyCount").asInt()).summaryStatistics();
+    return "Affects %s (profiles %s): %s%d %s%s%s"
+        .formatted(
+            name,
+            entries.stream()
+                .flatMap(app -> app.path("profiles").valueStream())
+                .map(JsonNode::asText)
+                .distinct()
+                .collect(Collectors.joining(", ")),
+            keys.getMin() == keys.getMax() ? "" : keys.getMin() + " to ",
+            keys.getMax(),
+            keys.getMax() == 1 ? "key" : "keys",
+            entries.stream().allMatch(app -> app.path("secrets").isEmpty()) ? "" : " and secrets",
+            entries.stream().allMatch(app -> app.path("instances").isEmpty())
+                ? ""
+                : ", on registered instances");
+  }
+
+  private static List<String> details(JsonNode app) {
+    List<String> lines = new ArrayList<>();
+    lines.add(heading(app));
+    for (JsonNode key : app.path("keys")) {
+      lines.add(change(key.path("key").asText(), key.path("before"), key.path("after")));
+    }
+    int omittedKeys = app.path("keyCount").asInt() - app.path("keys").size();
+    if (omittedKeys > 0) {
+      lines.add("  changed keys that are not shown: " + omittedKeys);
+    }
+    app.path("secrets").forEach(item -> lines.add("  the secret " + item.asText() + " changes"));
+    if (app.hasNonNull("problem")) {
+      lines.add("  would fail to load: " + app.path("problem").asText());
+    }
+    lines.add("  " + instances(app));
+    return lines;
+  }
+
+  private static String nameOf(JsonNode app) {
     String name = app.path("name").asText();
+    return name.equals("application") ? "applications without items of their own" : name;
+  }
+
+  private static String heading(JsonNode app) {
     Stream<String> profiles = app.path("profiles").valueStream().map(JsonNode::asText);
     return "Affects %s (profiles %s%s)"
         .formatted(
-            name.equals("application") ? "applications without items of their own" : name,
+            nameOf(app),
             profiles.collect(Collectors.joining(", ")),
             app.path("labels")
                 .propertyStream()

@@ -4,6 +4,7 @@ import static io.restassured.RestAssured.given;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
 import dev.muster.config.application.process.ProcessRecord;
@@ -16,6 +17,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +59,87 @@ class WriteSafeguardsTest extends CliFixture {
     assertEquals(
         expected, warnings(propose("?dryRun=true", Map.of("item", item, "content", text))));
     assertEquals(expected, warnings(put(item, text)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "till.yml | url: &Tr0ub4;hosts: [a] | get an empty value for the key url.",
+        "till.yml | url: #1 | lose the key hosts[0], and get an empty value for the key url.",
+        "till.yml | url: /pay;hosts: | lose the key hosts[0].",
+        "application.yml | pool: 1;password: &Tr0ub4 | get an empty value for the key password.",
+        "till-prod.yml | url: &Tr0ub4 | get an empty value for the key url.",
+        "till-prod.yml | prefix: \"\" |",
+        "application.yml | pool: &overridden |",
+        "till-dev.yml | debug: &Tr0ub4 |",
+        "till.yml | hosts: [a];---;spring.config.activate.on-profile: prd;url: /pay"
+            + " | lose the key url. In till.yml, url now requires profile prd.",
+        "till.yml | hosts: [a];\"%prd.url\": /pay"
+            + " | lose the key url. In till.yml, url now requires profile prd."
+      })
+  void aPlanAndAWriteNameEmptyValuesAndMisspeltProfiles(String item, String lines, String effect) {
+    String text = lines.replace(';', '\n');
+    List<String> expected =
+        effect == null
+            ? List.of()
+            : List.of("Running processes of 'till' with profile prod " + effect);
+    assertEquals(
+        expected, warnings(propose("?dryRun=true", Map.of("item", item, "content", text))));
+    assertEquals(expected, warnings(put(item, text)));
+  }
+
+  @Test
+  void aPlanLeavesOutTheInstancesThatRunOtherProfiles() throws IOException {
+    start("till@2", "/effective/till?profile=dev");
+    for (int i = 1; i <= 3; i++) {
+      given()
+          .contentType("application/json")
+          .body(
+              Map.of(
+                  "address",
+                  "127.0.0.1",
+                  "port",
+                  i,
+                  "metadata",
+                  Map.of("muster.client", "till@" + i)))
+          .put(api("/services/till/instances/t" + i))
+          .then()
+          .statusCode(201);
+    }
+    file("till-dev.yml", "debug: false");
+    assertContains(
+        "2 instances: t2 (127.0.0.1), t3 (127.0.0.1)",
+        ok("apply", directory.toString(), "--dry-run").out());
+  }
+
+  @Test
+  void aParentProfileCountsUnlessAProcessRunsWithoutIt() {
+    put(
+        "till.properties",
+        "%edge.quarkus.config.profile.parent=dev\n%prod.quarkus.config.profile.parent=dev");
+    assertContains("debug=true", ok("app", "config", "till", "--profile", "edge").out());
+    Await.until(
+        "the read is indexed",
+        () -> !ok("app", "config", "till", "--profile", "prod").out().contains("debug"));
+  }
+
+  @Test
+  void aFirstImportFitsAScreenButShowsTheValuesThatItOverrides() throws IOException {
+    String keys =
+        IntStream.range(0, 25).mapToObj("key%d=1\n"::formatted).collect(Collectors.joining());
+    for (int i = 0; i < 7; i++) {
+      file("app" + i + ".properties", keys + "%dev.a=1\n%test.a=2\n%prod.a=3\n");
+    }
+    file("till-prod.yml", "url: /other");
+    for (Run run :
+        List.of(
+            ok("apply", directory.toString(), "--dry-run"), ok("apply", directory.toString()))) {
+      assertTrue(run.out().lines().count() <= 24, run::out);
+      assertContains(
+          "Affects app6 (profiles default, dev, prod, test): 25 to 26 keys\n", run.out());
+      assertContains("url: \"/pay\" -> \"/other\"", run.out());
+    }
   }
 
   @Test
@@ -275,7 +359,7 @@ class WriteSafeguardsTest extends CliFixture {
   }
 
   private static List<String> warnings(Response response) {
-    assertEquals(200, response.statusCode(), response::asString);
+    assertTrue(List.of(200, 201).contains(response.statusCode()), response::asString);
     return Objects.requireNonNullElse(response.path("warnings"), List.of());
   }
 }

@@ -132,10 +132,16 @@ public final class ApplicationIndex {
    */
   public ClientSpec withOwnRules(ClientSpec client) {
     IndexedApplication entry = entries.get(client.app());
-    List<ClientSpec> requests = entry == null ? List.of() : entry.requests();
-    return requests.stream()
+    if (entry == null) {
+      return client;
+    }
+    return entry.requests().stream()
         .min(Comparator.comparing(request -> !request.profiles().equals(client.profiles())))
-        .map(request -> request.withProfiles(client.profiles()).withLabels(client.labels()))
+        .map(
+            request ->
+                entry
+                    .withParents(request.withProfiles(client.profiles()))
+                    .withLabels(client.labels()))
         .orElse(client);
   }
 

@@ -49,6 +49,7 @@ final class ApplicationScan implements Viewer {
   private final SortedSet<String> consulted = new TreeSet<>();
   private final SortedSet<String> profiles = new TreeSet<>();
   private final Set<SortedMap<String, String>> labelSets = new LinkedHashSet<>();
+  private ProfileParents parents = ProfileParents.NONE;
   private boolean hasFailed;
   private boolean hasSecret;
 
@@ -117,6 +118,7 @@ final class ApplicationScan implements Viewer {
             List.copyOf(absentFiles),
             loader),
         List.copyOf(requests),
+        parents,
         List.copyOf(labelSets),
         consulted.stream().filter(item -> !files.contains(item)).toList(),
         hasFailed || outlines.stream().anyMatch(Outline::dependsOnValues)
@@ -174,7 +176,12 @@ final class ApplicationScan implements Viewer {
           (item, node) -> {
             files.add(item);
             hasSecret |= Content.of(node).isEncrypted();
-            examine(client, item, node);
+            Outline outline = examine(client, item, node);
+            if (client.profiles().isEmpty()
+                && client.labels().isEmpty()
+                && client.configServer() == null) {
+              parents = parents.overriddenBy(outline.parents());
+            }
             return budget.read(client, item, node);
           });
     } catch (EffectiveException broken) {
@@ -184,12 +191,13 @@ final class ApplicationScan implements Viewer {
     return true;
   }
 
-  private void examine(ClientSpec client, String item, Node node) {
+  private Outline examine(ClientSpec client, String item, Node node) {
     Outline outline = budget.outline(client.configServer() != null, item, node);
     if (outlines.add(outline)) {
       profiles.addAll(outline.profiles());
       labelSets.addAll(outline.labelSets());
     }
+    return outline;
   }
 
   @Override

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 record IndexedApplication(
     Application application,
     List<ClientSpec> requests,
+    ProfileParents parents,
     List<SortedMap<String, String>> labelSets,
     List<String> unread,
     List<Outline> outlines,
@@ -59,6 +60,7 @@ record IndexedApplication(
             union(application.absentFiles(), other.absentFiles()),
             rules.application.loader()),
         rules.requests,
+        later.parents,
         Stream.concat(labelSets.stream(), later.labelSets.stream()).distinct().toList(),
         unread,
         outlines,
@@ -71,9 +73,21 @@ record IndexedApplication(
     return Stream.concat(first.stream(), second.stream()).distinct().sorted().toList();
   }
 
-  /** Returns each request without a profile, with each single profile, and as it was made. */
+  /**
+   * Returns each request without a profile, with each profile and its parents, and as it was made.
+   */
   List<ClientSpec> clients() {
-    return clients(requests, application.profiles());
+    return clients(requests, application.profiles()).stream()
+        .map(this::withParents)
+        .distinct()
+        .toList();
+  }
+
+  /** Adds the parent profiles, unless a process has shown that it requests none. */
+  ClientSpec withParents(ClientSpec client) {
+    return client.configServer() != null || requests.contains(client)
+        ? client
+        : client.withProfiles(parents.expand(client.profiles()));
   }
 
   static List<ClientSpec> clients(List<ClientSpec> requests, Collection<String> profiles) {
@@ -99,6 +113,6 @@ record IndexedApplication(
         + 100 * (application.files().size() + application.items().size() + unread.size())
         + 100 * application.absentFiles().size()
         + 200 * outlines.size()
-        + 60 * application.profiles().size();
+        + 60 * (application.profiles().size() + parents.byProfile().size());
   }
 }

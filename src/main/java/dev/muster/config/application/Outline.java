@@ -31,6 +31,7 @@ record Outline(
     boolean isSpring,
     String structure,
     Set<String> profiles,
+    ProfileParents parents,
     List<SortedMap<String, String>> labelSets,
     boolean hasSpringKey,
     boolean dependsOnValues) {
@@ -67,6 +68,7 @@ record Outline(
         isSpring,
         structure.toString(),
         Set.copyOf(profiles),
+        ProfileParents.of(parsed),
         List.copyOf(labelSets),
         hasSpringKey,
         dependsOnValues);
@@ -74,6 +76,8 @@ record Outline(
 
   /** Returns whether a key names profiles or imports. */
   static boolean selectsLayers(String key) {
-    return key.startsWith(ActiveProfiles.PREFIX) || key.startsWith("spring.config.import");
+    return key.startsWith(ActiveProfiles.PREFIX)
+        || key.startsWith("spring.config.import")
+        || ProfileParents.KEYS.contains(key);
   }
 }

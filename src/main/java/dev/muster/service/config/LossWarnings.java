@@ -4,6 +4,7 @@ import dev.muster.access.permission.Verb;
 import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.application.process.LostKeys;
 import dev.muster.config.application.process.LostKeys.Loss;
+import dev.muster.config.application.process.LostKeys.Move;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.item.Configs;
@@ -13,6 +14,7 @@ import dev.muster.service.Call;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Describes the {@link LostKeys} of a change, as far as the caller may read them. */
 public final class LossWarnings {
@@ -35,7 +37,8 @@ public final class LossWarnings {
           && (loss.application().isEmpty() || visible.includes(loss.application()))
           && loss.items().stream()
               .allMatch(item -> call.isAllowed(Verb.READ, Addresses.item(namespace, item)))) {
-        warnings.add(subject(loss) + " lose " + object(before, namespace, loss) + ".");
+        warnings.add(
+            subject(loss) + " " + effect(before, namespace, loss) + "." + cause(loss.move()));
       }
     }
     if (warnings.size() < lost.found().size()) {
@@ -55,19 +58,35 @@ public final class LossWarnings {
         + (loss.profiles().isEmpty() ? "" : " with profile " + String.join(",", loss.profiles()));
   }
 
-  private static String object(State state, String namespace, Loss loss) {
-    List<String> keys = loss.keys();
-    if (keys.isEmpty()) {
-      return "all of " + String.join(", ", loss.items());
+  private static String effect(State state, String namespace, Loss loss) {
+    List<String> effects = new ArrayList<>();
+    if (!loss.keys().isEmpty()) {
+      effects.add("lose " + named(loss.keys()));
+    }
+    if (!loss.emptied().isEmpty()) {
+      effects.add("get an empty value for " + named(loss.emptied()));
+    }
+    if (effects.isEmpty()) {
+      return "lose all of " + String.join(", ", loss.items());
     }
     // An analysis treats secrets as empty.
     boolean readsSecret =
         loss.items().stream()
             .map(item -> Configs.find(state, namespace, item))
             .anyMatch(node -> node != null && Content.of(node).isEncrypted());
+    return String.join(", and ", effects)
+        + (readsSecret ? ", unless a secret supplies a value" : "");
+  }
+
+  private static String cause(@Nullable Move move) {
+    return move == null
+        ? ""
+        : " In %s, %s now requires %s.".formatted(move.item(), move.key(), move.condition());
+  }
+
+  private static String named(List<String> keys) {
     return (keys.size() == 1 ? "the key " : "the keys ")
         + String.join(", ", keys.stream().limit(KEYS_MAX).toList())
-        + (keys.size() > KEYS_MAX ? " and " + (keys.size() - KEYS_MAX) + " more" : "")
-        + (readsSecret ? ", unless a secret supplies a value" : "");
+        + (keys.size() > KEYS_MAX ? " and " + (keys.size() - KEYS_MAX) + " more" : "");
   }
 }

@@ -1,25 +1,25 @@
 package dev.muster.config.application.process;
 
 import dev.muster.config.application.ChangeAnalysis;
-import dev.muster.config.application.HarmlessWrites;
+import dev.muster.config.application.ChangeAnalysis.Comparison;
+import dev.muster.config.application.ChangeAnalysis.ValueChange;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
-import dev.muster.config.effective.parse.ParsedItem;
-import dev.muster.config.effective.parse.ParsedItemCache;
-import dev.muster.config.effective.parse.Section;
 import dev.muster.config.item.Configs;
-import dev.muster.config.item.Content;
-import dev.muster.config.item.ItemMetadata;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,21 +38,36 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
    * What the processes of one application and profile lose.
    *
    * @param application empty if the processes name none
-   * @param keys empty if they lose all of one item whose keys are secret or unknown
+   * @param keys empty, like {@code emptied}, if they lose all of one item whose keys are secret or
+   *     unknown
+   * @param emptied the keys that get an empty value
+   * @param move the first lost key that is still set, but for other processes
    * @param items the items whose content this discloses
    */
   public record Loss(
-      String application, List<String> profiles, List<String> keys, Set<String> items) {}
+      String application,
+      List<String> profiles,
+      List<String> keys,
+      List<String> emptied,
+      @Nullable Move move,
+      Set<String> items) {}
+
+  /** A key that an item sets under a new condition, such as a misspelt profile. */
+  public record Move(String item, String key, String condition) {}
 
   /** Examines edits that {@code before} does not have yet. Call it on a worker. */
   public static LostKeys of(State before, String namespace, List<Preview.Edit> edits) {
-    Map<String, Shrinkage> shrunk = new HashMap<>();
+    Map<String, Shrinkage> shrunk = new TreeMap<>();
+    Set<String> created = new HashSet<>();
     if (hasProcesses(before, namespace)) {
       for (Preview.Edit edit : edits) {
         Node node = Configs.find(before, namespace, edit.item());
-        Shrinkage shrinkage = node == null ? null : Shrinkage.of(node, edit);
+        Shrinkage shrinkage = Shrinkage.of(node, edit);
         if (shrinkage != null) {
           shrunk.put(edit.item(), shrinkage);
+          if (node == null) {
+            created.add(edit.item());
+          }
         }
       }
     }
@@ -61,72 +76,37 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
     for (Use use : uses(before, namespace, shrunk.keySet())) {
       Shrinkage shrinkage = Objects.requireNonNull(shrunk.get(use.item));
       ClientSpec client = use.client;
-      if (client != null && !shrinkage.isOpaque) {
+      List<String> keys = withoutLaterElements(shrinkage.removed().stream());
+      List<String> emptied = withoutHeadings(shrinkage.emptied().stream(), keys);
+      if (client != null && !shrinkage.isOpaque()) {
         clients.add(client); // Another layer may still set the keys.
-      } else if (shrinkage.isOpaque || !shrinkage.keys.isEmpty()) {
-        found.add(
-            new Loss(
-                use.application,
-                client == null ? List.of() : client.profiles(),
-                shrinkage.keys,
-                Set.of(use.item)));
+      } else if (shrinkage.isOpaque() || !keys.isEmpty() || !emptied.isEmpty()) {
+        List<String> profiles = client == null ? List.of() : client.profiles();
+        found.add(new Loss(use.application, profiles, keys, emptied, null, Set.of(use.item)));
       }
     }
-    boolean isComplete =
-        clients.isEmpty()
-            || addEffective(ChangeAnalysis.of(before, namespace, edits), clients, found);
-    return new LostKeys(found, isComplete);
+    if (clients.isEmpty() && created.isEmpty()) {
+      return new LostKeys(found, true);
+    }
+    ChangeAnalysis analysis = ChangeAnalysis.of(before, namespace, edits);
+    if (!created.isEmpty()) {
+      clients.addAll(futureReaders(before, namespace, analysis, created));
+    }
+    for (ClientSpec client : clients) {
+      Comparison comparison = analysis.compare(client);
+      if (comparison == null) {
+        return new LostKeys(found, false);
+      }
+      lossOf(client, comparison, shrunk).ifPresent(found::add);
+    }
+    return new LostKeys(found, true);
   }
 
   /** Returns false if a write has obviously removed nothing. Fast enough for an event loop. */
   public static boolean arePossible(State before, State after, String namespace, String item) {
-    Node old = hasProcesses(before, namespace) ? Configs.find(before, namespace, item) : null;
-    if (old == null) {
-      return false;
-    }
-    Node written = Configs.find(after, namespace, item);
-    if (written == null || !hasKeys(item, Content.of(old))) {
-      return written == null || written.data().isEmpty();
-    }
-    try {
-      var reader = ParsedItemCache.SHARED.inlineReader();
-      return !keepsKeys(reader.read(item, old), reader.read(item, written));
-    } catch (ParsedItemCache.NeedsWorkerException e) {
-      return true;
-    }
-  }
-
-  /**
-   * What an edit removes from its own item.
-   *
-   * @param isOpaque whether it deletes or empties an item whose keys cannot be named
-   */
-  private record Shrinkage(List<String> keys, boolean isOpaque) {
-    /** Returns null if no reader can lose anything. */
-    static @Nullable Shrinkage of(Node node, Preview.Edit edit) {
-      Content next = edit.content();
-      boolean isEmptied = next == null || next.data().isEmpty();
-      ParsedItem old =
-          hasKeys(edit.item(), Content.of(node))
-              ? ParsedItemCache.SHARED.peekOrParse(edit.item(), node)
-              : null;
-      ItemMetadata metadata = edit.metadata();
-      if (old == null
-          || (metadata != null && metadata.isSecret())
-          || (next != null && next.isEncrypted())) {
-        return isEmptied && !node.data().isEmpty() ? new Shrinkage(List.of(), true) : null;
-      }
-      Set<String> keys = new TreeSet<>();
-      old.forEach((key, property) -> keys.add(key));
-      if (next != null && hasKeys(edit.item(), next)) {
-        ParsedItem parsed = ParsedItemCache.SHARED.parse(edit.item(), next);
-        if (keepsKeys(old, parsed)) {
-          return null;
-        }
-        parsed.forEach((key, property) -> keys.remove(key));
-      }
-      return new Shrinkage(withoutLaterElements(keys.stream()), isEmptied && old.error() != null);
-    }
+    return hasProcesses(before, namespace)
+        && Shrinkage.isPossible(
+            item, Configs.find(before, namespace, item), Configs.find(after, namespace, item));
   }
 
   /** A way in which running processes read an item: alone, or as a layer of a client. */
@@ -151,47 +131,72 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
     return uses;
   }
 
-  /** Adds the losses of effective configurations, and returns whether it has compared them all. */
-  private static boolean addEffective(
-      ChangeAnalysis analysis, Set<ClientSpec> clients, Set<Loss> found) {
-    for (ClientSpec client : clients) {
-      ChangeAnalysis.Comparison comparison = analysis.compare(client);
-      if (comparison == null) {
-        return false;
-      }
-      List<String> keys =
-          withoutLaterElements(
-              comparison.effect().keys().stream()
-                  .filter(change -> change.after() == null)
-                  .map(ChangeAnalysis.ValueChange::key));
-      if (!keys.isEmpty()) {
-        found.add(new Loss(client.app(), client.profiles(), keys, comparison.items()));
+  /** Returns the running configurations of the applications that will read some new items. */
+  private static List<ClientSpec> futureReaders(
+      State state, String namespace, ChangeAnalysis analysis, Set<String> items) {
+    Map<String, Set<String>> readers = analysis.readers();
+    Set<String> applications = new HashSet<>();
+    items.forEach(item -> applications.addAll(readers.getOrDefault(item, Set.of())));
+    return Processes.unjoined(state, namespace).stream()
+        .filter(process -> !process.isEnded() && applications.contains(process.application()))
+        .flatMap(ClientProcess::readings)
+        .flatMap(reading -> Stream.ofNullable(reading.spec(namespace)))
+        .toList();
+  }
+
+  private static Optional<Loss> lossOf(
+      ClientSpec client, Comparison comparison, Map<String, Shrinkage> shrunk) {
+    List<ValueChange> changes = comparison.effect().keys();
+    List<String> keys =
+        withoutLaterElements(
+            changes.stream().filter(change -> change.after() == null).map(ValueChange::key));
+    Map<String, Shrinkage> layers = new TreeMap<>(shrunk);
+    layers.keySet().retainAll(comparison.items());
+    Set<String> valueless = new HashSet<>();
+    layers.values().forEach(layer -> valueless.addAll(layer.emptied()));
+    List<String> emptied =
+        withoutHeadings(
+            changes.stream()
+                .filter(change -> "".equals(change.after()))
+                .filter(change -> change.before() != null || valueless.contains(change.key()))
+                .map(ValueChange::key),
+            keys);
+    return keys.isEmpty() && emptied.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Loss(
+                client.app(),
+                client.profiles(),
+                keys,
+                emptied,
+                firstMove(keys, layers),
+                comparison.items()));
+  }
+
+  private static @Nullable Move firstMove(List<String> lost, Map<String, Shrinkage> layers) {
+    for (String key : lost) {
+      for (var layer : layers.entrySet()) {
+        String condition = layer.getValue().conditions().get(key);
+        if (condition != null) {
+          return new Move(layer.getKey(), key, condition);
+        }
       }
     }
-    return true;
+    return null;
   }
 
-  /** Returns whether each section keeps its condition and its keys, and selects no other layer. */
-  private static boolean keepsKeys(ParsedItem before, ParsedItem after) {
-    return before.error() == null
-        && before.sections().stream()
-            .allMatch(
-                old ->
-                    HarmlessWrites.isHarmless(old)
-                        && after.sections().stream().anyMatch(next -> keepsKeys(old, next)));
-  }
-
-  private static boolean keepsKeys(Section before, Section after) {
-    return after.condition().equals(before.condition())
-        && after.properties().keySet().containsAll(before.properties().keySet());
+  /** Leaves out a key such as {@code db} that is empty only because {@code db.url} is lost. */
+  private static List<String> withoutHeadings(Stream<String> emptied, List<String> lost) {
+    NavigableSet<String> sorted = new TreeSet<>(lost);
+    Predicate<String> startsLostKey =
+        prefix -> Objects.requireNonNullElse(sorted.ceiling(prefix), "").startsWith(prefix);
+    return emptied
+        .filter(key -> !startsLostKey.test(key + ".") && !startsLostKey.test(key + "["))
+        .toList();
   }
 
   private static List<String> withoutLaterElements(Stream<String> keys) {
     return keys.filter(LATER_ELEMENT.asMatchPredicate().negate()).toList();
-  }
-
-  private static boolean hasKeys(String item, Content content) {
-    return !content.isEncrypted() && content.format(item).isStructured();
   }
 
   private static boolean hasProcesses(State state, String namespace) {

@@ -7,17 +7,22 @@ import dev.muster.config.application.ChangeAnalysis.Candidate;
 import dev.muster.config.application.ChangeAnalysis.Comparison;
 import dev.muster.config.application.ChangeAnalysis.Effect;
 import dev.muster.config.application.ChangeAnalysis.ValueChange;
+import dev.muster.config.application.process.ClientProcess;
+import dev.muster.config.application.process.Processes;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.service.Addresses;
 import dev.muster.service.config.impact.Impact.AffectedInstance;
 import dev.muster.service.config.impact.Impact.ApplicationChange;
+import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -27,6 +32,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +50,7 @@ public final class ImpactSearch {
   private final List<ApplicationChange> entries = new ArrayList<>();
   private long charsLeft = EffectiveLimits.IMPACT_CHARS_MAX;
   private boolean truncated;
+  private @Nullable Processes processes;
 
   /** An effect, and the fewest labels that lead to it. */
   private record Outcome(SortedMap<String, String> labels, Effect effect) {
@@ -76,11 +83,17 @@ public final class ImpactSearch {
       Set<SortedMap<String, String>> conditions = new LinkedHashSet<>(List.of(new TreeMap<>()));
       conditions.addAll(candidate.labelSets());
       LabelledInstances instances = new LabelledInstances(service, conditions);
+      Map<String, Set<String>> running = service == null ? Map.of() : profilesByInstance(candidate);
       for (var group : group(candidate, instances.labelSets()).entrySet()) {
         if (entries.size() == EffectiveLimits.IMPACT_ENTRIES_MAX) {
           return new Impact(entries, true);
         }
-        entries.add(entry(app.name(), group.getKey(), group.getValue(), instances));
+        Clients clients = group.getValue();
+        List<AffectedInstance> affected =
+            instances.with(clients.labelSets).stream()
+                .filter(each -> mayRun(running.get(each.id()), clients.profiles))
+                .toList();
+        entries.add(entry(app.name(), group.getKey(), clients, affected));
       }
     }
     return new Impact(entries, truncated || !analysis.isComplete());
@@ -90,6 +103,45 @@ public final class ImpactSearch {
     return analysis.registered().contains(name) && mayRead.test(Addresses.service(namespace, name))
         ? state.tree().find(NamespaceNodes.services(namespace).child(name))
         : null;
+  }
+
+  /**
+   * Returns the compared profiles that the process of each instance has requested, by instance ID.
+   */
+  private Map<String, Set<String>> profilesByInstance(Candidate candidate) {
+    if (processes == null) {
+      processes = Processes.of(state, namespace, new RegisteredInstances());
+    }
+    String app = candidate.application().name();
+    List<String> compared = candidate.clients().stream().map(ImpactSearch::profilesOf).toList();
+    Map<String, Set<String>> byInstance = new HashMap<>();
+    for (ClientProcess process : processes.ofApplication(app)) {
+      List<String> requested =
+          process
+              .readings()
+              .flatMap(reading -> Stream.ofNullable(reading.spec(namespace)))
+              .map(ImpactSearch::profilesOf)
+              .toList();
+      if (!process.isEnded() && !requested.isEmpty() && compared.containsAll(requested)) {
+        process.instances().stream()
+            .filter(instance -> instance.service().equals(app))
+            .forEach(
+                instance ->
+                    byInstance
+                        .computeIfAbsent(instance.id(), first -> new HashSet<>())
+                        .addAll(requested));
+      }
+    }
+    return byInstance;
+  }
+
+  /** An instance whose profiles are unknown may run any of them. */
+  private static boolean mayRun(@Nullable Set<String> requested, Set<String> profiles) {
+    return requested == null || !Collections.disjoint(requested, profiles);
+  }
+
+  private static String profilesOf(ClientSpec client) {
+    return client.profiles().isEmpty() ? NO_PROFILE : String.join(",", client.profiles());
   }
 
   /** Groups the combinations of profile and labels by their outcome. */
@@ -113,8 +165,7 @@ public final class ImpactSearch {
         Clients clients =
             groups.computeIfAbsent(
                 outcome, first -> new Clients(new LinkedHashSet<>(), new HashSet<>()));
-        clients.profiles.add(
-            client.profiles().isEmpty() ? NO_PROFILE : String.join(",", client.profiles()));
+        clients.profiles.add(profilesOf(client));
         clients.labelSets.add(labels);
       }
     }
@@ -126,9 +177,9 @@ public final class ImpactSearch {
   }
 
   private ApplicationChange entry(
-      String app, Outcome outcome, Clients clients, LabelledInstances instances) {
+      String app, Outcome outcome, Clients clients, List<AffectedInstance> affected) {
     Effect effect = outcome.effect;
-    List<AffectedInstance> affected = instances.with(clients.labelSets);
+
     return new ApplicationChange(
         app,
         List.copyOf(clients.profiles),

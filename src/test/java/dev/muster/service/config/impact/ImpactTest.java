@@ -232,4 +232,21 @@ class ImpactTest {
         List.of(150, 100, 30, 20),
         List.of(web.keyCount(), web.keys().size(), web.instanceCount(), web.instances().size()));
   }
+
+  @Test
+  void aProfileGetsTheValuesOfItsAncestors() {
+    String parents =
+        """
+     '%openshift.quarkus.config.profile.parent': cloud
+     '%cloud.quarkus.config.profile.parent': prod
+     '%loop.quarkus.config.profile.parent': loop
+     '%openshift.pool': 9
+     """;
+    shop.put("web.yaml", parents + "'%prod': {pool: 1, url: a}");
+    assertEquals(
+        List.of(
+            "web [prod,cloud, prod] {} pool:1>2,url:a>b []",
+            "web [prod,cloud,openshift] {} url:a>b []"),
+        lines(put("web.yaml", parents + "'%prod': {pool: 2, url: b}")));
+  }
 }

@@ -1,0 +1,138 @@
+package dev.muster.config.application.process;
+
+import dev.muster.config.application.HarmlessWrites;
+import dev.muster.config.effective.Preview;
+import dev.muster.config.effective.layer.ConfigSize;
+import dev.muster.config.effective.parse.ParsedItem;
+import dev.muster.config.effective.parse.ParsedItemCache;
+import dev.muster.config.effective.parse.Section;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.format.Property;
+import dev.muster.format.Property.ValueKind;
+import dev.muster.store.core.Node;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an edit removes from its own item.
+ *
+ * @param removed the keys that no section has any more
+ * @param emptied the keys that have become empty, or are new and have no value. In YAML, that
+ *     happens to an unquoted value that starts with an ampersand or a hash
+ * @param conditions the new condition, such as a profile, of each key that has got one
+ * @param isOpaque whether it deletes or empties an item whose keys cannot be named
+ */
+record Shrinkage(
+    List<String> removed, List<String> emptied, Map<String, String> conditions, boolean isOpaque) {
+  private static final Shrinkage OPAQUE = new Shrinkage(List.of(), List.of(), Map.of(), true);
+  private static final ParsedItem NO_KEYS = new ParsedItem(List.of(), null, ConfigSize.NONE);
+
+  /**
+   * Returns null if no reader can lose anything.
+   *
+   * @param node null for a new item, whose empty values may override those of other layers
+   */
+  static @Nullable Shrinkage of(@Nullable Node node, Preview.Edit edit) {
+    String item = edit.item();
+    Content next = edit.content();
+    ItemMetadata metadata = edit.metadata();
+    boolean isCleared = next == null || next.data().isEmpty();
+    if ((node != null && !hasKeys(item, Content.of(node)))
+        || (metadata != null && metadata.isSecret())
+        || (next != null && next.isEncrypted())) {
+      return isCleared && node != null && !node.data().isEmpty() ? OPAQUE : null;
+    }
+    ParsedItem before = node == null ? NO_KEYS : ParsedItemCache.SHARED.peekOrParse(item, node);
+    ParsedItem after =
+        next != null && hasKeys(item, next) ? ParsedItemCache.SHARED.parse(item, next) : NO_KEYS;
+    if (isCleared && before.error() != null) {
+      return OPAQUE;
+    }
+    return keepsValues(before, after) ? null : between(before, after);
+  }
+
+  /** Returns false if a write has obviously removed nothing. Fast enough for an event loop. */
+  static boolean isPossible(String item, @Nullable Node old, @Nullable Node written) {
+    if (written == null || !hasKeys(item, Content.of(old == null ? written : old))) {
+      return old != null && (written == null || written.data().isEmpty());
+    }
+    try {
+      var reader = ParsedItemCache.SHARED.inlineReader();
+      return !keepsValues(
+          old == null ? NO_KEYS : reader.read(item, old), reader.read(item, written));
+    } catch (ParsedItemCache.NeedsWorkerException e) {
+      return true;
+    }
+  }
+
+  private static Shrinkage between(ParsedItem before, ParsedItem after) {
+    Set<String> removed = new TreeSet<>();
+    before.forEach((key, property) -> removed.add(key));
+    Set<String> emptied = new TreeSet<>();
+    Map<String, String> conditions = new HashMap<>();
+    for (Section section : after.sections()) {
+      String condition = section.condition();
+      Map<String, Property> earlier = propertiesUnder(condition, before);
+      section
+          .properties()
+          .forEach(
+              (key, property) -> {
+                removed.remove(key);
+                Property old = earlier.get(key);
+                if (old == null ? property.kind() == ValueKind.NULL : turnsEmpty(old, property)) {
+                  emptied.add(key);
+                }
+                if (old == null && !condition.isEmpty()) {
+                  conditions.putIfAbsent(key, condition);
+                }
+              });
+    }
+    return new Shrinkage(List.copyOf(removed), List.copyOf(emptied), conditions, false);
+  }
+
+  /**
+   * Returns whether each section keeps its condition and its keys, selects no other layer, and gets
+   * no empty value.
+   */
+  private static boolean keepsValues(ParsedItem before, ParsedItem after) {
+    return before.error() == null
+        && before.sections().stream()
+            .allMatch(
+                old ->
+                    HarmlessWrites.isHarmless(old)
+                        && after.sections().stream().anyMatch(next -> keepsKeys(old, next)))
+        && after.sections().stream().noneMatch(next -> addsEmptyValue(before, next));
+  }
+
+  private static boolean keepsKeys(Section before, Section after) {
+    return after.condition().equals(before.condition())
+        && after.properties().keySet().containsAll(before.properties().keySet());
+  }
+
+  private static boolean addsEmptyValue(ParsedItem before, Section after) {
+    Map<String, Property> earlier = propertiesUnder(after.condition(), before);
+    return after.properties().entrySet().stream()
+        .anyMatch(entry -> turnsEmpty(earlier.get(entry.getKey()), entry.getValue()));
+  }
+
+  private static boolean turnsEmpty(@Nullable Property before, Property after) {
+    return after.value().isEmpty() && (before == null || !before.value().isEmpty());
+  }
+
+  private static Map<String, Property> propertiesUnder(String condition, ParsedItem item) {
+    Map<String, Property> properties = new HashMap<>();
+    item.sections().stream()
+        .filter(section -> section.condition().equals(condition))
+        .forEach(section -> properties.putAll(section.properties()));
+    return properties;
+  }
+
+  private static boolean hasKeys(String item, Content content) {
+    return !content.isEncrypted() && content.format(item).isStructured();
+  }
+}
