@@ -92,7 +92,7 @@ function Rollout({
 }
 
 function explain({ why = "", next, nextAt }: RolloutSummary, status: string) {
-  if (status === "halted") return `Halted, so all processes get the published values. ${why}`;
+  if (status === "halted") return `Halted. ${why}`;
   if (status === "paused") return `Paused until an operator resumes it. ${why}`;
   if (status === "waiting") return `Waiting, and goes on by itself. ${why}`;
   if (next === undefined || nextAt === undefined) return "Stays at this step until you publish it.";

@@ -2,10 +2,12 @@ import { Alert, Progress } from "@patternfly/react-core";
 import { Link } from "react-router";
 import { requestAddress } from "../../ui/addresses";
 import { CodeDiff } from "../../ui/code/Code";
+import { KeyAlerts } from "../../ui/KeyAlerts";
 import { formatCount, formatNumber } from "../../ui/numbers";
 import { RelativeTime } from "../../ui/time";
 import { languageOf } from "../formats";
 import { useCanPublish } from "../permissions";
+import { ChangeUse } from "../../ui/rollout/ChangeUse";
 import { RolloutActions } from "../../ui/rollout/RolloutActions";
 import { explicitTargets, RolloutState } from "../RolloutState";
 import { hasContent, useContent, type Release } from "./api";
@@ -57,7 +59,7 @@ export function RolloutTab({
           variant={isHalted ? "danger" : "warning"}
           title={
             isHalted
-              ? "Rollout halted. All clients receive the published release."
+              ? "Rollout halted"
               : rollout.waiting
                 ? "Rollout waiting. It goes on by itself."
                 : "Rollout paused"
@@ -66,7 +68,9 @@ export function RolloutTab({
           {rollout.why}
         </Alert>
       )}
-      <RolloutTargets rollout={rollout} />
+      <KeyAlerts reports={[detail]} />
+<RolloutTargets rollout={rollout} />
+<ChangeUse rollout={rollout} applications={detail.applications} />
       {rollout.service && (
         <p>
           Service: <b>{rollout.service}</b>

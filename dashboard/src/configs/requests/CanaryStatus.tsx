@@ -15,13 +15,10 @@ export function CanaryStatus({ progress, isFromGit }: { progress: Progress; isFr
     </Alert>
   );
   if (progress.rolledBack) return alert("info", "This change was published and then rolled back.");
-  // The reason for a halt may only quote a failure that the table lists.
-  const why = failures.some(({ reason }) => rollout?.why?.endsWith(reason))
-    ? undefined
-    : rollout?.why;
+  const why = rollout?.why;
   switch (state) {
     case "halted":
-      return alert("danger", "Halted. All clients get the published configuration again.", why);
+      return alert("danger", "Halted. The change is not published.", why);
     case "paused":
       return alert("warning", "Paused. Canary clients keep the change.", why);
     case "aborted":

@@ -6,6 +6,8 @@ import { isFromSource, type RequestDetail } from "../../ui/changeRequests";
 import { Loaded, ProblemAlert } from "../../ui/Loaded";
 import { CorrectButton } from "../../ui/pending/CorrectButton";
 import { RollBackChangeDialog } from "../../ui/plan/RollBackChangeDialog";
+import { KeyAlerts } from "../../ui/KeyAlerts";
+import { ChangeUse } from "../../ui/rollout/ChangeUse";
 import { RolloutActions } from "../../ui/rollout/RolloutActions";
 import { stagesOf } from "../../ui/rollout/stages";
 import { StageTrack } from "../../ui/rollout/StageTrack";
@@ -88,7 +90,7 @@ function RequestView({ detail, progress }: { detail: RequestDetail; progress?: P
         </Alert>
       )}
       {progress && <CanaryStatus progress={progress} isFromGit={commitOf(request) !== undefined} />}
-      {progress?.rollout && <ApplicationProgress progress={progress} />}
+      {progress?.rollout && <><KeyAlerts reports={[progress]} /><ChangeUse rollout={progress.rollout} applications={progress.applications} /><ApplicationProgress progress={progress} /></>}
       {plan && !hasEnded && <RolloutPlan rollout={plan} />}
       <RequestPlan detail={detail} hasEnded={hasEnded} />
       <Comments comments={detail.comments} />

@@ -55,8 +55,7 @@ export function RolloutActions({
   });
   const isRunning = state === "running";
   const isHalted = state === "halted";
-  // A halt names this override only if requests have caused it.
-  const offersOverride = isHalted && !onlyAbort && rollout.why?.includes("--requests ignore");
+  const offersOverride = isHalted && !onlyAbort && rollout.mayBeIntended;
   // Approvals cover the planned steps, so a reviewed rollout cannot be promoted before the last.
   const canPromote = useApprovals(namespace) === 0 || (waiting === true && next === 100);
   const button = (text: string, work: () => Promise<void>) => (
@@ -101,7 +100,7 @@ export function RolloutActions({
       {dialog === "abort" && (
         <FormDialog
           title={`Abort the rollout of ${subject}?`}
-          description="All clients get the published configuration. A change request keeps its content."
+          description="The change is withdrawn, but a process that has started with it may need a restart. A change request keeps its content."
           action="Abort"
           isDanger
           mutation={abort}

@@ -44,8 +44,7 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
                 : Terminal.table(
                     processes, "client", "instance", "address", "health", "profiles", "status"));
     for (JsonNode process : processes) {
-      text.append(keyLine(process, "restartKeys", "needs a restart for"));
-      text.append(keyLine(process, "overriddenKeys", "overrides"));
+      KeyText.ofProcess(process).forEach(line -> text.append('\n').append(line));
       for (JsonNode item : process.path("items")) {
         if (item.has("failure")) {
           text.append(
@@ -160,14 +159,6 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
 
   private static boolean contains(JsonNode array, String text) {
     return array.valueStream().anyMatch(each -> each.asText().equals(text));
-  }
-
-  private static String keyLine(JsonNode process, String field, String verb) {
-    String keys =
-        String.join(", ", process.path(field).valueStream().map(JsonNode::asText).toList());
-    return keys.isEmpty()
-        ? ""
-        : "\n%s %s %s".formatted(process.path("client").asText(), verb, keys);
   }
 
   private void noteOmissions(JsonNode response) {

@@ -3,9 +3,14 @@ package dev.muster.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Follows a published change through its bake time, and prints the verdict. */
-record BakeWait(ConnectionOptions connection, Terminal terminal, ChangeWait waiter) {
+record BakeWait(
+    ConnectionOptions connection,
+    Terminal terminal,
+    ChangeWait waiter,
+    @Nullable ProgressScreen screen) {
   static final String OPTION =
       "Wait for the publication and the bake time. Exits with 3 if the change is rolled back, fails or stays unverified.";
 
@@ -29,11 +34,23 @@ record BakeWait(ConnectionOptions connection, Terminal terminal, ChangeWait wait
       // A bake time that ends without a record has not been seen to pass.
       state = change.at("/bake/state").asText(state.equals("baking") ? "unverified" : "none");
       String outcome = change.path("outcome").asText();
-      waiter.note(
+      String text =
           "Revision %d is %s. Bake time: %s. %s"
               .formatted(revision, outcome, state, change.at("/bake/why").asText())
-              .strip());
-      if (!state.equals("baking") || !waiter.pause()) {
+              .strip();
+      boolean isBaking = state.equals("baking");
+      if (isBaking && screen != null) {
+        screen.updateBake(change.path("bake"));
+      } else if (isBaking) {
+        waiter.note(text);
+      }
+      if (!isBaking || !waiter.pause()) {
+        if (state.equals("ended")) {
+          // Nothing has passed, but a pipeline must go on to restart the processes.
+          terminal.warn(text);
+        } else {
+          waiter.note(text);
+        }
         terminal.result(change, "");
         return outcome.equals("published") && Set.of("none", "passed", "ended").contains(state)
             ? 0

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -33,6 +34,10 @@ final class ChangeWait {
   private final ApiClient api;
   private final long startNanos = System.nanoTime();
   private final long timeoutSeconds;
+
+  /** Null unless all output goes to a terminal. */
+  private final @Nullable ProgressScreen screen;
+
   private boolean hasConnected;
   private boolean waitsForBake;
   private String lastNote = "";
@@ -42,6 +47,10 @@ final class ChangeWait {
     this.connection = connection;
     this.terminal = terminal;
     this.api = connection.open();
+    this.screen =
+        terminal.isOnScreen() && terminal.isAttended()
+            ? new ProgressScreen(terminal, InstantSource.system())
+            : null;
     this.timeoutSeconds = timeoutSeconds == null ? Long.MAX_VALUE : timeoutSeconds;
   }
 
@@ -52,7 +61,7 @@ final class ChangeWait {
   }
 
   BakeWait bake() {
-    return new BakeWait(connection, terminal, this);
+    return new BakeWait(connection, terminal, this, screen);
   }
 
   /** Reads the {@code ChangeProgress} of a request. */
@@ -189,7 +198,11 @@ final class ChangeWait {
     if (!UNDER_WAY.contains(progress.path("state").asText()) || remainingSeconds() <= 0) {
       return false;
     }
-    note(ProgressText.of(progress));
+    if (screen == null) {
+      note(ProgressText.of(progress));
+    } else {
+      screen.update(progress);
+    }
     return true;
   }
 
@@ -198,7 +211,8 @@ final class ChangeWait {
     if (UNDER_WAY.contains(state)) {
       note("Stopped waiting after " + timeoutSeconds + " s. The change continues.");
     }
-    terminal.result(progress, ProgressText.of(progress));
+    terminal.result(
+        progress, screen == null ? ProgressText.of(progress) : screen.verdict(progress));
     if (waitsForBake && progress.hasNonNull("publishedRevision")) {
       return bake().forRevision(progress.path("publishedRevision").asLong());
     }

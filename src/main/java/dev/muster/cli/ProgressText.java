@@ -4,31 +4,125 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes the progress of a change request, or of an item's rollout that has no request. */
 final class ProgressText {
+  static final String LAST_STEP = "No automatic step follows.";
+
+  private static final int NAMES_MAX = 10;
+
   private ProgressText() {}
 
   static String of(JsonNode progress) {
-    List<String> lines = new ArrayList<>();
+    List<String> lines = new ArrayList<>(List.of(headline(progress) + nextStep(progress)));
+    lines.addAll(reason(progress));
+    if (progress.path("rollout").has("percent")) {
+      lines.addAll(clients(progress));
+      lines.addAll(failures(progress));
+    }
+    lines.addAll(use(progress));
+    lines.addAll(outlook(progress, end -> "before " + end.asText()));
+    return String.join("\n", lines);
+  }
+
+  static String headline(JsonNode progress) {
     String subject =
         progress.has("number")
             ? "Change request " + progress.path("number")
             : "The rollout of " + progress.at("/rollout/name").asText();
-    lines.add(subject + " " + describeState(progress));
-    if (progress.path("rollout").hasNonNull("why")) {
-      lines.add(
-          (progress.at("/rollout/waiting").asBoolean() ? "Waiting: " : "Reason: ")
-              + progress.at("/rollout/why").asText());
+    return subject + " " + describeState(progress);
+  }
+
+  private static String nextStep(JsonNode progress) {
+    JsonNode rollout = progress.path("rollout");
+    if (!progress.path("state").asText().equals("running")) {
+      return "";
     }
-    if (progress.path("rollout").has("percent")) {
-      lines.addAll(clients(progress));
+    if (rollout.hasNonNull("nextAt")) {
+      return " Next step: %s%% at %s."
+          .formatted(rollout.path("next"), rollout.path("nextAt").asText());
     }
+    return rollout.hasNonNull("next") ? "" : " " + LAST_STEP;
+  }
+
+  static List<String> reason(JsonNode progress) {
+    JsonNode rollout = progress.path("rollout");
+    String label = rollout.path("waiting").asBoolean() ? "Waiting: " : "Reason: ";
+    return rollout.hasNonNull("why") ? List.of(label + rollout.path("why").asText()) : List.of();
+  }
+
+  static List<String> failures(JsonNode progress) {
+    JsonNode failures = progress.path("failures");
+    return failures.isEmpty()
+        ? List.of()
+        : List.of(Terminal.table(failures, "client", "item", "reason"));
+  }
+
+  /** Says how many processes use the change, and what keeps the canaries from using it. */
+  static List<String> use(JsonNode progress) {
+    return Stream.of(List.of(share(progress)), KeyText.ofRollout(progress), restarts(progress))
+        .flatMap(List::stream)
+        .filter(line -> !line.isEmpty())
+        .toList();
+  }
+
+  /** Returns an empty string after a halt, or if the server names no processes. */
+  static String share(JsonNode progress) {
+    int processes = total(progress, "processes");
+    int using = total(progress, "using");
+    return processes == 0 || isHalted(progress)
+        ? ""
+        : "In use by %d of %d %s."
+            .formatted(using, processes, processes == 1 ? "process" : "processes");
+  }
+
+  private static int total(JsonNode progress, String field) {
+    return progress
+        .path("applications")
+        .valueStream()
+        .mapToInt(each -> each.path(field).asInt())
+        .sum();
+  }
+
+  static List<String> restarts(JsonNode progress) {
+    String names =
+        names(
+            progress
+                .path("applications")
+                .valueStream()
+                .flatMap(each -> each.path("restart").valueStream()));
+    String label =
+        isHalted(progress) ? "Running the change until a restart: " : "Waiting for a restart: ";
+    return names.isEmpty() ? List.of() : List.of(label + names);
+  }
+
+  private static String names(Stream<JsonNode> processes) {
+    List<String> all = processes.map(JsonNode::asText).distinct().toList();
+    return all.size() <= NAMES_MAX
+        ? String.join(", ", all)
+        : String.join(", ", all.subList(0, NAMES_MAX))
+            + " and "
+            + (all.size() - NAMES_MAX)
+            + " more";
+  }
+
+  private static boolean isHalted(JsonNode progress) {
+    return progress.at("/rollout/state").asText().equals("halted");
+  }
+
+  /**
+   * Says what may follow a publication, a pause or a halt.
+   *
+   * @param deadline words the end of the bake time
+   */
+  static List<String> outlook(JsonNode progress, Function<JsonNode, String> deadline) {
+    List<String> lines = new ArrayList<>();
     String state = progress.path("state").asText();
     if (state.equals("published") && !progress.path("rolledBack").asBoolean()) {
-      lines.addAll(afterPublication(progress));
+      lines.addAll(afterPublication(progress, deadline));
     }
     if (state.equals("halted") || state.equals("paused")) {
       lines.add(
@@ -38,7 +132,7 @@ final class ProgressText {
     if (state.equals("halted")) {
       lines.add("A corrected change can also take its place.");
     }
-    return String.join("\n", lines);
+    return lines;
   }
 
   private static String describeState(JsonNode progress) {
@@ -51,15 +145,10 @@ final class ProgressText {
       case "open" ->
           "is open. It waits for 'muster request publish " + progress.path("number") + "'.";
       case "scheduled" -> "is scheduled.";
-      case "running" ->
-          "is at %s%%.".formatted(rollout.path("percent"))
-              + (rollout.hasNonNull("nextAt")
-                  ? " Next step: %s%% at %s."
-                      .formatted(rollout.path("next"), rollout.path("nextAt").asText())
-                  : rollout.hasNonNull("next") ? "" : " No automatic step follows.");
+      case "running" -> "is at %s%%.".formatted(rollout.path("percent"));
       case "paused" ->
           "is paused at %s%%. Its canaries keep the change.".formatted(rollout.path("percent"));
-      case "halted" -> "has halted. All clients get the published configuration again.";
+      case "halted" -> "has halted.";
       case "published" ->
           "is published"
               + (progress.hasNonNull("publishedRevision")
@@ -72,7 +161,8 @@ final class ProgressText {
     };
   }
 
-  private static List<String> afterPublication(JsonNode progress) {
+  private static List<String> afterPublication(
+      JsonNode progress, Function<JsonNode, String> deadline) {
     List<String> lines = new ArrayList<>();
     List<String> untried =
         progress.path("untriedApplications").valueStream().map(JsonNode::asText).toList();
@@ -80,14 +170,14 @@ final class ProgressText {
       lines.add("Untried: " + String.join(", ", untried));
     }
     if (progress.hasNonNull("bakeEnds")) {
-      lines.add("It is rolled back if it fails before " + progress.path("bakeEnds").asText() + ".");
+      lines.add("It is rolled back if it fails " + deadline.apply(progress.path("bakeEnds")) + ".");
     }
     return lines;
   }
 
-  /** Lists the results of each application's clients, and the failures. */
+  /** Lists the results of each application's clients. */
   private static List<String> clients(JsonNode progress) {
-    if (!progress.has("applications")) {
+    if (!progress.has("number")) {
       return List.of("  " + counts(progress));
     }
     List<String> lines = new ArrayList<>();
@@ -99,9 +189,7 @@ final class ProgressText {
         lines.add("  other clients: " + counts(application));
       }
     }
-    if (!progress.path("failures").isEmpty()) {
-      lines.add(Terminal.table(progress.path("failures"), "client", "item", "reason"));
-    }
+
     return lines;
   }
 

@@ -3,6 +3,7 @@ package dev.muster.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -80,8 +81,8 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
                 "retest",
                 "requests")
             + "\n"
-            + Terminal.details(
-                status, "received", "applied", "needsRestart", "failed", "revision"));
+            + Terminal.details(status, "received", "applied", "needsRestart", "failed", "revision")
+            + ProgressText.use(status).stream().map("\n"::concat).collect(Collectors.joining()));
     return rollout.path("state").asText().equals("halted") ? Cli.EXIT_CHECK_FAILED : 0;
   }
 

@@ -27,6 +27,9 @@ final class Terminal {
   private final boolean showsOutput;
   private final Set<String> warned = new HashSet<>();
 
+  /** The length of the {@link #status} line on the screen. Guarded by {@code this}. */
+  private int statusLength;
+
   @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print results as JSON.")
   boolean json;
 
@@ -48,6 +51,7 @@ final class Terminal {
   /** Prints the result as JSON if that was requested, and otherwise the text. */
   void result(JsonNode result, String text) {
     result.path("warnings").forEach(warning -> warn(warning.asText()));
+    status("");
     if (json || !text.isEmpty()) {
       out.println(json ? result.toString() : printable(text));
     }
@@ -72,7 +76,18 @@ final class Terminal {
     return out.checkError();
   }
 
+  /** Shows a short line that the next output replaces. An empty text only clears it. */
+  synchronized void status(String text) {
+    if (statusLength > 0) {
+      err.print("\r" + " ".repeat(statusLength) + "\r");
+    }
+    err.print(printable(text));
+    err.flush();
+    statusLength = text.length();
+  }
+
   void note(String text) {
+    status("");
     err.println(printable(text));
   }
 

@@ -2,11 +2,13 @@ package dev.muster.cli;
 
 import static io.restassured.RestAssured.given;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.muster.cluster.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
@@ -90,6 +92,48 @@ class AppCommandsTest extends CliFixture {
 
     report("cart.yaml?revision=" + own);
     assertContains("cart@one overrides host", awaitStatus("current").out());
+  }
+
+  @Test
+  void namesUnreadKeysAndThoseThatNeedABuild() throws IOException {
+    put("cart.yaml", "kind: h2");
+    put("db.yaml", "host: db1");
+    ok(
+        "config",
+        "put",
+        "cart.yaml",
+        file("next.yaml", "kind: mysql\nmaxsize: 2"),
+        "--steps",
+        "10:1h,100");
+    ok("request", "publish", "1");
+    ok("rollout", "update", "cart.yaml", "--clients", "cart@one");
+    read();
+    long canary =
+        ok("rollout", "status", "cart.yaml", "--json").json().at("/rollout/revision").asLong();
+    given()
+        .header("Muster-Client", "cart@one")
+        .contentType("application/json")
+        .body(
+            """
+            {"reports": [{"name": "cart.yaml", "revision": %d, "restart": true, "restartKeys": ["kind"],
+              "buildOnly": true, "buildKeys": ["kind"], "unreadKeys": [{"key": "maxsize", "similar": "max-size"}]}]}
+            """
+                .formatted(canary))
+        .post(api("/reports"))
+        .then()
+        .statusCode(200);
+    String unread = "maxsize (did you mean max-size?)";
+    for (Run run : List.of(ok("rollout", "status", "cart.yaml"), ok("request", "show", "1"))) {
+      assertContains("Only a new build can apply: kind\nNot read so far: " + unread, run.out());
+    }
+    Await.that("the process is recorded")
+        .untilAsserted(
+            () ->
+                assertContains(
+                    "cart@one needs a new build for kind\ncart@one has so far not read " + unread,
+                    exits(3, "app", "status", "cart").out()));
+    assertFalse(exits(3, "app", "status", "cart").out().contains("needs a restart for"));
+    assertContains("In use by 0 of 1 process.", ok("rollout", "status", "cart.yaml").out());
   }
 
   @Test

@@ -136,6 +136,23 @@ class BakeCommandsIT extends CliFixture {
   }
 
   @Test
+  void theWaitWarnsButSucceedsIfNoProcessHasRestarted() {
+    put("", Map.of("rollout", Map.of("bake", "12s")));
+    startProcess();
+    var waiting =
+        CompletableFuture.supplyAsync(
+            () -> ok("config", "put", ITEM, changed, "--wait-bake", "--json"),
+            task -> new Thread(task).start());
+    Await.until("the change is published", () -> read("web@1", "/effective/web").contains("large"));
+    report(Map.of("restart", "true"));
+
+    String notes = waiting.orTimeout(60, TimeUnit.SECONDS).join().err();
+    assertContains(
+        "Warning: Revision " + newestRevision() + " is published. Bake time: ended.", notes);
+    assertContains("No process of web has used the change", notes);
+  }
+
+  @Test
   void theWaitExitsWith3AfterARollback() {
     startProcess();
     var waiting =

@@ -90,6 +90,20 @@ class ChangeWaitTest extends CliFixture {
   }
 
   @Test
+  void aTerminalGetsTheTimeLeftAndTheReasonOnce() {
+    openRequest();
+    attached = new Terminal.Attached(true, true);
+    var publish = waiting("request", "publish", "1", "--wait");
+    report("no pool");
+    Run halted = ended(3, publish);
+    assertContains("Next step: 100% in ", halted.err());
+    assertEquals(
+        1,
+        (halted.err() + halted.out()).lines().filter(line -> line.contains("no pool")).count(),
+        halted::toString);
+  }
+
+  @Test
   void reportsAnUntriedPublicationAndRollsItBackAsAWhole() throws IOException {
     openRequest();
     ok("request", "publish", "1");
