@@ -153,6 +153,7 @@ RolloutDetail:
   applied: The number of clients that reported using the canary content
   needsRestart: The number of clients that found the canary content valid, but use it only after a restart
   failed: The number of clients that reported a failure with the canary content
+  applications: The applications that the whole change affects, as far as the caller may know of them
   content: The canary content, if it is valid UTF-8; absent for a secret that the caller may not reveal
   contentBase64: The canary content in base64, instead of `content`, if it is not valid UTF-8
   given: Whether the rollout targets the tested client; absent if no client was tested
@@ -184,6 +185,9 @@ CanaryApplication:
   instances: The number of instances of the service with this name
   healthyCanaries: The number of those instances that run the canary and are healthy
   failedCanaries: The number of those instances that run the canary and have turned unhealthy
+  processes: The number of its running processes that the change affects
+  using: The number of its canaries that use all of the change
+  restart: The processes that need a restart to use the change or, once it has been taken from them, to stop using it
 
 CanaryFailure:
   client: The client's name
@@ -200,6 +204,8 @@ RolloutSummary:
   version: The rollout's ETag, for `If-Match`. It changes with the content, the state and each step
   state: One of `running`, `paused` and `halted`; a halted rollout serves the published content to all clients
   why: Why the rollout is paused or halted, or what it waits for; absent if there is no reason
+  whyParts: The statements of `why`, which spaces join. A retest adds one for each of its events
+  mayBeIntended: Whether `why` offers to go on with `requests=ignore`; absent otherwise
   waiting: Whether the rollout runs but lacks what `why` names, such as a restart. It then goes on by itself; absent otherwise
   percent: The percentage of matching clients that get the canary content, 0 to 100
   where: The label selector that limits the clients `percent` applies to; empty if there is none

@@ -6,7 +6,6 @@ import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.controller.CanaryProgress.CanaryFailure;
 import dev.muster.config.delivery.CanaryKeys;
 import dev.muster.config.delivery.Deliveries;
-import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.delivery.UnreadKey;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.Releases;
@@ -23,6 +22,7 @@ import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.VisibleApplications;
+import dev.muster.service.config.rollout.CanaryApplication;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.service.config.rollout.RolloutSummary;
 import dev.muster.service.watch.BlockingQueries;
@@ -74,31 +74,6 @@ public class ChangeProgressQueries {
       @Nullable String bakeEnds,
       boolean rolledBack,
       long revision) {}
-
-  /** The canary's clients and instances in one application. */
-  public record CanaryApplication(
-      String name,
-      List<String> items,
-      int received,
-      int applied,
-      int needsRestart,
-      int failed,
-      int instances,
-      int healthyCanaries,
-      int failedCanaries) {
-    static CanaryApplication of(CanaryProgress.ApplicationProgress application) {
-      return new CanaryApplication(
-          application.name(),
-          List.copyOf(application.items()),
-          application.count(Result.RECEIVED),
-          application.count(Result.APPLIED),
-          application.count(Result.NEEDS_RESTART),
-          application.count(Result.FAILED),
-          application.instances(),
-          application.healthy(),
-          application.unhealthy());
-    }
-  }
 
   /** Polls a change's progress, if the caller may read all of its items. */
   public Uni<Versioned<ChangeProgress>> get(
@@ -208,10 +183,7 @@ public class ChangeProgressQueries {
         new Overtaking(state, rollout)
             .overtaken(state).values().stream().distinct().filter(visible::includesItem).toList(),
         RolloutSummary.of(call, state, namespace, rollout.first()),
-        progress.applications().stream()
-            .filter(each -> visible.includes(each.name()))
-            .map(CanaryApplication::of)
-            .toList(),
+        CanaryApplication.allOf(progress, visible),
         CanaryProgress.failures(state, rollout).stream()
             .filter(isVisible)
             .limit(FAILURES_MAX)

@@ -10,6 +10,7 @@ import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Audience.Recipient;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
@@ -41,6 +42,7 @@ import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.Segments;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
 import dev.muster.subscription.ClusterSubscriptions;
@@ -51,6 +53,7 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
@@ -70,6 +73,7 @@ public class RolloutService {
   private final ClusterSubscriptions listeners;
   private final SecretAccess secrets;
   private final PublishWarnings warnings;
+  private final ClusterClock clock;
 
   RolloutService(
       ReplicatedStore store,
@@ -78,7 +82,8 @@ public class RolloutService {
       NamespaceQueries lists,
       ClusterSubscriptions listeners,
       SecretAccess secrets,
-      PublishWarnings warnings) {
+      PublishWarnings warnings,
+      ClusterClock clock) {
     this.store = store;
     this.rollouts = rollouts;
     this.queries = queries;
@@ -86,6 +91,7 @@ public class RolloutService {
     this.listeners = listeners;
     this.secrets = secrets;
     this.warnings = warnings;
+    this.clock = clock;
   }
 
   /**
@@ -99,6 +105,7 @@ public class RolloutService {
       int applied,
       int needsRestart,
       int failed,
+      List<CanaryApplication> applications,
       List<String> buildKeys,
       List<UnreadKey> unreadKeys,
       @Nullable String content,
@@ -181,10 +188,7 @@ public class RolloutService {
           }
           long version = rollout.node().stat().modifiedRevision();
           return Observation.of(version, () -> detail(call, state, key, rollout, client))
-              .slowIf(
-                  Content.of(rollout.content()).isEncrypted()
-                      || VisibleApplications.isLimited(call, key.namespace())
-                      || Deliveries.isExpensiveToScan(state, key.namespace(), key.name()));
+              .slowIf(true);
         };
     return call.perform(Action.READ, key.address())
         .run(() -> queries.poll(call, options, point, query));
@@ -317,6 +321,7 @@ public class RolloutService {
         Collections.frequency(results, Deliveries.Result.APPLIED),
         Collections.frequency(results, Deliveries.Result.NEEDS_RESTART),
         Collections.frequency(results, Deliveries.Result.FAILED),
+        applications(call, state, key),
         keys.build(),
         keys.unread(),
         payload.content(),
@@ -324,6 +329,14 @@ public class RolloutService {
         targeting == null ? null : targeting.isTargeted(),
         targeting == null ? null : targeting.reason(),
         rollout.node().stat().modifiedRevision());
+  }
+
+  private List<CanaryApplication> applications(Call call, State state, ItemKey key) {
+    ChangeRollout change =
+        Objects.requireNonNull(ChangeRollout.find(state, key.namespace(), key.name()));
+    return CanaryApplication.allOf(
+        CanaryProgress.of(state, change, new RegisteredInstances(), clock),
+        new VisibleApplications(call, state, key.namespace()));
   }
 
   private static MusterException noTargets() {

@@ -1,6 +1,8 @@
 package dev.muster.service.config.rollout;
 
 import dev.muster.config.item.Configs;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
@@ -22,6 +24,8 @@ public record RolloutSummary(
     long version,
     String state,
     @Nullable String why,
+    @Nullable List<String> whyParts,
+    @Nullable Boolean mayBeIntended,
     @Nullable Boolean waiting,
     int percent,
     String where,
@@ -49,6 +53,10 @@ public record RolloutSummary(
     Audience audience = plan.audience();
     Integer next = plan.nextPercent();
     long dueMillis = state.timeMillis() + rollout.remainingMillis(state::ageMillis);
+    List<String> why =
+        plan.why().isEmpty()
+            ? null
+            : parts(plan.why(), new VisibleApplications(call, state, namespace));
     return new RolloutSummary(
         rollout.item(),
         rollout.isWholeChange() ? rollout.request() : null,
@@ -56,9 +64,9 @@ public record RolloutSummary(
         rollout.revision(),
         rollout.node().stat().modifiedRevision(),
         plan.status().text(),
-        plan.why().isEmpty()
-            ? null
-            : new VisibleApplications(call, state, namespace).describe(plan.why()),
+        why == null ? null : String.join(" ", why),
+        why,
+        plan.why().has(ReasonKind.IGNORE_REQUESTS) ? true : null,
         plan.isWaiting() ? true : null,
         audience.percent(),
         audience.where().toString(),
@@ -80,5 +88,16 @@ public record RolloutSummary(
         rollout.content().data().length(),
         Instant.ofEpochMilli(rollout.node().stat().createdMillis()).toString(),
         Instant.ofEpochMilli(rollout.node().stat().modifiedMillis()).toString());
+  }
+
+  /** Words each statement by itself. A reason that is hidden or cut short stays in one piece. */
+  private static List<String> parts(Reason reason, VisibleApplications visible) {
+    String whole = visible.describe(reason);
+    List<String> parts =
+        reason.statements().stream()
+            .map(statement -> visible.describe(new Reason(List.of(statement))))
+            .filter(text -> !text.isEmpty())
+            .toList();
+    return String.join(" ", parts).equals(whole) ? parts : List.of(whole);
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.client.internal.framework;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +51,11 @@ public final class SimilarKeys {
     int least = UNRELATED;
     for (Key candidate : candidates) {
       int distance = key.distanceTo(candidate);
-      if (distance < least && !candidate.name.equals(key.name)) {
+      boolean winsTie =
+          distance == least
+              && distance < UNRELATED
+              && key.commonPrefix(candidate.name) > key.commonPrefix(closest);
+      if ((distance < least || winsTie) && !candidate.name.equals(key.name)) {
         closest = candidate.name;
         least = distance;
       }
@@ -62,6 +67,11 @@ public final class SimilarKeys {
     static Key of(String name) {
       String plain = IGNORED.matcher(name).replaceAll("").toLowerCase(Locale.ROOT);
       return new Key(name, List.of(plain.split("\\.", -1)), plain.replace(".", ""));
+    }
+
+    int commonPrefix(String other) {
+      int mismatch = Arrays.mismatch(name.toCharArray(), other.toCharArray());
+      return mismatch < 0 ? name.length() : mismatch;
     }
 
     int distanceTo(Key other) {

@@ -14,6 +14,8 @@ class SimilarKeysTest {
           "quarkus.datasource.jdbc.min-size",
           "quarkus.datasource.jdbc.max-size",
           "server.port",
+          "client.Echo.read-timeout",
+          "client.echo.read-timeout",
           "ttl");
 
   @ParameterizedTest
@@ -24,6 +26,7 @@ class SimilarKeysTest {
     "quarkus.datasource.max-size, quarkus.datasource.jdbc.max-size",
     "managment.tracing.enable, management.tracing.enabled",
     "spring.server.port, server.port",
+    "client.echo.readTimeout, client.echo.read-timeout",
     "server.prot, server.port",
     "server.host, ''",
     "server.port.range, ''",

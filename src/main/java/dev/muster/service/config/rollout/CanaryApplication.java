@@ -1,0 +1,48 @@
+package dev.muster.service.config.rollout;
+
+import dev.muster.config.controller.CanaryProgress;
+import dev.muster.config.controller.CanaryProgress.ApplicationProgress;
+import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.service.config.VisibleApplications;
+import java.util.List;
+
+/** The canary's clients and instances in one application. */
+public record CanaryApplication(
+    String name,
+    List<String> items,
+    int received,
+    int applied,
+    int needsRestart,
+    int failed,
+    int instances,
+    int healthyCanaries,
+    int failedCanaries,
+    int processes,
+    int using,
+    List<String> restart) {
+  /** Returns those of a rollout's applications that the caller may know of. */
+  public static List<CanaryApplication> allOf(
+      CanaryProgress progress, VisibleApplications visible) {
+    return progress.applications().stream()
+        .filter(each -> visible.includes(each.name()))
+        .map(each -> of(each, visible))
+        .toList();
+  }
+
+  private static CanaryApplication of(
+      ApplicationProgress application, VisibleApplications visible) {
+    return new CanaryApplication(
+        application.name(),
+        application.items().stream().filter(visible::includesItem).toList(),
+        application.count(Result.RECEIVED),
+        application.count(Result.APPLIED),
+        application.count(Result.NEEDS_RESTART),
+        application.count(Result.FAILED),
+        application.instances(),
+        application.healthy(),
+        application.unhealthy(),
+        application.processes(),
+        application.using(),
+        application.restart());
+  }
+}
