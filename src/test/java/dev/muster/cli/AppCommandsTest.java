@@ -98,13 +98,8 @@ class AppCommandsTest extends CliFixture {
   void namesUnreadKeysAndThoseThatNeedABuild() throws IOException {
     put("cart.yaml", "kind: h2");
     put("db.yaml", "host: db1");
-    ok(
-        "config",
-        "put",
-        "cart.yaml",
-        file("next.yaml", "kind: mysql\nmaxsize: 2"),
-        "--steps",
-        "10:1h,100");
+    file("next/cart.yaml", "kind: mysql\nmaxsize: 2");
+    ok("apply", directory.resolve("next").toString(), "--steps", "10:1h,100");
     ok("request", "publish", "1");
     ok("rollout", "update", "cart.yaml", "--clients", "cart@one");
     read();

@@ -161,7 +161,7 @@ class ChangeWaitTest extends CliFixture {
     var halting = waiting(start);
     report("no pool");
     assertContains(
-        "Reason: 1 process(es) failed to apply the new content. web-1: no pool",
+        "Reason: 1 process failed to apply the new content. web-1: no pool",
         ended(3, halting).out());
     ok("rollout", "abort", CANARY);
 
