@@ -21,3 +21,6 @@ spec:
               app.kubernetes.io/name: muster
       ports:
         - port: raft
+    # Some load balancers copy the readiness probe. Its port tells nothing but the readiness.
+    - ports:
+        - port: 8079

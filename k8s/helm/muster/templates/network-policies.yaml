@@ -27,6 +27,11 @@ spec:
               {{- include "muster.selector" . | nindent 14 }}
       ports:
         - port: raft
+    {{- with .Values.readinessPort }}
+    # Some load balancers copy the readiness probe. Its port tells nothing but the readiness.
+    - ports:
+        - port: {{ . }}
+    {{- end }}
     {{- if or .Values.ingress.enabled .Values.httpRoute.enabled }}
     # The proxy may run in any namespace, on a node's network or outside the cluster.
     - ports:

@@ -186,7 +186,8 @@ class HelmChartTest {
         Service/muster/spec/ports/nacos/port=1080
         Ingress/muster/spec/rules/0/http/paths/0/backend/service/name="muster"
         HTTPRoute/muster/spec/rules/0/backendRefs/muster/port=80
-        NetworkPolicy/muster/spec/ingress/2/ports/0/port="http"
+        NetworkPolicy/muster/spec/ingress/2/ports/0/port=8079
+        NetworkPolicy/muster/spec/ingress/3/ports/0/port="http"
         POD/securityContext/runAsNonRoot=true
         POD/containers/muster/securityContext/readOnlyRootFilesystem=true
         """);
@@ -216,8 +217,8 @@ class HelmChartTest {
         ServiceAccount/identity/metadata/labels/owner="platform"
         StatefulSet/config/spec/template/metadata/labels/owner="platform"
         PodDisruptionBudget/config/spec/minAvailable=4
-        NetworkPolicy/config/spec/ingress/3/from/0/namespaceSelector={}
-        NetworkPolicy/config/spec/ingress/3/from/0/podSelector/matchExpressions/0/values/0="prometheus"
+        NetworkPolicy/config/spec/ingress/4/from/0/namespaceSelector={}
+        NetworkPolicy/config/spec/ingress/4/from/0/podSelector/matchExpressions/0/values/0="prometheus"
         POD/topologySpreadConstraints/0/topologyKey="rack"
         POD/topologySpreadConstraints/0/labelSelector/matchLabels/app.kubernetes.io/name="registry"
         POD/containers/muster/env/QUARKUS_SHUTDOWN_DELAY/value="9S"

@@ -71,9 +71,11 @@ class ManifestsTest {
       }
     }
     assertEquals(ports.keySet(), named);
+    var readinessPort = manifests.container().getReadinessProbe().getHttpGet().getPort();
     manifests.all(NetworkPolicy.class).stream()
         .flatMap(policy -> policy.getSpec().getIngress().stream())
         .flatMap(rule -> rule.getPorts().stream())
+        .filter(port -> !port.getPort().equals(readinessPort))
         .forEach(port -> assertTrue(ports.containsKey(port.getPort().getStrVal()), port::toString));
   }
 
