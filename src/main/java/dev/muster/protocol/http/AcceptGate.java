@@ -4,6 +4,7 @@ import dev.muster.store.memory.SocketBudget;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandler;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -18,8 +19,8 @@ import java.util.function.LongSupplier;
  * loops, it would delay the heartbeats on established connections, and every handshake would end
  * only after its client had timed out and connected again. The node would never catch up. So a
  * connection needs one of a few slots for its {@link Handshake}, and the excess waits here. Once
- * there is a backlog, the newest goes first, because its client is still waiting. This is known as
- * adaptive LIFO.
+ * there is a backlog, every second slot goes to the newest connection, whose client is surely still
+ * waiting. The others go to the oldest, so that none waits more than twice as long as in order.
  *
  * <p>Runs on the listener's thread.
  */
@@ -27,8 +28,11 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
   /** A connection that has waited this long is closed. Even patient clients have given up. */
   static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
-  /** A connection that waits this long shows that the node is overloaded. */
+  /** A TLS connection that waits this long shows an overload, as its connect timeout is running. */
   static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /** Without TLS, a client has connected and sent its request, and waits longer for a response. */
+  static final long PLAIN_BACKLOG_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   /** Each slot lengthens a round of the event loops, which every heartbeat has to wait for. */
   private static final int SLOTS_PER_PROCESSOR = 4;
@@ -53,6 +57,8 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
   private final Deque<LateHello> lateHellos = new ArrayDeque<>();
 
   private int freeSlots;
+  private boolean tookNewest;
+  private volatile boolean usesTls;
   private boolean awaitsResume;
   private long reportedNanos;
 
@@ -119,17 +125,20 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     while (freeSlots > 0 && !oldestFirst.isEmpty()) {
       freeSlots--;
       Channel connection = takeNext(oldestFirst, now).connection;
-      connection.pipeline().addFirst(new Handshake(connection, new ListenerSlots(listener)));
+      connection
+          .pipeline()
+          .addFirst(new Handshake(connection, new ListenerSlots(listener, connection)));
       passOn(listener, connection);
     }
   }
 
   private <T> T takeNext(Deque<T> queue, long now) {
-    return hasBacklog(now) ? queue.removeLast() : queue.removeFirst();
+    tookNewest = !tookNewest && hasBacklog(now);
+    return tookNewest ? queue.removeLast() : queue.removeFirst();
   }
 
   private boolean hasBacklog(long now) {
-    return longestWaitNanos(now) >= BACKLOG_NANOS;
+    return longestWaitNanos(now) >= (usesTls ? BACKLOG_NANOS : PLAIN_BACKLOG_NANOS);
   }
 
   private long longestWaitNanos(long now) {
@@ -167,8 +176,10 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
   /** Brings a handshake's calls from its event loop to the listener's thread. */
   private final class ListenerSlots implements Handshake.Slots {
     private final ChannelHandlerContext listener;
+    private final Channel connection;
 
-    ListenerSlots(ChannelHandlerContext listener) {
+    ListenerSlots(ChannelHandlerContext listener, Channel connection) {
+      this.connection = connection;
       this.listener = listener;
     }
 
@@ -179,6 +190,9 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
 
     @Override
     public void release() {
+      if (connection.pipeline().get(SslHandler.class) != null) {
+        usesTls = true; // Only its connections show whether a listener uses TLS.
+      }
       update(() -> freeSlots++);
     }
 

@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.store.memory.SocketBudget;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.Test;
 
 class AcceptGateTest {
@@ -50,14 +53,25 @@ class AcceptGateTest {
   }
 
   @Test
-  void aBacklogIsServedAtTheEventLoopsPaceAndNewestFirst() {
-    List<EmbeddedChannel> burst = accept(3);
-    nowNanos += AcceptGate.BACKLOG_NANOS;
-    assertSame(burst.get(0), serveNext());
-    EmbeddedChannel heartbeat = accept(1).get(0);
-    assertSame(burst.get(2), serveNext());
-    assertSame(heartbeat, serveNext());
-    assertSame(burst.get(1), serveNext());
+  void aBacklogIsServedFromBothEndsWhileCallersKeepComing() {
+    List<EmbeddedChannel> burst = accept(4);
+    nowNanos += AcceptGate.PLAIN_BACKLOG_NANOS;
+    for (EmbeddedChannel oldest : burst.subList(0, 3)) {
+      EmbeddedChannel newest = accept(1).get(0);
+      assertSame(oldest, serveNext());
+      assertSame(newest, serveNext());
+      var unused = newest.close();
+    }
+  }
+
+  @Test
+  void aSecondOfWaitingIsNoOverloadWithoutTls() {
+    List<Duration> reports = new ArrayList<>();
+    gates.onBacklog(reports::add);
+    List<EmbeddedChannel> burst = accept(4);
+    nowNanos += TimeUnit.SECONDS.toNanos(1);
+    burst.forEach(connection -> assertSame(connection, serveNext()));
+    assertEquals(List.of(), reports);
   }
 
   @Test
@@ -86,11 +100,13 @@ class AcceptGateTest {
   }
 
   @Test
-  void onlyALastingQueueIsReportedAsABacklog() {
+  void onlyALastingQueueIsReportedAsABacklog() throws Exception {
     List<Duration> reports = new ArrayList<>();
     gates.onBacklog(reports::add);
     nowNanos += AcceptGate.WAIT_NANOS_MAX;
-    accept(5);
+    SSLEngine engine = SSLContext.getDefault().createSSLEngine();
+    engine.setUseClientMode(false);
+    accept(5).get(0).pipeline().addLast(new SslHandler(engine));
     serveNext();
     assertEquals(List.of(), reports);
     nowNanos += AcceptGate.BACKLOG_NANOS;
@@ -110,7 +126,7 @@ class AcceptGateTest {
       List<Object> owners = List.of("first", "second");
       owners.forEach(owner -> gates.pause(owner, vertx));
       EmbeddedChannel connection = accept(1).get(0);
-      nowNanos += AcceptGate.BACKLOG_NANOS;
+      nowNanos += AcceptGate.PLAIN_BACKLOG_NANOS;
       for (Object owner : owners) {
         assertNull(listener.readInbound());
         gates.resume(owner);
