@@ -72,7 +72,6 @@ final class FleetWorkload {
             .body();
     token = TOKEN.matcher(created).results().findFirst().orElseThrow().group(1);
     publish();
-    await(sendAll("OPTIONS", "poll", i -> ""));
     await(
         sendAll(
             "PUT", INSTANCE, i -> "{\"address\":\"10.0.0.7\",\"port\":8443,\"ttlSeconds\":600}"));

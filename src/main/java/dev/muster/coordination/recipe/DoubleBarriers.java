@@ -3,6 +3,7 @@ package dev.muster.coordination.recipe;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.Primitives;
+import dev.muster.coordination.SessionEpoch;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
@@ -29,6 +30,11 @@ public final class DoubleBarriers {
 
   public DoubleBarriers(OptimisticWriter writer) {
     this.writer = writer;
+  }
+
+  /** Returns a copy whose writes fail once the session has a newer epoch. */
+  public DoubleBarriers in(SessionEpoch epoch) {
+    return new DoubleBarriers(writer.requiring(epoch::guards));
   }
 
   /** Returns a double barrier's key, or fails if the name is invalid. */

@@ -3,6 +3,7 @@ package dev.muster.coordination.recipe;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.Primitives;
+import dev.muster.coordination.SessionEpoch;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
@@ -34,6 +35,11 @@ public final class Groups {
 
   public Groups(OptimisticWriter writer) {
     this.writer = writer;
+  }
+
+  /** Returns a copy whose writes fail once the session has a newer epoch. */
+  public Groups in(SessionEpoch epoch) {
+    return new Groups(writer.requiring(epoch::guards));
   }
 
   /** Returns a group's key, or fails if the name is invalid. */

@@ -3,6 +3,7 @@ package dev.muster.coordination.recipe;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.Primitives;
+import dev.muster.coordination.SessionEpoch;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
@@ -43,6 +44,11 @@ public final class Queues {
   private Queues(OptimisticWriter writer, WriteQueues consumers) {
     this.writer = writer;
     this.consumers = consumers;
+  }
+
+  /** Returns a copy whose writes fail once the session has a newer epoch. */
+  public Queues in(SessionEpoch epoch) {
+    return new Queues(writer.requiring(epoch::guards), consumers);
   }
 
   /** Returns a copy that writes through another store, such as a fenced one. */

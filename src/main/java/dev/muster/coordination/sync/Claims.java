@@ -1,6 +1,7 @@
 package dev.muster.coordination.sync;
 
 import dev.muster.coordination.Primitives;
+import dev.muster.coordination.SessionEpoch;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
@@ -44,6 +45,11 @@ public final class Claims {
 
   public Claims(OptimisticWriter writer) {
     this.writer = writer;
+  }
+
+  /** Returns a copy whose writes fail once the session has a newer epoch. */
+  public Claims in(SessionEpoch epoch) {
+    return new Claims(writer.requiring(epoch::guards));
   }
 
   /**

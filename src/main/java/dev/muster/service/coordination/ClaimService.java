@@ -104,7 +104,11 @@ public class ClaimService {
             () ->
                 calls
                     .withSession(
-                        participant, () -> claims.release(keys, participant.session(), token))
+                        participant,
+                        () ->
+                            claims
+                                .in(participant.epoch())
+                                .release(keys, participant.session(), token))
                     .map(done -> released(keys, participant.session(), done)));
   }
 
@@ -136,7 +140,11 @@ public class ClaimService {
             () ->
                 calls
                     .withSession(
-                        participant, () -> claims.proclaim(key, participant.session(), term, claim))
+                        participant,
+                        () ->
+                            claims
+                                .in(participant.epoch())
+                                .proclaim(key, participant.session(), term, claim))
                     .map(revision -> Versioned.at(revision, new Proclaimed(key.name(), revision))));
   }
 
@@ -192,7 +200,11 @@ public class ClaimService {
       Runnable release = waits ? reserve()::release : () -> {};
       return calls
           .withSession(
-              participant, () -> claims.claim(tagged, participant.session(), waits || options.stay))
+              participant,
+              () ->
+                  claims
+                      .in(participant.epoch())
+                      .claim(tagged, participant.session(), waits || options.stay))
           .flatMap(
               status ->
                   waits && !status.isHeld() ? waitInQueue(status) : Uni.createFrom().item(status))

@@ -19,7 +19,7 @@ import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.OptimisticWriter;
 import dev.muster.store.session.Sessions;
 import dev.muster.store.watch.Changes;
 import io.smallrye.mutiny.Uni;
@@ -39,12 +39,12 @@ import org.jspecify.annotations.Nullable;
 class CoordinationCalls {
   private final BlockingQueries queries;
   private final Sessions sessions;
-  private final ReplicatedStore store;
+  private final OptimisticWriter writer;
 
-  CoordinationCalls(BlockingQueries queries, Sessions sessions, ReplicatedStore store) {
+  CoordinationCalls(BlockingQueries queries, Sessions sessions, OptimisticWriter writer) {
     this.queries = queries;
     this.sessions = sessions;
-    this.store = store;
+    this.writer = writer;
   }
 
   static Address address(PrimitiveKey key) {
@@ -106,16 +106,24 @@ class CoordinationCalls {
     };
   }
 
-  /** Verifies and renews the session, then runs the work. The result arrives on the event loop. */
+  /**
+   * Verifies and renews the session and stores a new epoch, then runs the work. The result arrives
+   * on the event loop.
+   */
   <T> Uni<T> withSession(Participant participant, Supplier<CompletionStage<T>> work) {
     return Workers.resumeOnEventLoop(
         Uni.createFrom()
-            .completionStage(() -> sessions.keepAlive(participant.session(), participant.secret()))
+            .completionStage(
+                () ->
+                    sessions
+                        .keepAlive(participant.session(), participant.secret())
+                        .thenCompose(session -> participant.epoch().advance(writer)))
             .chain(() -> Uni.createFrom().completionStage(work)));
   }
 
   Uni<State> linearizable() {
-    return Workers.resumeOnEventLoop(Uni.createFrom().completionStage(store::linearizable));
+    return Workers.resumeOnEventLoop(
+        Uni.createFrom().completionStage(writer.store()::linearizable));
   }
 
   /**

@@ -94,7 +94,11 @@ public class DoubleBarrierService {
             () ->
                 calls
                     .withSession(
-                        participant, () -> barriers.enter(key, participant.session(), needed))
+                        participant,
+                        () ->
+                            barriers
+                                .in(participant.epoch())
+                                .enter(key, participant.session(), needed))
                     .flatMap(
                         current ->
                             current.open() || timeout.isZero()
@@ -137,7 +141,11 @@ public class DoubleBarrierService {
             () ->
                 calls
                     .withSession(
-                        participant, () -> barriers.leave(key, participant.session(), round))
+                        participant,
+                        () ->
+                            barriers
+                                .in(participant.epoch())
+                                .leave(key, participant.session(), round))
                     .flatMap(
                         current ->
                             current.remaining() == 0 || timeout.isZero()

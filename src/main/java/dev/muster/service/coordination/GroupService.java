@@ -127,23 +127,33 @@ public class GroupService {
                 calls
                     .withSession(
                         participant,
-                        () -> groups.join(key, id, participant.session(), Bytes.utf8(json)))
+                        () ->
+                            groups
+                                .in(participant.epoch())
+                                .join(key, id, participant.session(), Bytes.utf8(json)))
                     .map(done -> joined(id, participant, done)));
   }
 
   /** Removes a member. The secret must belong to the session that joined. */
-  public Uni<Versioned<MemberLeft>> leave(Call call, PrimitiveKey key, String id, String secret) {
+  public Uni<Versioned<MemberLeft>> leave(
+      Call call, PrimitiveKey key, String id, String secret, long epoch) {
     Groups.memberPath(key, id); // Validates the id.
     return call.perform(Action.GROUP_DELETE, address(key))
         .run(
             () ->
                 calls
                     .linearizable()
-                    .map(state -> new Participant(Groups.get(state, key, id).session(), secret))
+                    .map(
+                        state ->
+                            new Participant(Groups.get(state, key, id).session(), secret, epoch))
                     .flatMap(
                         participant ->
                             calls.withSession(
-                                participant, () -> groups.leave(key, id, participant.session())))
+                                participant,
+                                () ->
+                                    groups
+                                        .in(participant.epoch())
+                                        .leave(key, id, participant.session())))
                     .map(revision -> Versioned.at(revision, new MemberLeft(id, revision))));
   }
 

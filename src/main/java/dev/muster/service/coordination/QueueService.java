@@ -115,10 +115,11 @@ public class QueueService {
         .run(
             () ->
                 calls
-                    .withSession(participant, () -> queues.take(key, participant.session()))
+                    .withSession(
+                        participant,
+                        () -> queues.in(participant.epoch()).take(key, participant.session()))
                     .onFailure(error -> Queues.isEmptyError(error) && !timeout.isZero())
-                    .recoverWithUni(
-                        () -> new ItemWait(call, key, participant.session()).take(timeout))
+                    .recoverWithUni(() -> new ItemWait(call, key, participant).take(timeout))
                     .invoke(() -> call.markWaited(timeout))
                     .map(QueueService::taken));
   }
@@ -129,8 +130,8 @@ public class QueueService {
     Supplier<CompletionStage<Long>> write =
         () ->
             requeue
-                ? queues.requeue(key, participant.session(), token)
-                : queues.acknowledge(key, participant.session(), token);
+                ? queues.in(participant.epoch()).requeue(key, participant.session(), token)
+                : queues.in(participant.epoch()).acknowledge(key, participant.session(), token);
     Function<Long, Versioned<ItemReturned>> returned =
         revision ->
             Versioned.at(revision, new ItemReturned(participant.id(), token, requeue, revision));
@@ -141,12 +142,12 @@ public class QueueService {
   /** Waits until the session can claim an item. */
   private final class ItemWait extends Wait<Optional<Queues.ClaimedItem>> {
     private final PrimitiveKey key;
-    private final long session;
+    private final Participant participant;
 
-    ItemWait(Call call, PrimitiveKey key, long session) {
+    ItemWait(Call call, PrimitiveKey key, Participant participant) {
       super(queries, call);
       this.key = key;
-      this.session = session;
+      this.participant = participant;
     }
 
     /** Waits, then retries once to return an item claimed at the timeout, or the error. */
@@ -156,15 +157,19 @@ public class QueueService {
     }
 
     private Uni<Queues.ClaimedItem> claim() {
-      return Uni.createFrom().completionStage(() -> queues.take(key, session));
+      return Uni.createFrom()
+          .completionStage(() -> queues.in(participant.epoch()).take(key, participant.session()));
     }
 
     @Override
     protected void await() {
-      endWithSession(session);
+      endWithSession(participant.session());
       State state = latest();
-      if (Queues.canTake(state, key, session)) {
-        var turn = Uni.createFrom().completionStage(queues.takeInTurn(key, session));
+      if (Queues.canTake(state, key, participant.session())) {
+        var turn =
+            Uni.createFrom()
+                .completionStage(
+                    queues.in(participant.epoch()).takeInTurn(key, participant.session()));
         then(
             Workers.resumeOnEventLoop(turn),
             item -> item.ifPresentOrElse(taken -> finish(item), this::await));

@@ -30,6 +30,9 @@ public enum ApiHeader {
   APPLIED(
       AppliedHeader.NAME,
       "Reports that the client named in `Muster-Client` has applied an item, as in `default application.yaml 42`. See docs/reference/api.md"),
+  SESSION_EPOCH(
+      "Muster-Session-Epoch",
+      "A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention`"),
   SESSION_SECRET("Muster-Session-Secret", "The secret returned when the session was created"),
   SESSION_SECRET_IF_BOUND("Muster-Session-Secret", "Required if the request names a session"),
   SESSION_SECRET_UNLESS_FORCED(

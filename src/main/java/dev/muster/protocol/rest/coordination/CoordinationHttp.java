@@ -4,6 +4,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
 import dev.muster.coordination.CoordinationLimits;
+import dev.muster.coordination.SessionEpoch;
 import dev.muster.coordination.sync.Claim;
 import dev.muster.coordination.sync.ClaimStatus;
 import dev.muster.coordination.sync.SyncKey;
@@ -39,7 +40,7 @@ public final class CoordinationHttp {
 
   private CoordinationHttp() {}
 
-  @Accepts({ApiHeader.SESSION_SECRET, ApiHeader.PREFER})
+  @Accepts({ApiHeader.SESSION_SECRET, ApiHeader.SESSION_EPOCH, ApiHeader.PREFER})
   public record AcquireParams(
       @RestPath String session,
       @Parameter(description = "Keeps the session in the queue after the request ends") @RestQuery
@@ -53,7 +54,7 @@ public final class CoordinationHttp {
     }
   }
 
-  @Accepts(ApiHeader.SESSION_SECRET_UNLESS_FORCED)
+  @Accepts({ApiHeader.SESSION_SECRET_UNLESS_FORCED, ApiHeader.SESSION_EPOCH})
   public record ReleaseParams(
       @RestPath String session,
       @Parameter(description = TOKEN_DESCRIPTION) @RestQuery @Nullable Long token,
@@ -78,7 +79,12 @@ public final class CoordinationHttp {
           @Nullable Long lockDelaySeconds) {}
 
   static Participant participant(String session) {
-    return new Participant(SessionSecrets.id(session), SessionSecrets.of(context()));
+    return new Participant(SessionSecrets.id(session), SessionSecrets.of(context()), epoch());
+  }
+
+  /** Returns the request's epoch, or {@link SessionEpoch#NONE}. */
+  static long epoch() {
+    return Headers.revision(context(), ApiHeader.SESSION_EPOCH.headerName());
   }
 
   static Duration timeout() {

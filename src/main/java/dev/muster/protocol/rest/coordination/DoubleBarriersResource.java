@@ -89,7 +89,7 @@ public class DoubleBarriersResource {
           "The request is idempotent; repeat it to keep waiting. A session that arrives during"
               + " an open round waits for the next round.")
   @Performs(Action.DOUBLE_BARRIER_PUT)
-  @Accepts({ApiHeader.SESSION_SECRET, ApiHeader.PREFER})
+  @Accepts({ApiHeader.SESSION_SECRET, ApiHeader.SESSION_EPOCH, ApiHeader.PREFER})
   @APIResponseSchema(BarrierEntered.class)
   @Statuses(202)
   public Uni<HttpResult> enter(
@@ -106,7 +106,7 @@ public class DoubleBarriersResource {
       summary = "Leaves a double barrier, optionally waiting for the other members to leave",
       description = "The request is idempotent; repeat it to keep waiting.")
   @Performs(Action.DOUBLE_BARRIER_DELETE)
-  @Accepts({ApiHeader.SESSION_SECRET, ApiHeader.PREFER})
+  @Accepts({ApiHeader.SESSION_SECRET, ApiHeader.SESSION_EPOCH, ApiHeader.PREFER})
   public Uni<Versioned<BarrierLeft>> leave(
       @BeanParam DoubleBarrierPath path,
       @RestPath String session,

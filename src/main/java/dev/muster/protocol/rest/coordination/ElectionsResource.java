@@ -202,7 +202,7 @@ public class ElectionsResource {
   @Path("/{election}/candidates/{session}/proclamation")
   @Operation(operationId = "proclaim", summary = "Updates the leader's proclamation")
   @Performs(Action.ELECTION_PUT)
-  @Accepts(ApiHeader.SESSION_SECRET)
+  @Accepts({ApiHeader.SESSION_SECRET, ApiHeader.SESSION_EPOCH})
   @Statuses(412)
   public Uni<Versioned<Proclaimed>> proclaim(
       @BeanParam ElectionPath path,

@@ -118,7 +118,7 @@ public class GroupsResource {
       operationId = "joinGroup",
       summary = "Joins a group for the lifetime of a session, or updates a member's data")
   @Performs(Action.GROUP_PUT)
-  @Accepts(ApiHeader.SESSION_SECRET)
+  @Accepts({ApiHeader.SESSION_SECRET, ApiHeader.SESSION_EPOCH})
   @Statuses(201)
   public Uni<Versioned<MemberJoined>> join(
       @BeanParam GroupPath path, @RestPath String id, MemberBody body) {
@@ -132,8 +132,9 @@ public class GroupsResource {
       operationId = "leaveGroup",
       summary = "Leaves a group. Requires the secret of the session that joined")
   @Performs(Action.GROUP_DELETE)
-  @Accepts(ApiHeader.SESSION_SECRET)
+  @Accepts({ApiHeader.SESSION_SECRET, ApiHeader.SESSION_EPOCH})
   public Uni<Versioned<MemberLeft>> leave(@BeanParam GroupPath path, @RestPath String id) {
-    return groups.leave(call(), path.key(), id, SessionSecrets.of(context()));
+    return groups.leave(
+        call(), path.key(), id, SessionSecrets.of(context()), CoordinationHttp.epoch());
   }
 }

@@ -107,7 +107,7 @@ public class QueuesResource {
               + " an item; waiters are served in no particular order. Returns 404 `queue-empty`"
               + " if no item is available.")
   @Performs(Action.QUEUE_PUT)
-  @Accepts({ApiHeader.SESSION_SECRET, ApiHeader.PREFER})
+  @Accepts({ApiHeader.SESSION_SECRET, ApiHeader.SESSION_EPOCH, ApiHeader.PREFER})
   public Uni<Versioned<ItemTaken>> take(@BeanParam QueuePath path, @RestPath String session) {
     return queues.take(call(), path.key(), participant(session), timeout());
   }
@@ -118,7 +118,7 @@ public class QueuesResource {
       operationId = "acknowledgeItem",
       summary = "Acknowledges or requeues the item that a session holds")
   @Performs(Action.QUEUE_DELETE)
-  @Accepts(ApiHeader.SESSION_SECRET)
+  @Accepts({ApiHeader.SESSION_SECRET, ApiHeader.SESSION_EPOCH})
   @Statuses(412)
   public Uni<Versioned<ItemReturned>> acknowledge(
       @BeanParam QueuePath path,

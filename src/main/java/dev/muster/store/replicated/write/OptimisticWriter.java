@@ -1,16 +1,20 @@
 package dev.muster.store.replicated.write;
 
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs writes in a {@link RetryLoop}, in order for each path. Thread-safe and non-blocking. */
@@ -22,6 +26,7 @@ public final class OptimisticWriter {
   private final WriteQueues queues;
   private final OutageTracker outages;
   private final int attemptsMax;
+  private final Function<State, List<Guard>> condition;
 
   /**
    * Creates a writer.
@@ -33,11 +38,16 @@ public final class OptimisticWriter {
   }
 
   OptimisticWriter(ReplicatedStore store, WriteQueues queues, OutageTracker outages) {
-    this(store, queues, outages, ATTEMPTS_MAX);
+    this(store, queues, outages, ATTEMPTS_MAX, state -> List.of());
   }
 
   private OptimisticWriter(
-      ReplicatedStore store, WriteQueues queues, OutageTracker outages, int attemptsMax) {
+      ReplicatedStore store,
+      WriteQueues queues,
+      OutageTracker outages,
+      int attemptsMax,
+      Function<State, List<Guard>> condition) {
+    this.condition = condition;
     this.attemptsMax = attemptsMax;
     this.store = store;
     this.queues = queues;
@@ -46,12 +56,22 @@ public final class OptimisticWriter {
 
   /** Returns a copy that shares the queues but uses another store, such as a fenced one. */
   public OptimisticWriter withStore(ReplicatedStore other) {
-    return new OptimisticWriter(other, queues, outages, attemptsMax);
+    return new OptimisticWriter(other, queues, outages, attemptsMax, condition);
   }
 
   /** Returns a copy that shares the queues, for writes that have no precondition. */
   public OptimisticWriter unconditional() {
-    return new OptimisticWriter(store, queues, outages, RetryLoop.UNCONDITIONAL_ATTEMPTS_MAX);
+    return new OptimisticWriter(
+        store, queues, outages, RetryLoop.UNCONDITIONAL_ATTEMPTS_MAX, condition);
+  }
+
+  /**
+   * Returns a copy that shares the queues, and makes its decisions only while a condition holds.
+   *
+   * @param required throws if the condition fails, or returns guards that keep it true until commit
+   */
+  public OptimisticWriter requiring(Function<State, List<Guard>> required) {
+    return new OptimisticWriter(store, queues, outages, attemptsMax, required);
   }
 
   public ReplicatedStore store() {
@@ -126,7 +146,7 @@ public final class OptimisticWriter {
             CompletableFuture.supplyAsync(
                 () -> {
                   try {
-                    return decide.apply(state);
+                    return guarded(condition.apply(state), decide.apply(state));
                   } catch (RuntimeException error) {
                     return new WriteDecision.Fail<>(error);
                   }
@@ -145,6 +165,17 @@ public final class OptimisticWriter {
                   : CompletableFuture.completedFuture(
                       ((WriteDecision.Return<T>) decision).result());
             });
+  }
+
+  private static <T> WriteDecision<T> guarded(List<Guard> guards, WriteDecision<T> decision) {
+    if (guards.isEmpty() || !(decision instanceof WriteDecision.Submit<T> submit)) {
+      return decision;
+    }
+    List<Guard> all = Stream.concat(submit.command().guards().stream(), guards.stream()).toList();
+    return new WriteDecision.Submit<>(
+        new Command.Transact(all, submit.command().changes()),
+        submit.whenFull(),
+        submit.toResult());
   }
 
   /** Returns null if a guard failed, so that the write is decided again. */
