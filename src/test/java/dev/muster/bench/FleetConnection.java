@@ -28,6 +28,7 @@ import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 
@@ -52,10 +53,15 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
     }
   }
 
+  /** The keep-alive time of the HTTP client in recent JDKs. */
+  private static final long IDLE_MILLIS_MAX = 30_000;
+
   private final Fleet fleet;
   private final ChannelFuture connected;
+  private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
   private final Consumer<FleetConnection> onIdle;
   private CompletableFuture<Response> waiting = CompletableFuture.completedFuture(null);
+  private Future<?> idleTimeout = waiting;
   private boolean isHeartbeat;
   private long receivedBytes;
   private boolean isWritten;
@@ -82,6 +88,7 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
                       SslHandler tls =
                           fleet.tls.newHandler(channel.alloc(), process.name, server.getPort());
                       tls.setHandshakeTimeoutMillis(timeoutMillis);
+                      tls.handshakeFuture().addListener(done -> ready.complete(done.isSuccess()));
                       channel.pipeline().addLast(tls);
                     }
                     channel
@@ -99,6 +106,9 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
         done -> {
           fleet.count(done.isSuccess() ? "connections" : "refused");
           process.connections += done.isSuccess() ? 1 : 0;
+          if (fleet.tls == null || !done.isSuccess()) {
+            ready.complete(done.isSuccess());
+          }
         });
     connected.channel().closeFuture().addListener(closed -> onClosed());
   }
@@ -117,6 +127,17 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
    * the future closes the connection.
    */
   CompletableFuture<Response> send(String target, String headers, String body, long timeoutMillis) {
+    CompletableFuture<Response> result = send(target, headers, body, () -> true);
+    Future<?> timeout =
+        fleet.after(
+            timeoutMillis, () -> result.completeExceptionally(new HttpTimeoutException(target)));
+    result.whenComplete((response, failure) -> timeout.cancel(false));
+    return result;
+  }
+
+  /** Sends a request without a timeout, if {@code maySend} agrees once the connection is ready. */
+  CompletableFuture<Response> send(
+      String target, String headers, String body, BooleanSupplier maySend) {
     String request =
         target
             + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: "
@@ -126,17 +147,14 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
             + "\r\n"
             + body;
     CompletableFuture<Response> result = new CompletableFuture<>();
+    idleTimeout.cancel(false);
     waiting = result;
     isHeartbeat = SimulatedProcess.isHeartbeat(target);
     isWritten = false;
     receivedBytes = 0;
     Channel channel = connected.channel();
-    Future<?> timeout =
-        fleet.after(
-            timeoutMillis, () -> result.completeExceptionally(new HttpTimeoutException(target)));
     result.whenComplete(
         (response, failure) -> {
-          timeout.cancel(false);
           if (failure != null) {
             String outcome = failure instanceof HttpTimeoutException ? "timed out " : "failed ";
             fleet.count(
@@ -145,24 +163,21 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
             channel.close();
           }
         });
-    connected.addListener(
-        done ->
-            channel
-                .writeAndFlush(ByteBufUtil.writeAscii(channel.alloc(), request))
-                .addListener(
-                    written -> {
-                      isWritten = written.isSuccess();
-                      if (!isWritten) {
-                        onClosed();
-                      }
-                    }));
+    ready.thenAccept(
+        isReady -> {
+          isWritten = isReady && channel.isActive() && maySend.getAsBoolean();
+          if (isWritten) {
+            channel.writeAndFlush(ByteBufUtil.writeAscii(channel.alloc(), request));
+          } else {
+            onClosed();
+          }
+        });
     return result;
   }
 
   private void onClosed() {
     if (!fleet.loop.isShuttingDown()) {
-      waiting.completeExceptionally(
-          connected.isSuccess() ? new IOException("closed") : new ConnectException());
+      waiting.completeExceptionally(isWritten ? new IOException("closed") : new ConnectException());
     }
   }
 
@@ -189,6 +204,7 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
     if (received.closesConnection()) {
       fleet.loop.execute(context::close);
     } else {
+      idleTimeout = fleet.after(IDLE_MILLIS_MAX, context::close);
       onIdle.accept(this);
     }
     waiting.complete(received);

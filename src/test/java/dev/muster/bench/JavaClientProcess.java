@@ -25,6 +25,7 @@ final class JavaClientProcess extends SimulatedProcess {
   private static final String JSON = "Content-Type: application/json\r\n";
   private static final String MINIMAL = "Accept-Encoding: gzip\r\nPrefer: return=minimal\r\n";
   private static final Call LEASE = Call.lease("PUT", "", null);
+  private static final Call RENEWAL = Call.renewal("", null);
   private static final Call WRITE = Call.write("PUT", "", null, true);
   private static final Call READ = Call.get("");
   private static final Call POLL = Call.batchPoll(new byte[0], 30);
@@ -95,14 +96,14 @@ final class JavaClientProcess extends SimulatedProcess {
                 + "\r\n"
             : "";
     if (unreported.size() != 1 || reportFromMillis <= nowMillis()) {
-      call(LEASE, instance + "/lease", counts.isEmpty() ? "" : named + counts, "", then);
+      call(RENEWAL, instance + "/lease", counts.isEmpty() ? "" : named + counts, "", then);
       return;
     }
     String item = unreported.keySet().iterator().next();
     String applied = unreported.remove(item);
     reportsInFlight++;
     call(
-        LEASE,
+        RENEWAL,
         instance + "/lease",
         named + counts + "Muster-Applied: default " + item + " " + applied + "\r\n",
         "",
@@ -336,7 +337,7 @@ final class JavaClientProcess extends SimulatedProcess {
   private void retry(Call kind, long delayMillis, Runnable again) {
     if (!fleet.serverUp.isDone()) {
       retry(0, 0, again);
-    } else if (kind == LEASE) {
+    } else if (kind.category().isUrgent()) {
       long leftMillis = renewedMillis + LEASE_MILLIS - nowMillis();
       transport.connections.retryHeartbeat(delayMillis, LEASE_MILLIS, leftMillis, again);
     } else {
@@ -357,7 +358,7 @@ final class JavaClientProcess extends SimulatedProcess {
                 + (kind.isRead() ? reading() : "")
                 + headers,
         body,
-        kind == LEASE ? LEASE_MILLIS / 3 : Long.MAX_VALUE);
+        kind.category().isUrgent() ? LEASE_MILLIS / 3 : Long.MAX_VALUE);
   }
 
   /** Tries each server once. A failure comes with the least delay before a retry. */

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,7 @@ final class JavaClientTransport implements Timer {
 
   JavaClientTransport(SimulatedProcess process) {
     this.process = process;
-    connections = new Connections(process.fleet.servers, this::probe, this, process.random, 1_000);
+    connections = new Connections(process.fleet.servers, this, process.random, 1_000);
   }
 
   @Override
@@ -41,12 +43,6 @@ final class JavaClientTransport implements Timer {
     return poll != null && poll.isWaiting();
   }
 
-  private CompletableFuture<Response> probe(URI server, boolean isForPolls) {
-    return process
-        .connection(server, isForPolls)
-        .send("OPTIONS /api/v1/poll", USER_AGENT, "", Connections.ATTEMPT_MILLIS_MAX);
-  }
-
   /**
    * Tries each server once. The result is from a node that is cut off only if no other responded.
    *
@@ -59,15 +55,22 @@ final class JavaClientTransport implements Timer {
       private @Nullable Response cutOff;
 
       @Override
-      protected CompletableFuture<Response> send(URI server, Call sent, long limitMillis) {
+      protected CompletableFuture<Response> send(
+          URI server, Call sent, BooleanSupplier maySend, CompletionStage<?> overdue) {
         boolean waits = sent.waitSeconds() > 0;
         FleetConnection connection = process.connection(server, waits && process.fleet.tls != null);
-        poll = waits ? connection : poll;
         String wait =
             kind.headers().containsKey("Prefer")
                 ? "Prefer: wait=" + sent.waitSeconds() + "\r\n"
                 : "";
-        return connection.send(target, USER_AGENT + wait + headers.get(), body, limitMillis);
+        return connection.send(
+            target,
+            USER_AGENT + wait + headers.get(),
+            body,
+            () -> {
+              poll = waits ? connection : poll;
+              return maySend.getAsBoolean();
+            });
       }
 
       @Override

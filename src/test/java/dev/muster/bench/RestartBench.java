@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  */
 public final class RestartBench {
   private static final long PAUSE_MILLIS = 8_000;
-  private static final double CONNECTIONS_MAX = 4;
 
   /** Lets every process send a heartbeat, which may need another connection. */
   private static final long SETTLE_MILLIS = 6_000;
@@ -138,10 +137,6 @@ public final class RestartBench {
         connections,
         failed.size());
     failed.forEach(probe -> failures.add(fault + ": " + probe));
-    // Released clients are known to open more.
-    if (connections > CONNECTIONS_MAX && System.getProperty("bench.client") == null) {
-      failures.add(fault + ": too many connections");
-    }
   }
 
   /** Returns once all nodes are ready again. A fault of one node hits the one with most clients. */

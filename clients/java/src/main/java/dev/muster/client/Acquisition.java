@@ -4,6 +4,7 @@ import dev.muster.client.MusterException.Outcome;
 import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.ApiResponse;
 import dev.muster.client.internal.transport.Backoff;
+import dev.muster.client.internal.transport.HttpTransport;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,7 @@ final class Acquisition {
   private final long startMillis;
   private CompletableFuture<ApiResponse> lastRequest =
       CompletableFuture.failedFuture(new Throwable());
+  private CompletableFuture<?> lastAbort = new CompletableFuture<>();
   private boolean isInFlight;
   private long sentMillis;
 
@@ -113,11 +115,13 @@ final class Acquisition {
 
   private void send() {
     CompletableFuture<ApiResponse> pending = new CompletableFuture<>();
+    CompletableFuture<?> abort = new CompletableFuture<>();
     synchronized (this) {
       if (result.isDone()) {
         return;
       }
       lastRequest = pending; // Set before sending, so that a withdrawal waits for the response.
+      lastAbort = abort;
       isInFlight = true;
       sentMillis = timer.nowMillis();
     }
@@ -127,6 +131,9 @@ final class Acquisition {
     var unused =
         round.whenComplete(
             (response, failure) -> {
+              if (round.isCancelled()) {
+                calls.advanceEpoch(); // Before the withdrawal that follows.
+              }
               if (response != null) {
                 pending.complete(response);
               } else {
@@ -135,13 +142,15 @@ final class Acquisition {
               }
               onResponse(response, failure);
             });
-    var unusedAfter =
-        pending.whenComplete(
-            (ignored, failure) -> {
-              if (failure != null) {
-                round.cancel(true);
-              }
-            });
+    var unusedAfter = HttpTransport.cancelling(round, abort);
+  }
+
+  private void abortRequest() {
+    CompletableFuture<?> abort;
+    synchronized (this) {
+      abort = lastAbort;
+    }
+    abort.cancel(true);
   }
 
   private int waitSeconds() {
@@ -263,12 +272,12 @@ final class Acquisition {
       mayArriveLate = !granted && isInFlight;
       mayBeQueued = !granted && (isQueued || mayBeApplied);
     }
-    if (!session.isAlive()) {
-      last.cancel(true);
-      turn.done().run();
-    } else if ((mayArriveLate || mayBeQueued) && !session.holdings().hasAny(claim.keys())) {
+    if (session.isAlive()
+        && (mayArriveLate || mayBeQueued)
+        && !session.holdings().hasAny(claim.keys())) {
       withdraw(last, mayArriveLate, 1);
     } else {
+      abortRequest();
       turn.done().run();
     }
   }
@@ -293,7 +302,7 @@ final class Acquisition {
   }
 
   private void awaitLastResponse(CompletableFuture<ApiResponse> last, int withdrawals) {
-    Timer.Task timeout = timer.after(Limits.CLAIM_SETTLE_MILLIS, () -> last.cancel(true));
+    Timer.Task timeout = timer.after(Limits.CLAIM_SETTLE_MILLIS, this::abortRequest);
     var unused =
         last.whenComplete(
             (response, failure) -> {

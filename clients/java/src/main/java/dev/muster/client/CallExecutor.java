@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +46,8 @@ final class CallExecutor {
   private final CurrentCluster cluster;
   private final BatchSupport batches;
   private final Turns turns;
+  private final Outage outage;
+  private final AtomicLong epoch = new AtomicLong();
 
   private final Set<PendingCall> pendingCalls = ConcurrentHashMap.newKeySet();
 
@@ -64,6 +69,7 @@ final class CallExecutor {
     this.cluster = new CurrentCluster(timer);
     this.batches = new BatchSupport(cluster, timer);
     this.turns = new Turns(timer);
+    this.outage = new Outage(timer);
     this.pausedUntilMillis = timer.nowMillis();
   }
 
@@ -81,6 +87,18 @@ final class CallExecutor {
 
   Turns turns() {
     return turns;
+  }
+
+  Outage outage() {
+    return outage;
+  }
+
+  /**
+   * Invalidates the sessions' earlier requests, because one of them may still be on its way. Once
+   * the servers have seen a session's new epoch, they refuse its requests with an older one.
+   */
+  void advanceEpoch() {
+    epoch.incrementAndGet();
   }
 
   /** Returns how much longer reports of success wait, because a server is notifying a fleet. */
@@ -124,6 +142,7 @@ final class CallExecutor {
     closed = true;
     pendingCalls.forEach(PendingCall::close);
     connections.close();
+    http.close();
   }
 
   /** An in-flight call, tracked so that closing the client can fail it. */
@@ -172,6 +191,7 @@ final class CallExecutor {
   private final class Round extends Failover<ApiResponse> {
     private final CompletableFuture<ApiResponse> result;
     private final Call call;
+    private final long startMillis = timer.nowMillis();
     private @Nullable MusterException lastFailure;
     private boolean mayBeApplied;
 
@@ -195,8 +215,23 @@ final class CallExecutor {
     }
 
     @Override
-    protected CompletableFuture<ApiResponse> send(URI server, Call sent, long timeoutMillis) {
-      return http.send(server, sent.inCluster(named), cluster.newestRevision(named), timeoutMillis);
+    protected CompletableFuture<ApiResponse> send(
+        URI server, Call sent, BooleanSupplier maySend, CompletionStage<?> overdue) {
+      Call ordered = hasEpoch() ? sent.withHeader("Muster-Session-Epoch", epoch.toString()) : sent;
+      return http.send(
+          server, ordered.inCluster(named), cluster.newestRevision(named), maySend, overdue);
+    }
+
+    /** Returns whether the call changes what a session holds. */
+    private boolean hasEpoch() {
+      return call.headers().containsKey(Claim.SECRET_HEADER) && !call.category().isUrgent();
+    }
+
+    private void onUnknownOutcome() {
+      mayBeApplied = !call.isRead();
+      if (hasEpoch()) {
+        advanceEpoch();
+      }
     }
 
     @Override
@@ -227,6 +262,9 @@ final class CallExecutor {
         servers.pauseSearch();
         accept(outdated);
       } else {
+        if (call.category() != Call.Category.POLL) { // A poll is silent also when all is well.
+          outage.onFailed(startMillis);
+        }
         result.completeExceptionally(finalFailure());
       }
     }
@@ -246,6 +284,7 @@ final class CallExecutor {
         servers.markResponsive(
             response.server()); // It closes connections, but is the best there is.
       } else {
+        outage.onServed();
         connections.settleOn(response.server());
       }
       cluster.observe(response.cluster(), response.revision());
@@ -282,7 +321,9 @@ final class CallExecutor {
         return;
       }
       String names = silent.stream().map(URI::toString).collect(Collectors.joining(", "));
-      mayBeApplied |= !call.isRead() && !HttpTransport.isUnsent(failure);
+      if (!HttpTransport.isUnsent(failure)) {
+        onUnknownOutcome();
+      }
       lastFailure =
           new MusterException(
               MusterException.UNAVAILABLE,
@@ -318,7 +359,9 @@ final class CallExecutor {
         cutOff = before == null || before.revision() < response.revision() ? response : before;
       } else {
         isClusterAlive |= !response.code().isEmpty() && !response.isCutOff();
-        mayBeApplied |= !call.isRead() && mayHaveApplied(response);
+        if (mayHaveApplied(response)) {
+          onUnknownOutcome();
+        }
         servers.notBefore(server, call.category(), response.retryAfterMillis());
         lastFailure = MusterException.from(response, outcome());
       }

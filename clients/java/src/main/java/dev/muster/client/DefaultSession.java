@@ -155,7 +155,7 @@ final class DefaultSession implements Session {
   }
 
   static Call keepAliveCall(String id, String secret) {
-    return Call.lease("PUT", ApiPaths.session(id), null).withHeader(Claim.SECRET_HEADER, secret);
+    return Call.renewal(ApiPaths.session(id), null).withHeader(Claim.SECRET_HEADER, secret);
   }
 
   static long heartbeatTimeoutMillis(long ttlMillis) {
@@ -477,7 +477,7 @@ final class DefaultSession implements Session {
   @Override
   public void close() {
     CompletableFuture<Void> closed = closeAsync();
-    Timer.Task timeout = timer.after(context.closeTimeoutMillis(), () -> closed.complete(null));
+    Timer.Task timeout = timer.after(context.closeWaitMillis(), () -> closed.complete(null));
     try {
       Futures.join(closed);
     } finally {

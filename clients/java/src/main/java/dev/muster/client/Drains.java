@@ -9,6 +9,9 @@ import java.time.Duration;
 
 /** Starts and cancels drains of service instances. */
 final class Drains {
+  /** The time for the response of a server that has used the whole wait. */
+  private static final long RESPONSE_MILLIS = 1_000;
+
   private final Muster.ClientContext context;
 
   Drains(Muster.ClientContext context) {
@@ -36,11 +39,9 @@ final class Drains {
     String path = ApiPaths.instance(context.namespace(), service, id) + "/drain";
     Call call = Call.write(method, path, null, true).waiting(waitSeconds);
     // Uses the shorter close timeout, because a shutdown is usually waiting for the drain.
-    ApiResponse response =
-        Futures.join(
-            context
-                .calls()
-                .callWithRetries(call, waitSeconds * 1_000L + context.closeTimeoutMillis()));
+    long timeoutMillis =
+        Math.max(waitSeconds * 1_000L + RESPONSE_MILLIS, context.closeWaitMillis());
+    ApiResponse response = Futures.join(context.calls().callWithRetries(call, timeoutMillis));
     if (!response.isSuccess()) {
       throw MusterException.from(response, Outcome.NOT_DONE);
     }

@@ -170,16 +170,18 @@ final class InstanceRegistration implements Registration {
 
   /** The name lets the server join the instance with the configuration that this client reads. */
   private Call registrationCall() {
-    return jsonPut(path, InstanceJson.encode(instance)).withHeader("Muster-Client", clientName);
+    return withJson(Call.lease("PUT", path, InstanceJson.encode(instance)))
+        .withHeader("Muster-Client", clientName);
   }
 
   private Call renewalCall() {
     byte[] body = healthState.body();
-    return body == null ? Call.lease("PUT", path + "/lease", null) : jsonPut(path + "/lease", body);
+    Call call = Call.renewal(path + "/lease", body);
+    return body == null ? call : withJson(call);
   }
 
-  private static Call jsonPut(String path, byte[] body) {
-    return Call.lease("PUT", path, body).withHeader("Content-Type", "application/json");
+  private static Call withJson(Call call) {
+    return call.withHeader("Content-Type", "application/json");
   }
 
   /**
@@ -395,7 +397,8 @@ final class InstanceRegistration implements Registration {
   @Override
   public void close() {
     CompletableFuture<Void> closed = closeAsync();
-    Timer.Task timeout = timer.after(closeTimeoutMillis, () -> closed.complete(null));
+    Timer.Task timeout =
+        timer.after(calls.outage().shorten(closeTimeoutMillis), () -> closed.complete(null));
     try {
       Futures.join(closed);
     } finally {

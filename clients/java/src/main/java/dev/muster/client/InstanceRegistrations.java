@@ -95,7 +95,7 @@ final class InstanceRegistrations {
     byName.remove(name);
   }
 
-  void close() {
+  CompletableFuture<Void> closeAsync() {
     List<InstanceRegistration> all;
     synchronized (this) {
       closed = true;
@@ -103,15 +103,6 @@ final class InstanceRegistrations {
     }
     CompletableFuture<?>[] closing =
         all.stream().map(InstanceRegistration::closeAsync).toArray(CompletableFuture<?>[]::new);
-    CompletableFuture<Void> done = CompletableFuture.allOf(closing).thenApply(ignored -> null);
-    Timer.Task timeout =
-        context.timer().after(context.closeTimeoutMillis(), () -> done.complete(null));
-    try {
-      Futures.join(done);
-    } catch (MusterException e) {
-      LOG.log(Level.WARNING, "Deregistration was interrupted; the leases will expire");
-    } finally {
-      timeout.cancel();
-    }
+    return CompletableFuture.allOf(closing);
   }
 }

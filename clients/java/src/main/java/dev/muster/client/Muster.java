@@ -10,6 +10,8 @@ import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.ApiPaths;
 import dev.muster.client.internal.transport.ApiResponse;
 import dev.muster.client.internal.transport.Call;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -35,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * client never returns an older state than it has already seen, even after switching servers.
  */
 public final class Muster implements AutoCloseable {
+  private static final Logger LOG = System.getLogger(Muster.class.getName());
+
   private final ClientContext context;
   private final WatchRegistry watches;
   private final ConfigReports reports;
@@ -64,6 +68,11 @@ public final class Muster implements AutoCloseable {
     /** Creates a mailbox that delivers on the listener executor. */
     <T> Mailbox<T> mailbox(Supplier<@Nullable T> source, Mailbox.Receiver<T> receiver) {
       return new Mailbox<>(listeners, this::runDelayed, source, receiver);
+    }
+
+    /** Returns the close timeout, less the time for which the servers have already failed. */
+    long closeWaitMillis() {
+      return calls.outage().shorten(closeTimeoutMillis);
     }
 
     /** Returns the timeout of a call, including retries and its long-poll wait. */
@@ -502,8 +511,15 @@ public final class Muster implements AutoCloseable {
     closed = true;
     watches.close();
     reports.flush();
-    sessions.close();
-    registrations.close();
+    try {
+      context.join(
+          CompletableFuture.allOf(sessions.closeAsync(), registrations.closeAsync()),
+          context.closeWaitMillis(),
+          () -> "no server responded");
+    } catch (MusterException e) {
+      LOG.log(
+          Level.WARNING, "Sessions and instances may stay until they expire: " + e.getMessage());
+    }
     watches.services.unsubscribe();
     context.calls.close(); // Before the timer, whose timeouts in-flight calls rely on.
     if (context.ownTimer != null) {

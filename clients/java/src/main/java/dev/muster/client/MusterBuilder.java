@@ -309,7 +309,7 @@ public final class MusterBuilder {
     CallExecutor calls =
         new CallExecutor(
             http,
-            new Connections(addresses, http, usedTimer, random, connectTimeoutMillis),
+            new Connections(addresses, usedTimer, random, connectTimeoutMillis),
             usedTimer,
             random,
             requestTimeoutMillis);

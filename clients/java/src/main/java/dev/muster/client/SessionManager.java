@@ -2,11 +2,8 @@ package dev.muster.client;
 
 import dev.muster.client.MusterException.Outcome;
 import dev.muster.client.internal.codec.Json;
-import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.ApiResponse;
 import dev.muster.client.internal.transport.Call;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
@@ -16,8 +13,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** The sessions that a client keeps alive. Thread-safe. */
 final class SessionManager {
-  private static final Logger LOG = System.getLogger(SessionManager.class.getName());
-
   private final Muster.ClientContext context;
   private final WatchRegistry watches;
   private final Set<DefaultSession> sessions = new HashSet<>();
@@ -104,7 +99,7 @@ final class SessionManager {
     sessions.remove(session);
   }
 
-  void close() {
+  CompletableFuture<Void> closeAsync() {
     List<DefaultSession> open;
     synchronized (this) {
       closed = true;
@@ -112,15 +107,6 @@ final class SessionManager {
     }
     CompletableFuture<?>[] closing =
         open.stream().map(DefaultSession::closeAsync).toArray(CompletableFuture<?>[]::new);
-    CompletableFuture<Void> done = CompletableFuture.allOf(closing).thenApply(ignored -> null);
-    Timer.Task timeout =
-        context.timer().after(context.closeTimeoutMillis(), () -> done.complete(null));
-    try {
-      Futures.join(done);
-    } catch (MusterException e) {
-      LOG.log(Level.WARNING, "Closing was interrupted; open sessions will expire after their TTL");
-    } finally {
-      timeout.cancel();
-    }
+    return CompletableFuture.allOf(closing);
   }
 }

@@ -38,7 +38,7 @@ final class UsedServices {
 
   /** Tells the servers that no drain has to wait for this client. Call it after the last poll. */
   void unsubscribe() {
-    long timeoutMillis = Math.min(TIMEOUT_MILLIS, context.closeTimeoutMillis());
+    long timeoutMillis = Math.min(TIMEOUT_MILLIS, context.closeWaitMillis());
     List<CompletableFuture<?>> responses = new ArrayList<>();
     for (String service : names) {
       String path =

@@ -94,8 +94,10 @@ class ListenTest {
 
   @Test
   void deliversContentThenEachChange() throws Exception {
-    one.enqueue(FakeServer.item(7, "seven"), FakeServer.item(9, "nine"));
+    one.enqueue(FakeServer.item(7, "seven"));
     client(one).listen("a", recorder);
+    recorder.await("seven@7");
+    one.enqueue(FakeServer.item(9, "nine"));
 
     recorder.await("seven@7", "nine@9");
     FakeServer.Request third = one.awaitRequest(2);
@@ -129,13 +131,15 @@ class ListenTest {
 
   @Test
   void deliversDeletionAndRecreation() throws Exception {
+    one.enqueue(FakeServer.item(7, "seven"));
+    client(one).listen("a", recorder);
+    recorder.await("seven@7");
     one.enqueue(
-        FakeServer.item(7, "seven"),
         FakeServer.problem(404, "unknown-item", "")
             .with("ETag", "\"0\"")
-            .with("Muster-Revision", "8"),
-        FakeServer.item(9, "nine"));
-    client(one).listen("a", recorder);
+            .with("Muster-Revision", "8"));
+    recorder.await("seven@7", "deleted@8");
+    one.enqueue(FakeServer.item(9, "nine"));
 
     recorder.await("seven@7", "deleted@8", "nine@9");
     assertEquals(Map.of("a", 0L), one.awaitRequest(2).items());

@@ -8,6 +8,8 @@ import java.net.URI;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** Keeps a lease and a long poll at {@link ModelNode}s, with the real connection code. */
@@ -29,7 +31,6 @@ final class ModelClient {
     connections =
         new Connections(
             IntStream.range(0, size).mapToObj(i -> URI.create("https://node:" + i)).toList(),
-            (server, isForPolls) -> nodes.get(server.getPort()).probe(isForPolls),
             timer,
             random,
             Limits.CONNECT_TIMEOUT_MILLIS_DEFAULT);
@@ -69,7 +70,7 @@ final class ModelClient {
 
   private void renew() {
     call(
-        Call.lease("PUT", "lease", null),
+        Call.renewal("lease", null),
         DefaultSession.heartbeatTimeoutMillis(leaseMillis),
         () -> {
           longestGapMillis = longestGapMillis();
@@ -88,8 +89,9 @@ final class ModelClient {
     new Failover<Boolean>(
         call, result, connections, timer, Limits.REQUEST_TIMEOUT_MILLIS_DEFAULT, timeoutMillis) {
       @Override
-      protected CompletableFuture<Boolean> send(URI server, Call sent, long limitMillis) {
-        return nodes.get(server.getPort()).send(sent, limitMillis);
+      protected CompletableFuture<Boolean> send(
+          URI server, Call sent, BooleanSupplier maySend, CompletionStage<?> overdue) {
+        return nodes.get(server.getPort()).send(sent, maySend);
       }
 
       @Override

@@ -1,13 +1,14 @@
 package dev.muster.client;
 
 import dev.muster.client.internal.transport.Call;
-import dev.muster.client.internal.transport.Connections;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.http.HttpTimeoutException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * A node in simulated time, together with the JDK's pools of connections to it. A response is just
@@ -16,10 +17,9 @@ import java.util.concurrent.CompletableFuture;
 final class ModelNode {
   long handshakeMillis = 20;
   long responseMillis = 5;
-  long pollDelayMillis;
   boolean closesConnections;
   int connections;
-  int refusals;
+  final Set<Long> refusedMillis = new HashSet<>();
   private final ManualTimer timer;
   private final int[] idle = new int[2];
   private final List<CompletableFuture<Boolean>> open = new ArrayList<>();
@@ -31,47 +31,52 @@ final class ModelNode {
     this.timer = timer;
   }
 
-  CompletableFuture<Boolean> probe(boolean isForPolls) {
-    return exchange(isForPolls ? 1 : 0, 1, Connections.ATTEMPT_MILLIS_MAX, false);
-  }
-
-  CompletableFuture<Boolean> send(Call call, long timeoutMillis) {
-    return call.waitSeconds() > 0
-        ? exchange(1, call.waitSeconds() * 1_000L + pollDelayMillis, timeoutMillis, true)
-        : exchange(0, responseMillis, timeoutMillis, false);
-  }
-
-  private CompletableFuture<Boolean> exchange(
-      int pool, long millis, long timeoutMillis, boolean isPoll) {
+  CompletableFuture<Boolean> send(Call call, BooleanSupplier maySend) {
     CompletableFuture<Boolean> response = new CompletableFuture<>();
     if (!isRunning) {
-      refusals++;
+      refusedMillis.add(timer.nowMillis());
       timer.after(1, () -> response.completeExceptionally(new ConnectException()));
       return response;
     }
-    boolean isNew = idle[pool] == 0;
-    if (isNew) {
-      connections++;
-    } else {
-      idle[pool]--;
-    }
-    Runnable respond = () -> respond(pool, response);
     open.add(response);
-    if (isPoll) {
-      polls.add(respond);
+    int pool = call.waitSeconds() > 0 ? 1 : 0;
+    Runnable onConnected =
+        () -> {
+          if (!response.isDone() && maySend.getAsBoolean()) {
+            serve(call, pool, response);
+          }
+        };
+    if (idle[pool] > 0) {
+      idle[pool]--;
+      timer.after(0, onConnected);
+    } else {
+      connections++;
+      timer.after(handshakeMillis, () -> whenAwake(onConnected));
     }
-    timer.after(millis + (isNew ? handshakeMillis : 0), respond);
-    timer.after(timeoutMillis, () -> response.completeExceptionally(new HttpTimeoutException("")));
-    response.whenComplete((closes, failure) -> polls.remove(respond));
     return response;
   }
 
-  private void respond(int pool, CompletableFuture<Boolean> response) {
+  private void serve(Call call, int pool, CompletableFuture<Boolean> response) {
+    Runnable respond =
+        () -> {
+          if (!response.isDone()) {
+            idle[pool] += closesConnections ? 0 : 1;
+            response.complete(closesConnections);
+          }
+        };
+    boolean isPoll = call.waitSeconds() > 0;
+    if (isPoll) {
+      polls.add(respond);
+      response.whenComplete((closes, failure) -> polls.remove(respond));
+    }
+    timer.after(isPoll ? call.waitSeconds() * 1_000L : responseMillis, () -> whenAwake(respond));
+  }
+
+  private void whenAwake(Runnable action) {
     if (timer.nowMillis() < frozenUntilMillis) {
-      timer.after(frozenUntilMillis - timer.nowMillis(), () -> respond(pool, response));
-    } else if (!response.isDone()) {
-      idle[pool] += closesConnections ? 0 : 1;
-      response.complete(closesConnections);
+      timer.after(frozenUntilMillis - timer.nowMillis(), () -> whenAwake(action));
+    } else {
+      action.run();
     }
   }
 

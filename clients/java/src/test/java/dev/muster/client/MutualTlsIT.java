@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Stream;
@@ -73,13 +74,15 @@ class MutualTlsIT {
     Path otherCa = new TestCa(directory.resolve("other")).certificate();
     TestCa.Issued cart = ca.issue("cart");
     var tls = new TlsFiles(otherCa, cart.certificate(), cart.key());
-    // One attempt, on a stopped clock. An attempt that a deadline cuts off has an unknown outcome.
     var http =
         new HttpTransport(
             ForkJoinPool.commonPool(), new ManualTimer(), 60_000, "cart", "", null, tls);
     Call write = Call.write("PUT", "namespaces/shop/configs/" + ITEM, new byte[] {'1'}, false);
 
-    var failure = assertThrows(ExecutionException.class, http.send(node.uri(), write, 0, 1)::get);
+    var failure =
+        assertThrows(
+            ExecutionException.class,
+            http.send(node.uri(), write, 0, () -> true, new CompletableFuture<>())::get);
 
     assertTrue(HttpTransport.isUnsent(failure), failure::toString);
     assertTrue(

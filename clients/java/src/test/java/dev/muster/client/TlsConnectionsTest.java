@@ -34,6 +34,7 @@ class TlsConnectionsTest {
   private final ManualTimer timer = new ManualTimer();
   private final List<String> methods = new CopyOnWriteArrayList<>();
   private final Set<InetSocketAddress> peers = ConcurrentHashMap.newKeySet();
+  private final Set<String> hosts = ConcurrentHashMap.newKeySet();
   private TestCa ca;
   private HttpsServer server;
 
@@ -58,6 +59,7 @@ class TlsConnectionsTest {
 
   private void respond(HttpExchange exchange) throws IOException {
     methods.add(exchange.getRequestMethod());
+    hosts.add(exchange.getRequestHeaders().getFirst("Host"));
     peers.add(exchange.getRemoteAddress());
     exchange.getRequestBody().readAllBytes();
     exchange.getResponseHeaders().set("Muster-Revision", "1");
@@ -73,20 +75,21 @@ class TlsConnectionsTest {
   }
 
   @Test
-  void aHandshakeOutlivesTheCallThatStartedIt() throws Exception {
+  void theHandshakeOfAReadOutlivesItsCallButThatOfAWriteDoesNot() throws Exception {
     try (Muster client =
         builder().server(url("127.0.0.1")).operationTimeout(Duration.ofMillis(700)).build()) {
-      var first = CompletableFuture.runAsync(client::createNamespace);
-      Await.until("the call waits", () -> timer.delays().contains(700L));
-      timer.advance(700);
-      var failure = (MusterException) assertThrows(ExecutionException.class, first::get).getCause();
-      assertEquals(MusterException.Outcome.NOT_DONE, failure.outcome());
+      for (Runnable call : List.<Runnable>of(client::createNamespace, () -> client.get("a"))) {
+        var running = CompletableFuture.runAsync(call);
+        Await.until("the call waits", () -> timer.delays().containsAll(List.of(350L, 700L)));
+        timer.advance(700);
+        var failure = assertThrows(ExecutionException.class, running::get).getCause();
+        assertEquals(MusterException.Outcome.NOT_DONE, ((MusterException) failure).outcome());
+      }
 
       start("node");
-      Await.until("the probe arrives", () -> !methods.isEmpty());
+      Await.until("the read has ended", () -> timer.delays().isEmpty());
       client.createNamespace();
-      client.createNamespace();
-      assertEquals(List.of("OPTIONS", "PUT", "PUT"), methods);
+      assertEquals(List.of("GET", "PUT"), methods);
       assertEquals(1, peers.size());
     }
   }
@@ -111,16 +114,18 @@ class TlsConnectionsTest {
         write.get();
         assertTrue(abandoned.getInputStream().readAllBytes().length > 0);
       }
-      assertEquals(List.of("OPTIONS", "PUT"), methods);
+      assertEquals(List.of("PUT"), methods);
     }
   }
 
   @Test
-  void connectsPastAnAddressThatIsDown() throws Exception {
+  void namesTheConfiguredSiteAtItsSecondAddress() throws Exception {
     start("first-down.test");
     try (Muster client = builder().server(url("first-down.test")).build()) {
       client.createNamespace();
-      assertEquals(List.of("OPTIONS", "PUT"), methods);
+      client.createNamespace();
+      assertEquals(Set.of(url("first-down.test").getAuthority()), hosts);
+      assertEquals(List.of("PUT", "PUT"), methods);
       assertEquals(1, peers.size());
     }
   }

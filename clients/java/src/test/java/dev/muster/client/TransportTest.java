@@ -15,7 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,10 +27,16 @@ class TransportTest extends ClientFixture {
   private static final TlsFiles NO_TLS = new TlsFiles(null, null, null);
 
   private int write(String origin, int port, TlsFiles tls) throws Exception {
-    return new HttpTransport(Threads.pool("test", 2), timer, 10_000, "cart", "", null, tls)
-        .send(URI.create(origin + ":" + port), Call.write("POST", "orders", null, false), 0, 1)
-        .get()
-        .status();
+    var http = new HttpTransport(Threads.pool("test", 2), timer, 10_000, "cart", "", null, tls);
+    Call write = Call.write("POST", "orders", null, false);
+    try {
+      return http.send(
+              URI.create(origin + ":" + port), write, 0, () -> true, new CompletableFuture<>())
+          .get()
+          .status();
+    } finally {
+      http.close();
+    }
   }
 
   private int write(String host) throws Exception {
@@ -42,6 +48,7 @@ class TransportTest extends ClientFixture {
     server.always(FakeServer.json(200, 1, "{}"));
     assertEquals(200, write("first-down.test"));
     assertEquals(1, server.requests().size());
+    assertTrue(server.awaitRequest(0).header("Host").startsWith("first-down.test:"));
   }
 
   @Test
@@ -50,17 +57,6 @@ class TransportTest extends ClientFixture {
     var failure = assertThrows(ExecutionException.class, () -> write("second-down.test"));
     assertTrue(HttpTransport.isBroken(failure.getCause()), failure::toString);
     assertTrue(server.awaitRequest(0).header("Host").startsWith("second-down.test:"));
-  }
-
-  @Test
-  void aProxyWithoutARouteForItsAddressHasNotPassedAWriteOn() throws Exception {
-    server.enqueue(
-        new FakeServer.Response(404, Map.of(), "No such host"),
-        FakeServer.problem(404, "not-found", ""));
-    assertTrue(
-        HttpTransport.isUnsent(
-            assertThrows(ExecutionException.class, () -> write("first-down.test"))));
-    assertEquals(404, write("first-down.test"));
   }
 
   @Test

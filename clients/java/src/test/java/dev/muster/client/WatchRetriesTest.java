@@ -7,18 +7,12 @@ import dev.muster.client.internal.transport.Connections;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class WatchRetriesTest {
   private final ManualTimer timer = new ManualTimer();
   private final Connections connections =
-      new Connections(
-          List.of(URI.create("http://node")),
-          (server, isForPolls) -> new CompletableFuture<>(),
-          timer,
-          new FixedRandom(0),
-          1_000);
+      new Connections(List.of(URI.create("http://node")), timer, new FixedRandom(0), 1_000);
   private final WatchRetries retries = new WatchRetries(connections, new Turns(timer), timer);
   private final List<String> polled = new ArrayList<>();
 

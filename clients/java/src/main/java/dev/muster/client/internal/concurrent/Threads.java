@@ -13,7 +13,7 @@ public final class Threads {
 
   private Threads() {}
 
-  static ThreadFactory named(String prefix) {
+  public static ThreadFactory named(String prefix) {
     return task -> {
       Thread thread = new Thread(task, prefix + "-" + COUNT.incrementAndGet());
       thread.setDaemon(true);

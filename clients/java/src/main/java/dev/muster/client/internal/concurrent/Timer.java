@@ -1,5 +1,6 @@
 package dev.muster.client.internal.concurrent;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /** The client's clock and scheduler, which tests replace. */
@@ -9,6 +10,12 @@ public interface Timer {
 
   /** Schedules a non-blocking task. Cancelling it twice or after it has run does nothing. */
   Task after(long delayMillis, Runnable task);
+
+  /** Schedules a task that is cancelled when the future completes. */
+  default void unlessDone(CompletableFuture<?> future, long delayMillis, Runnable task) {
+    Task scheduled = after(delayMillis, task);
+    var unused = future.whenComplete((ignored, failure) -> scheduled.cancel());
+  }
 
   /** Starts a countdown and returns its remaining time, which becomes negative after it expires. */
   default LongSupplier countdown(long millis) {

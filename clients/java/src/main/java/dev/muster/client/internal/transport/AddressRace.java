@@ -2,81 +2,84 @@ package dev.muster.client.internal.transport;
 
 import dev.muster.client.internal.concurrent.Failures;
 import dev.muster.client.internal.concurrent.Timer;
-import java.net.URI;
+import dev.muster.client.internal.transport.ServerAddresses.Route;
+import java.net.InetSocketAddress;
 import java.util.HashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection attempt to a server whose name may have several addresses. When an address fails
- * or is slow, the next one joins in. The name is resolved again each time, because a restarted node
- * may have a new address while its old one drops all packets. Thread-safe.
+ * Sends a request to the first of a server's addresses that connects. When an address fails or is
+ * slow, the next one joins in. The name is resolved again each time, because a restarted node may
+ * have a new address while its old one drops all packets. Thread-safe.
  */
 final class AddressRace {
-  private final CompletableFuture<URI> winner = new CompletableFuture<>();
-  private final Set<String> tried = new HashSet<>();
-  private final Supplier<Map<String, URI>> resolver;
-  private final Function<URI, CompletableFuture<?>> probe;
+  /** The only route on which the request may be sent. */
+  final CompletableFuture<Route> winner = new CompletableFuture<>();
+
+  /** Cancelling this future aborts the request. */
+  final CompletableFuture<ApiResponse> response = new CompletableFuture<>();
+
+  private final Set<InetSocketAddress> tried = new HashSet<>();
+  private final Supplier<List<Route>> resolver;
+  private final BiFunction<Route, BooleanSupplier, CompletableFuture<ApiResponse>> sender;
   private final Executor executor;
-  private final Timer timer;
   private int pending;
   private @Nullable Throwable failure;
 
+  /**
+   * Creates the race without starting it.
+   *
+   * @param sender connects, and sends the request if its second argument then agrees
+   */
   AddressRace(
-      Supplier<Map<String, URI>> resolver,
-      Function<URI, CompletableFuture<?>> probe,
-      Executor executor,
-      Timer timer) {
+      Supplier<List<Route>> resolver,
+      BiFunction<Route, BooleanSupplier, CompletableFuture<ApiResponse>> sender,
+      Executor executor) {
     this.resolver = resolver;
-    this.probe = probe;
+    this.sender = sender;
     this.executor = executor;
-    this.timer = timer;
+    var unused = HttpTransport.cancelling(winner, response);
   }
 
-  /** Returns the URL that responds first. Cancelling the future aborts the attempt. */
-  CompletableFuture<URI> start(long stepMillis, long timeoutMillis) {
-    after(timeoutMillis, () -> winner.completeExceptionally(HttpTransport.timeout(timeoutMillis)));
-    repeat(stepMillis);
-    return winner;
-  }
-
-  private void repeat(long stepMillis) {
+  void tryNextAddress() {
     executor.execute(
         () -> {
-          tryNextAddress();
-          after(stepMillis, () -> repeat(stepMillis));
+          try {
+            Route route = winner.isDone() ? null : claim(resolver.get());
+            if (route != null) {
+              send(route);
+            }
+          } catch (Throwable e) {
+            response.completeExceptionally(e);
+          }
         });
   }
 
-  private void after(long delayMillis, Runnable action) {
-    Timer.Task task = timer.after(delayMillis, action);
-    var unused = winner.whenComplete((url, error) -> task.cancel());
+  /** Adds another address at this interval, until one has connected. */
+  void repeat(Timer timer, long stepMillis) {
+    timer.unlessDone(
+        winner,
+        stepMillis,
+        () -> {
+          tryNextAddress();
+          repeat(timer, stepMillis);
+        });
   }
 
-  private void tryNextAddress() {
-    try {
-      URI url = winner.isDone() ? null : claim(resolver.get());
-      if (url != null) {
-        CompletableFuture<?> probed = probe.apply(url);
-        var unused = probed.whenCompleteAsync((response, error) -> onEnd(url, error), executor);
-        var unusedAfter = winner.whenComplete((first, error) -> probed.cancel(true));
-      }
-    } catch (Throwable e) {
-      winner.completeExceptionally(e);
-    }
-  }
-
-  /** Returns the URL of an untried address, or null. Throws if all addresses have failed. */
-  private synchronized @Nullable URI claim(Map<String, URI> urls) throws Throwable {
-    for (Map.Entry<String, URI> address : urls.entrySet()) {
-      if (tried.add(address.getKey())) {
+  /** Returns an untried route, or null. Throws if all addresses have failed. */
+  private synchronized @Nullable Route claim(List<Route> routes) throws Throwable {
+    for (Route route : routes) {
+      if (tried.add(route.address())) {
         pending++;
-        return address.getValue();
+        return route;
       }
     }
     if (pending == 0 && failure != null) {
@@ -85,15 +88,33 @@ final class AddressRace {
     return null;
   }
 
-  private void onEnd(URI url, @Nullable Throwable error) {
+  private void send(Route route) {
+    CompletableFuture<ApiResponse> sent =
+        sender.apply(route, () -> winner.complete(route) || hasWon(route));
+    var unused =
+        sent.whenCompleteAsync((received, error) -> onEnd(route, received, error), executor);
+    var unusedAbort = HttpTransport.cancelling(sent, response);
+    var unusedLoss = winner.thenApply(first -> first.equals(route) || sent.cancel(true));
+  }
+
+  private boolean hasWon(Route route) {
+    return winner.handle((first, cancelled) -> route.equals(first)).getNow(false);
+  }
+
+  private void onEnd(Route route, ApiResponse received, @Nullable Throwable error) {
     if (error == null) {
-      winner.complete(url);
-      return;
+      response.complete(received);
+    } else if (hasWon(route)) {
+      response.completeExceptionally(Failures.unwrap(error));
+    } else {
+      synchronized (this) {
+        pending--;
+        // An address that is merely down must not hide a rejected certificate.
+        if (failure == null || !(failure.getCause() instanceof SSLException)) {
+          failure = Failures.unwrap(error);
+        }
+      }
+      tryNextAddress();
     }
-    synchronized (this) {
-      pending--;
-      failure = HttpTransport.moreTelling(failure, Failures.unwrap(error));
-    }
-    tryNextAddress();
   }
 }

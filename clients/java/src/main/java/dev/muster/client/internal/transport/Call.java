@@ -32,10 +32,16 @@ public record Call(
     POLL,
     /** Needs the Raft leader. */
     LEADER,
-    /** A heartbeat. It needs the leader, and ignores Retry-After because the lease could expire. */
+    /** Starts or ends a lease. It needs the leader, and is too urgent to obey Retry-After. */
+    LEASE_CHANGE,
+    /** A heartbeat. It is like {@link #LEASE_CHANGE}, but does no harm if it arrives late. */
     LEASE,
     /** Needs the leader and a long-poll slot. */
-    CLAIM
+    CLAIM;
+
+    public boolean isUrgent() {
+      return this == LEASE_CHANGE || this == LEASE;
+    }
   }
 
   public static Call get(String path) {
@@ -76,9 +82,13 @@ public record Call(
     return new Call(Category.LEADER, method, path, Map.of(), body, 0, repeatable);
   }
 
-  /** Creates a request that starts, renews or ends a lease. */
+  public static Call renewal(String path, byte @Nullable [] body) {
+    return new Call(Category.LEASE, "PUT", path, Map.of(), body, 0, true);
+  }
+
+  /** Creates a request that starts or ends a lease. */
   public static Call lease(String method, String path, byte @Nullable [] body) {
-    return new Call(Category.LEASE, method, path, Map.of(), body, 0, true);
+    return new Call(Category.LEASE_CHANGE, method, path, Map.of(), body, 0, true);
   }
 
   /**
@@ -148,6 +158,19 @@ public record Call(
     Map<String, String> copy = new LinkedHashMap<>(headers);
     copy.put(name, value);
     return new Call(category, method, path, copy, body, waitSeconds, repeatable);
+  }
+
+  boolean waits() {
+    return waitSeconds > 0;
+  }
+
+  boolean isRenewal() {
+    return category == Category.LEASE;
+  }
+
+  /** Returns whether the request may still run when its caller has stopped waiting for it. */
+  boolean mayOutliveCaller() {
+    return isRenewal() || (isRead() && !waits());
   }
 
   public boolean isReadByPost() {

@@ -1,91 +1,64 @@
 package dev.muster.client.internal.transport;
 
-import dev.muster.client.internal.concurrent.Failures;
 import dev.muster.client.internal.concurrent.Timer;
-import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpTimeoutException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each request a connection to one of the servers, like gRPC's {@code pick_first}.
- * Thread-safe.
+ * What all calls of a client have observed of its servers. The JDK's HTTP client owns the
+ * connections themselves. Thread-safe.
  *
- * <p>A TLS connection attempt belongs to the server's state, and not to a request. All requests
- * wait for the same attempt, and it outlives their timeouts, so that it keeps its place in the
- * queue of a busy server. {@link ConnectSchedule} adds further attempts, and the first to succeed
- * ends the others.
- *
- * <p>Long polls have their own pool, which connects second. They can therefore never take the
- * connection that the heartbeats need. Without TLS a connection is cheap, and no request waits.
+ * <p>A request never waits for another's response. It only stays away from a server at which a TLS
+ * handshake has stalled, because further handshakes would lengthen that server's queue.
  */
 public final class Connections {
-  /** How long a TLS connection attempt may take. */
-  public static final long ATTEMPT_MILLIS_MAX = 45_000;
+  /** How long before a lease ends its stalled handshakes restart. TCP repeats a SYN after 1 s. */
+  private static final long LAST_ATTEMPT_MILLIS = 1_200;
 
-  /** How long an overdue request may keep its TLS connection. */
-  private static final long LINGER_MILLIS = 30_000;
+  /** The connect timeouts until a second handshake joins a stalled one at the only URL. */
+  private static final int SECOND_HANDSHAKE_STEPS = 3;
 
-  /** Opens TLS connections. */
-  @FunctionalInterface
-  public interface Dialer {
-    /** Adds an idle connection to one of the server's pools. Cancelling the future aborts it. */
-    CompletableFuture<?> connect(URI server, boolean isForPolls);
+  private static final int LATER_HANDSHAKE_STEPS = 12;
 
-    /** Returns the URL of the address that the server's requests now go to. */
-    default URI address(URI server) {
-      return server;
-    }
+  private static final class Server {
+    /** Whether the server was unreachable or silent when the client last tried it. */
+    boolean isDown;
+
+    /** Whether its last response closed the connection, as those of a stopping node do. */
+    boolean isClosing;
+
+    long respondedMillis = Long.MIN_VALUE;
+
+    /** How long its last response to a renewal took. */
+    long renewalMillis;
   }
 
-  private final Map<URI, Server> servers = new LinkedHashMap<>();
+  private final Map<URI, Server> servers = new HashMap<>();
+  private final Set<Exchange<?>> exchanges = new LinkedHashSet<>();
+
+  /** The exchanges that wait for a TLS connection, oldest first. */
+  private final Set<Exchange<?>> handshakes = new LinkedHashSet<>();
+
   private final ServerSelector selector;
   private final RetryGate gate;
-  private final Latency latency;
-  private final ConnectSchedule schedule;
-  private final Dialer dialer;
   private final Timer timer;
   private final long connectTimeoutMillis;
 
-  /** The requests without a connection, with heartbeats first. */
-  private final List<Waiter> waiters = new ArrayList<>();
-
-  private final Set<Slot> slots = new LinkedHashSet<>();
-
-  /** The callbacks of the current {@link #update}, which runs them without the lock. */
-  private final List<Runnable> effects = new ArrayList<>();
-
-  /** Stays false behind a proxy that closes every connection, where that says nothing. */
+  /** {@code Connection: close} signals a shutdown only after the client has seen keep-alive. */
   private boolean hasSeenKeepAlive;
 
   public Connections(
-      List<URI> uris,
-      Dialer dialer,
-      Timer timer,
-      RandomGenerator random,
-      long connectTimeoutMillis) {
-    uris.forEach(uri -> servers.put(uri, new Server(uri)));
+      List<URI> uris, Timer timer, RandomGenerator random, long connectTimeoutMillis) {
+    uris.forEach(uri -> servers.put(uri, new Server()));
     this.selector = new ServerSelector(uris, timer, random);
     this.gate = new RetryGate(timer, random);
-    this.latency = new Latency(timer);
-    this.schedule =
-        new ConnectSchedule(
-            servers.values(),
-            latency,
-            connectTimeoutMillis,
-            (server, pool) -> connect(server, pool, () -> {}));
-    this.dialer = dialer;
     this.timer = timer;
     this.connectTimeoutMillis = connectTimeoutMillis;
   }
@@ -111,13 +84,9 @@ public final class Connections {
   /** Like {@link #retry}, but in time for a lease that ends after {@code leftMillis}. */
   public Timer.Task retryHeartbeat(
       long delayMillis, long leaseMillis, long leftMillis, Runnable task) {
-    long leadMillis = Math.min(ConnectSchedule.LAST_ATTEMPT_MILLIS, leaseMillis / 4);
+    long leadMillis = Math.min(LAST_ATTEMPT_MILLIS, leaseMillis / 4);
     if (leftMillis > leadMillis && usesTls()) {
-      long expiryMillis = timer.nowMillis() + leftMillis;
-      List<Server> order = selector.order(Call.Category.LEASE).stream().map(this::server).toList();
-      var unused =
-          timer.after(
-              leftMillis - leadMillis, () -> update(() -> attemptBefore(expiryMillis, order)));
+      var unused = timer.after(leftMillis - leadMillis, () -> restartHandshakes(leadMillis));
     }
     return retryWithin(delayMillis, Backoff.leaseMaxMillis(leaseMillis, leftMillis), task);
   }
@@ -128,305 +97,121 @@ public final class Connections {
         : timer.after(Math.min(delayMillis, maxMillis), task);
   }
 
-  /** Makes the last attempt for a lease. If its server refuses, the next candidate follows. */
-  private void attemptBefore(long expiryMillis, List<Server> candidates) {
-    Server chosen = ConnectSchedule.lastResort(candidates, timer.nowMillis());
-    if (chosen != null && timer.nowMillis() < expiryMillis) {
-      List<Server> others = candidates.stream().filter(server -> server != chosen).toList();
-      connect(chosen, chosen.requests, () -> attemptBefore(expiryMillis, others));
-    }
-  }
-
-  /** Stays with a server that has given a useful response, unless it is sending clients away. */
-  public void settleOn(URI uri) {
-    update(
-        () -> {
-          if (!server(uri).isClosing) {
-            prefer(server(uri));
-          }
-        });
-  }
-
-  /** Aborts all attempts and requests. */
-  public void close() {
-    update(
-        () -> {
-          servers.values().forEach(this::abandonAttempts);
-          slots.forEach(Slot::abort);
-        });
+  /**
+   * Makes room for new handshakes. The old ones may have lost their packets in an outage that is
+   * over, and TCP repeats packets ever more slowly. The oldest stays, in case it is in a queue.
+   */
+  private void restartHandshakes(long ageMillis) {
+    long beforeMillis = timer.nowMillis() - ageMillis;
+    select(handshakes, each -> !each.call.waits() && each.startMillis <= beforeMillis).stream()
+        .skip(1)
+        .forEach(Exchange::abort);
   }
 
   /**
-   * Reserves a connection to the first of the servers that offers one. Fails if all refuse, or with
-   * {@link HttpConnectTimeoutException}. Cancelling the future leaves the attempts running.
-   *
-   * @param patienceMillis the longest time that the call can afford to wait for one server alone
+   * Stays with a server that has given a useful response, unless it is sending clients away. Ends
+   * the handshakes that no call needs, and moves the long polls away from silent servers.
    */
-  CompletableFuture<Slot> acquire(
-      List<URI> order, Call call, long patienceMillis, long timeoutMillis) {
-    Waiter waiter = new Waiter(order, call, patienceMillis, timeoutMillis);
-    update(() -> waiters.add(waiter.request.isHeartbeat() ? 0 : waiters.size(), waiter));
-    return waiter.result;
+  public void settleOn(URI uri) {
+    synchronized (this) {
+      if (server(uri).isClosing) {
+        return;
+      }
+      selector.markResponsive(uri);
+    }
+    select(handshakes, each -> each.isAbandoned).forEach(Exchange::abort);
+    select(exchanges, each -> each.call.waits() && each.call.repeatable() && isStranded(each))
+        .forEach(Exchange::abort);
   }
 
-  /** Returns whether the server seems to be merely slow. */
-  synchronized boolean isBusy(URI uri) {
-    return latency.isSlow() && server(uri).isConnected(timer.nowMillis());
+  private boolean isStranded(Exchange<?> exchange) {
+    return server(exchange.server).isDown && !handshakes.contains(exchange);
+  }
+
+  /** Aborts all requests. */
+  public void close() {
+    select(exchanges, each -> true).forEach(Exchange::abort);
   }
 
   long connectTimeoutMillis() {
     return connectTimeoutMillis;
   }
 
+  /**
+   * Returns whether the call should stay away from the server, because a handshake there has taken
+   * {@code stepMillis} or longer. A short request ignores the handshakes of long polls, which have
+   * their own pool, and those that began before a response, which has freed a connection.
+   */
+  synchronized boolean isStalled(URI uri, Call call, long stepMillis) {
+    List<Long> ages =
+        handshakes.stream()
+            .filter(each -> each.server.equals(uri) && each.call.waits() == call.waits())
+            .filter(each -> call.waits() || each.startMillis >= server(uri).respondedMillis)
+            .map(each -> timer.nowMillis() - each.startMillis)
+            .toList();
+    if (ages.isEmpty() || ages.get(0) < stepMillis) {
+      return false;
+    }
+    // The only URL may be a load balancer, which can give the next connection to another node.
+    boolean isFirst = ages.get(0) - ages.get(ages.size() - 1) < stepMillis;
+    int steps = isFirst ? SECOND_HANDSHAKE_STEPS : LATER_HANDSHAKE_STEPS;
+    return servers.size() > 1 || ages.get(ages.size() - 1) < steps * stepMillis;
+  }
+
+  synchronized boolean hasRespondedWithin(URI uri, long millis) {
+    return !server(uri).isDown && server(uri).respondedMillis > timer.nowMillis() - millis;
+  }
+
+  synchronized long lastRenewalMillis(URI uri) {
+    return server(uri).renewalMillis;
+  }
+
+  synchronized void onStart(Exchange<?> exchange) {
+    exchanges.add(exchange);
+    if (HttpTransport.usesTls(exchange.server)) {
+      handshakes.add(exchange);
+    }
+  }
+
+  synchronized void onConnected(Exchange<?> exchange) {
+    if (handshakes.remove(exchange) && exchange.call.waits()) {
+      server(exchange.server).isDown = false; // The response may take the whole wait.
+    }
+  }
+
+  synchronized void onEnd(Exchange<?> exchange) {
+    exchanges.remove(exchange);
+    handshakes.remove(exchange);
+  }
+
+  synchronized void onResponse(
+      Exchange<?> exchange, boolean closesConnection, boolean isServerError) {
+    Server server = server(exchange.server);
+    server.isDown = false;
+    server.respondedMillis = timer.nowMillis();
+    if (exchange.call.isRenewal()) {
+      server.renewalMillis = isServerError ? 0 : timer.nowMillis() - exchange.startMillis;
+    }
+    gate.open();
+    hasSeenKeepAlive |= !closesConnection;
+    server.isClosing = closesConnection && hasSeenKeepAlive;
+    if (server.isClosing) {
+      selector.avoid(exchange.server);
+    }
+  }
+
+  synchronized void markDown(URI uri) {
+    server(uri).isDown = true;
+    selector.avoid(uri);
+  }
+
   private Server server(URI uri) {
     return Objects.requireNonNull(servers.get(uri));
   }
 
-  /** Changes the state, and lets each waiting request act on the result. */
-  private void update(Runnable change) {
-    List<Runnable> due;
-    synchronized (this) {
-      change.run();
-      waiters.removeIf(Waiter::advance);
-      due = List.copyOf(effects);
-      effects.clear();
-    }
-    due.forEach(Runnable::run);
-  }
-
-  /** Directs requests to the server, and ends the attempts that are then no longer needed. */
-  private void prefer(Server winner) {
-    selector.markResponsive(winner.uri);
-    Set<Server> losers = new LinkedHashSet<>(servers.values());
-    losers.remove(winner);
-    for (Waiter waiter : waiters) {
-      List<Server> order = waiter.order;
-      if (!order.get(0).isConnected(timer.nowMillis()) && order.remove(winner)) {
-        order.add(0, winner);
-      }
-      order.stream().takeWhile(server -> server != winner).forEach(losers::remove);
-    }
-    losers.forEach(this::abandonAttempts);
-  }
-
-  private void connect(Server server, Pool pool, Runnable onFailure) {
-    long startMillis = timer.nowMillis();
-    CompletableFuture<?> attempt = dialer.connect(server.uri, pool == server.polls);
-    pool.addAttempt(attempt, startMillis);
-    Consumer<@Nullable Throwable> onEnd =
-        failure -> {
-          if (pool.removeAttempt(attempt)) {
-            onAttemptEnd(server, pool, startMillis, failure);
-            if (failure != null) {
-              onFailure.run();
-            }
-          }
-        };
-    effects.add(
-        () -> {
-          var unused =
-              attempt.whenComplete((ignored, failure) -> update(() -> onEnd.accept(failure)));
-        });
-  }
-
-  private void onAttemptEnd(
-      Server server, Pool pool, long startMillis, @Nullable Throwable failure) {
-    if (failure == null) {
-      server.useAddress(dialer.address(server.uri));
-      pool.onConnected(startMillis, timer.nowMillis());
-      effects.add(pool.abandonAttempts());
-      markUp(server);
-      if (pool == server.requests) {
-        // If the server is still stopping, its next response sends the client away again.
-        server.isClosing = false;
-        prefer(server);
-      }
-    } else if (pool.attempts() == 0) {
-      markDown(server);
-      waiters.forEach(waiter -> waiter.skip(server, Failures.unwrap(failure)));
-    }
-  }
-
-  private void markUp(Server server) {
-    server.isDown = false;
-    gate.open();
-  }
-
-  private void markDown(Server server) {
-    server.isDown = true;
-    server.forgetIdle();
-    selector.avoid(server.uri);
-  }
-
-  private void abandonAttempts(Server server) {
-    effects.add(server.requests.abandonAttempts());
-    effects.add(server.polls.abandonAttempts());
-  }
-
-  /** One request's use of a connection. It ends with exactly one of the {@code on} methods. */
-  final class Slot {
-    /** Completes if the request should be given up. */
-    final CompletableFuture<@Nullable Void> aborted = new CompletableFuture<>();
-
-    final long lingerMillis;
-    private final long sinceMillis = timer.nowMillis();
-    private final Server server;
-    private final Call call;
-    private boolean isOverdue;
-
-    private Slot(Server server, Call call) {
-      this.lingerMillis = HttpTransport.usesTls(server.uri) ? LINGER_MILLIS : 0;
-      this.server = server;
-      this.call = call;
-    }
-
-    URI server() {
-      return server.uri;
-    }
-
-    /** Leaves a server that has suddenly fallen silent. The request stays in flight. */
-    void markOverdue() {
-      update(
-          () -> {
-            if (slots.contains(this) && !isOverdue && !latency.isSlow()) {
-              isOverdue = true;
-              markDown(server);
-            }
-          });
-    }
-
-    void onUnused() {
-      release(this::keepConnection);
-    }
-
-    void onResponse(boolean closesConnection, boolean isServerError) {
-      release(
-          () -> {
-            markUp(server);
-            if (lingerMillis > 0 && call.waitSeconds() == 0 && !isServerError) {
-              latency.record(timer.nowMillis() - sinceMillis);
-            }
-            hasSeenKeepAlive |= !closesConnection;
-            boolean wasClosing = server.isClosing;
-            server.isClosing = closesConnection && hasSeenKeepAlive;
-            if (server.isClosing && !wasClosing) {
-              selector.avoid(server.uri);
-            }
-            if (server.isClosing) {
-              server.forgetIdle();
-            } else {
-              keepConnection();
-            }
-            if (!latency.isSlow()) {
-              slots.forEach(Slot::leaveSilentServer);
-            }
-          });
-    }
-
-    /** A poll at a frozen server would otherwise last for its whole wait. */
-    private void leaveSilentServer() {
-      if (server.isDown && call.category() == Call.Category.POLL) {
-        abort();
-      }
-    }
-
-    void onFailure(Throwable failure) {
-      release(
-          () -> {
-            if (HttpTransport.isBroken(failure)) {
-              server.forgetIdle();
-            } else if ((failure instanceof HttpTimeoutException && !isOverdue)
-                || HttpTransport.isUnsent(failure)) {
-              markDown(server);
-            }
-          });
-    }
-
-    private void keepConnection() {
-      server.poolFor(call).addIdle(timer.nowMillis());
-    }
-
-    private void abort() {
-      effects.add(() -> aborted.complete(null));
-    }
-
-    private void release(Runnable change) {
-      update(
-          () -> {
-            slots.remove(this);
-            server.poolFor(call).release();
-            change.run();
-            server.useAddress(dialer.address(server.uri));
-          });
-    }
-  }
-
-  private final class Waiter {
-    final CompletableFuture<Slot> result = new CompletableFuture<>();
-    final List<Server> order = new ArrayList<>();
-    final ConnectSchedule.Request request;
-    private final long deadlineMillis;
-    private Timer.Task alarm = () -> {};
-    private boolean isDone;
-
-    Waiter(List<URI> uris, Call call, long patienceMillis, long timeoutMillis) {
-      uris.forEach(uri -> order.add(server(uri)));
-      this.request = new ConnectSchedule.Request(call, timer.nowMillis(), patienceMillis);
-      this.deadlineMillis = request.sinceMillis() + timeoutMillis;
-    }
-
-    /**
-     * Takes a connection, or starts the attempts that are due. Returns whether the wait is over.
-     */
-    boolean advance() {
-      alarm.cancel();
-      if (isDone || result.isDone()) {
-        return true;
-      }
-      long now = timer.nowMillis();
-      long nextMillis = now;
-      for (int i = 0; i < order.size() && nextMillis <= now; i++) {
-        Server server = order.get(i);
-        if (!HttpTransport.usesTls(server.uri) || server.poolFor(request.call()).hasIdle(now)) {
-          take(server);
-          return true;
-        }
-        nextMillis = schedule.advance(request, server, order.size() > 1, now);
-      }
-      if (now >= deadlineMillis) {
-        order.forEach(
-            server -> server.isDown |= server.requests.attempts() > 0 && !server.isConnected(now));
-        fail(
-            new HttpConnectTimeoutException(
-                "no connection within " + (now - request.sinceMillis()) + " ms"));
-        return true;
-      }
-      long dueMillis = nextMillis > now ? Math.min(nextMillis, deadlineMillis) : deadlineMillis;
-      alarm = timer.after(dueMillis - now, () -> update(() -> {}));
-      return false;
-    }
-
-    private void take(Server server) {
-      Slot slot = new Slot(server, request.call());
-      server.poolFor(request.call()).take(timer.nowMillis());
-      slots.add(slot);
-      effects.add(
-          () -> {
-            if (!result.complete(slot)) {
-              slot.onUnused();
-            }
-          });
-    }
-
-    void skip(Server server, Throwable cause) {
-      if (order.remove(server) && order.isEmpty()) {
-        fail(new ConnectException(server.uri + ": " + cause).initCause(cause));
-      }
-    }
-
-    private void fail(Throwable failure) {
-      isDone = true;
-      effects.add(() -> result.completeExceptionally(failure));
-    }
+  /** Returns a copy, so that the callbacks of an abort run without the lock. */
+  private synchronized List<Exchange<?>> select(
+      Set<Exchange<?>> from, Predicate<Exchange<?>> filter) {
+    return from.stream().filter(filter).toList();
   }
 }

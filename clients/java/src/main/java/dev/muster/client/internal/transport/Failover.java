@@ -5,12 +5,13 @@ import dev.muster.client.internal.concurrent.SerialExecutor;
 import dev.muster.client.internal.concurrent.Timer;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpTimeoutException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,18 +19,17 @@ import org.jspecify.annotations.Nullable;
  * Takes one call from server to server, until the subclass completes the result. The subclass's
  * methods run one at a time.
  *
- * <p>Aborting a request closes its connection. So a slow heartbeat stays in flight while the next
- * server gets it too, and a request that the call no longer needs may still finish.
+ * <p>Aborting a request closes its connection. So a read or a renewal may finish after its call has
+ * given up, and its TLS handshake keeps its place in the queue of a busy server. A write never
+ * outlives its call.
  *
  * @param <R> the type of a response
  */
 public abstract class Failover<R> {
   public static final long LEASE_TRY_MILLIS_MIN = 500;
 
-  /**
-   * A heartbeat with this timeout leaves as much of its lease again for moving to another server.
-   */
-  private static final long AMPLE_LEASE_MILLIS = 5_000;
+  /** How much longer an overdue read or renewal may wait for its TLS handshake or response. */
+  private static final long LINGER_MILLIS = 40_000;
 
   private final SerialExecutor steps = new SerialExecutor();
   private final Set<URI> tried = new HashSet<>();
@@ -67,8 +67,9 @@ public abstract class Failover<R> {
     this.leftMillis = timer.countdown(timeoutMillis);
   }
 
-  /** Sends one request. Cancelling the future aborts it. */
-  protected abstract CompletableFuture<R> send(URI server, Call sent, long timeoutMillis);
+  /** Sends one request, as {@link HttpTransport#send} does. */
+  protected abstract CompletableFuture<R> send(
+      URI server, Call sent, BooleanSupplier maySend, CompletionStage<?> overdue);
 
   protected abstract boolean closesConnection(R response);
 
@@ -115,111 +116,211 @@ public abstract class Failover<R> {
         });
   }
 
-  private void tryNextServer() {
-    // Other calls may have moved to another server since this one began.
+  /** Asks for the order each time, because other calls may have moved to another server. */
+  private List<URI> untried() {
     List<URI> order = new ArrayList<>(connections.selector().order(call.category()));
     order.removeAll(tried);
-    long left = leftMillis.getAsLong();
-    if (order.isEmpty() || left <= 0) {
-      if (inFlight == 0) {
-        onExhausted();
-      }
-      return;
-    }
-    long connectMillis =
-        Math.max(requestTimeoutMillis, 2 * connections.connectTimeoutMillis())
-            + call.waitSeconds() * 1_000L / 3;
-    CompletableFuture<Connections.Slot> connection =
-        connections.acquire(
-            order, call, Math.min(connectMillis, timeoutMillis) / 2, Math.min(connectMillis, left));
-    awaited = connection;
-    var unused =
-        connection.whenComplete((slot, failure) -> step(() -> onConnection(order, slot, failure)));
-    var unusedAfter = result.whenComplete((ignored, failure) -> connection.cancel(true));
+    return order;
   }
 
-  private void onConnection(List<URI> order, Connections.@Nullable Slot slot, Throwable failure) {
-    awaited = null;
-    if (result.isDone()) {
-      if (slot != null) {
-        slot.onUnused();
-      }
-    } else if (slot != null) {
-      exchange(slot, order.size() > 1);
-    } else if (call.category() == Call.Category.POLL
-        && failure instanceof HttpConnectTimeoutException) {
-      stopWaiting(); // Changes then still arrive, on the heartbeats' connection.
-    } else {
-      tried.addAll(order);
-      onFailure(order, failure);
+  private void tryNextServer() {
+    if (!untried().isEmpty() && leftMillis.getAsLong() > 0) {
+      new Race().start();
+    } else if (inFlight == 0) {
+      onExhausted();
     }
   }
 
-  private void exchange(Connections.Slot slot, boolean hasAlternative) {
-    CompletableFuture<R> outcome = new CompletableFuture<>();
-    tried.add(slot.server());
+  /**
+   * Finds a connection for the call. With TLS, a further server joins in after each connect
+   * timeout. The request goes only to the first that connects, so a write is never sent twice.
+   */
+  private final class Race {
+    private final CompletableFuture<Exchange<R>> winner = new CompletableFuture<>();
+    private final List<Exchange<R>> entrants = new ArrayList<>();
+    private final long stepMillis =
+        Math.max(1, Math.min(connections.connectTimeoutMillis(), timeoutMillis / 2));
+    private Timer.Task nextStep = () -> {};
+
+    void start() {
+      awaited = winner;
+      long connectMillis =
+          Math.max(requestTimeoutMillis, 2 * connections.connectTimeoutMillis())
+              + call.waitSeconds() * 1_000L / 3;
+      long dueMillis = Math.min(connectMillis, leftMillis.getAsLong());
+      timer.unlessDone(winner, dueMillis, () -> step(() -> onTimeout(dueMillis)));
+      var unused = winner.whenComplete((first, cancelled) -> step(() -> onEnd(first)));
+      var unusedAfter = HttpTransport.cancelling(winner, result);
+      addEntrant();
+    }
+
+    private void addEntrant() {
+      nextStep.cancel();
+      if (winner.isDone()) {
+        return;
+      }
+      URI server = nextServer();
+      if (server != null) {
+        connect(server);
+      }
+      if (server == null || HttpTransport.usesTls(server)) {
+        nextStep = timer.after(stepMillis, () -> step(this::addEntrant));
+      }
+    }
+
+    private @Nullable URI nextServer() {
+      for (URI server : untried()) {
+        if (!connections.isStalled(server, call, stepMillis)) {
+          return server;
+        }
+        if (call.category() == Call.Category.POLL
+            && connections.hasRespondedWithin(server, requestTimeoutMillis)) {
+          break; // The server is only busy, and the poll stays with the heartbeats.
+        }
+      }
+      return null;
+    }
+
+    private void connect(URI server) {
+      Exchange<R> exchange = new Exchange<>(server, call, timer.nowMillis());
+      boolean hasAlternative = untried().size() > 1;
+      entrants.add(exchange);
+      connections.onStart(exchange);
+      CompletableFuture<R> request =
+          send(server, call, () -> maySend(exchange, hasAlternative), exchange.overdue);
+      var unusedAfter =
+          exchange.response.whenComplete(
+              (response, failure) -> {
+                connections.onEnd(exchange);
+                request.cancel(true);
+                if (failure != null) {
+                  step(() -> onConnectFailure(exchange, failure));
+                }
+              });
+      var unused =
+          request.whenComplete((response, failure) -> complete(exchange, response, failure));
+    }
+
+    /** Runs on any thread, when the exchange has a connection. */
+    private boolean maySend(Exchange<R> exchange, boolean hasAlternative) {
+      connections.onConnected(exchange);
+      if (result.isDone() || !winner.complete(exchange)) {
+        return exchange.call.mayOutliveCaller();
+      }
+      startTimeouts(exchange, hasAlternative);
+      return true;
+    }
+
+    private void onConnectFailure(Exchange<R> exchange, Throwable failure) {
+      if (winner.isDone()) {
+        return;
+      }
+      entrants.remove(exchange);
+      if (!exchange.response.isCancelled()) {
+        tried.add(exchange.server);
+        onFailure(List.of(exchange.server), failure);
+      }
+      if (entrants.isEmpty() && untried().isEmpty()) {
+        winner.cancel(true);
+      } else {
+        addEntrant();
+      }
+    }
+
+    private void onTimeout(long millis) {
+      if (!winner.cancel(true) || result.isDone()) {
+        return;
+      }
+      if (call.category() == Call.Category.POLL) {
+        stopWaiting(); // Changes then still arrive, on the heartbeats' connection.
+        return;
+      }
+      List<URI> silent = untried();
+      tried.addAll(silent);
+      entrants.forEach(exchange -> connections.markDown(exchange.server));
+      onFailure(silent, new HttpConnectTimeoutException("no connection within " + millis + " ms"));
+    }
+
+    private void onEnd(@Nullable Exchange<R> first) {
+      nextStep.cancel();
+      awaited = null;
+      entrants.remove(first);
+      if (first == null && !result.isDone()) {
+        entrants.forEach(Failover.this::abandon);
+      } else {
+        entrants.forEach(Exchange::abort);
+      }
+      if (first != null) {
+        awaitResponse(first);
+      }
+    }
+  }
+
+  /** Records what the request's end says about its server, and then passes it on. */
+  private void complete(Exchange<R> exchange, R response, @Nullable Throwable failure) {
+    if (failure == null) {
+      connections.onResponse(exchange, closesConnection(response), isServerError(response));
+      exchange.response.complete(response);
+    } else if (!exchange.response.isDone()) {
+      if (HttpTransport.isUnsent(failure)) {
+        connections.markDown(exchange.server);
+      }
+      exchange.response.completeExceptionally(Failures.unwrap(failure));
+    }
+  }
+
+  private void startTimeouts(Exchange<R> exchange, boolean hasAlternative) {
+    long dueMillis =
+        Math.min(
+            requestTimeoutMillis + exchange.call.waitSeconds() * 1_000L, leftMillis.getAsLong());
+    timer.unlessDone(exchange.outcome, dueMillis, () -> step(() -> onOverdue(exchange, dueMillis)));
+    // A silent server must not use up a lease, so the next one gets the request too. If the server
+    // is
+    // known to be slow, that would only add to the load, and the next call still has time to move.
+    long aloneMillis = Math.max(dueMillis / 2, LEASE_TRY_MILLIS_MIN);
+    if (exchange.call.category().isUrgent()
+        && hasAlternative
+        && connections.lastRenewalMillis(exchange.server) < aloneMillis) {
+      timer.unlessDone(
+          exchange.outcome, aloneMillis, () -> step(() -> stopAwaiting(exchange.outcome)));
+    }
+  }
+
+  private void awaitResponse(Exchange<R> exchange) {
+    CompletableFuture<R> outcome = exchange.outcome;
+    tried.add(exchange.server);
     awaited = outcome;
     inFlight++;
-    long limitMillis = Math.min(requestTimeoutMillis + call.waitSeconds() * 1_000L, timeoutMillis);
-    long dueMillis = Math.min(leftMillis.getAsLong(), limitMillis);
-    boolean waits = call.waitSeconds() > 0;
-    boolean lingers = slot.lingerMillis > 0 && !waits;
-    Timer.Task overdue = lingers ? timer.after(limitMillis, slot::markOverdue) : () -> {};
-    if (lingers || dueMillis < limitMillis) {
-      unlessDone(
-          outcome,
-          dueMillis,
-          () -> outcome.completeExceptionally(HttpTransport.timeout(dueMillis)));
-    }
-    boolean canWait = lingers && timeoutMillis >= AMPLE_LEASE_MILLIS;
-    if (call.category() == Call.Category.LEASE && hasAlternative && !canWait) {
-      unlessDone(
-          outcome,
-          Math.max(dueMillis / 2, LEASE_TRY_MILLIS_MIN),
-          () -> step(() -> stopAwaiting(outcome)));
-    }
-    long graceMillis =
-        waits ? Math.min(slot.lingerMillis, timeoutMillis - limitMillis) : slot.lingerMillis;
-    CompletableFuture<R> request = send(slot.server(), call, limitMillis + graceMillis);
-    if (waits && graceMillis > 0) {
-      unlessDone(
-          request, limitMillis, () -> timeOutUnlessBusy(slot.server(), request, limitMillis));
-    }
-    var unused =
-        request.whenComplete(
-            (response, failure) -> {
-              overdue.cancel();
-              if (failure == null) {
-                if (outcome.isDone() && isServerError(response)) {
-                  connections.selector().avoid(slot.server()); // It is not merely slow.
-                }
-                slot.onResponse(closesConnection(response), isServerError(response));
-                outcome.complete(response);
-              } else {
-                slot.onFailure(Failures.unwrap(failure));
-                outcome.completeExceptionally(Failures.unwrap(failure));
-              }
-            });
-    var unusedOutcome =
-        outcome.whenComplete(
-            (response, failure) ->
-                step(() -> onOutcome(slot.server(), outcome, response, failure)));
-    var unusedAbort = slot.aborted.thenRun(() -> request.cancel(true));
     var unusedAfter =
         result.whenComplete(
             (ignored, failure) -> {
-              if (waits || result.isCancelled()) {
-                request.cancel(true);
+              if (result.isCancelled() || !exchange.call.mayOutliveCaller()) {
+                exchange.abort();
               }
             });
+    var unused =
+        outcome.whenComplete(
+            (response, failure) ->
+                step(() -> onOutcome(exchange.server, outcome, response, failure)));
   }
 
-  /** A server that is slow for other requests is also late in ending a long poll. */
-  private void timeOutUnlessBusy(URI server, CompletableFuture<R> poll, long limitMillis) {
-    if (connections.isBusy(server)) {
-      unlessDone(poll, Latency.SLOW_MILLIS, () -> timeOutUnlessBusy(server, poll, limitMillis));
+  private void onOverdue(Exchange<R> exchange, long millis) {
+    if (exchange.outcome.completeExceptionally(HttpTransport.timeout(millis))) {
+      // A server that had only the rest of the call's time is not to blame.
+      if (millis > Math.min(requestTimeoutMillis, timeoutMillis) / 2) {
+        exchange.overdue.complete(null);
+        connections.markDown(exchange.server);
+      }
+      abandon(exchange);
+    }
+  }
+
+  private void abandon(Exchange<R> exchange) {
+    if (exchange.call.mayOutliveCaller() && HttpTransport.usesTls(exchange.server)) {
+      exchange.isAbandoned = true;
+      timer.unlessDone(exchange.response, LINGER_MILLIS, exchange::abort);
     } else {
-      poll.completeExceptionally(HttpTransport.timeout(limitMillis));
+      exchange.abort();
     }
   }
 
@@ -232,16 +333,13 @@ public abstract class Failover<R> {
     }
     if (failure == null) {
       onResponse(server, response);
-    } else if (!retriedBrokenConnection && call.isReadByPost() && HttpTransport.isBroken(failure)) {
+    } else if (!retriedBrokenConnection
+        && call.isReadByPost()
+        && HttpTransport.isBroken(Failures.unwrap(failure))) {
       retriedBrokenConnection = true;
       tried.remove(server);
     } else {
-      if (failure instanceof HttpTimeoutException
-          && call.category() != Call.Category.LEASE
-          && connections.isBusy(server)) {
-        tried.addAll(connections.selector().order(call.category())); // Moving would add load.
-      }
-      onFailure(List.of(server), failure);
+      onFailure(List.of(server), Failures.unwrap(failure));
     }
   }
 
@@ -249,10 +347,5 @@ public abstract class Failover<R> {
     if (awaited == outcome) {
       awaited = null;
     }
-  }
-
-  private void unlessDone(CompletableFuture<R> outcome, long delayMillis, Runnable action) {
-    Timer.Task task = timer.after(delayMillis, action);
-    var unused = outcome.whenComplete((ignored, failure) -> task.cancel());
   }
 }

@@ -5,17 +5,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,19 +25,24 @@ final class HttpClients {
   private static final Logger LOG = System.getLogger(HttpClients.class.getName());
   private static final long CHECK_INTERVAL_MILLIS = 10_000;
 
+  /** Beyond this number, most clients are for addresses that the names no longer have. */
+  private static final int CLIENTS_MAX = 4 * ServerAddresses.ADDRESSES_MAX;
+
   /**
    * Identifies a client, and so a pool of connections.
    *
-   * @param serverName the name to ask for and verify, or null for the host of each URL
+   * @param proxy leads to an address that is not the first of its name, or null
+   * @param isForPolls keeps long polls from taking the TLS connection that heartbeats use
    */
-  private record Key(@Nullable String serverName, boolean isForPolls) {}
+  private record Key(boolean usesTls, @Nullable InetSocketAddress proxy, boolean isForPolls) {}
 
   private final Executor executor;
   private final Duration connectTimeout;
   private final TlsFiles files;
   private final Timer timer;
-  private final Map<Key, HttpClient> secure = new HashMap<>();
-  private @Nullable HttpClient plain;
+  private final Map<Key, HttpClient> clients = new HashMap<>();
+  private final Map<InetSocketAddress, Tunnel> tunnels = new HashMap<>();
+  private boolean isClosed;
   private SSLContext context;
   private int fingerprint;
   private long checkedMillis;
@@ -55,41 +59,62 @@ final class HttpClients {
   }
 
   /**
-   * Returns the client for one of a server's URLs. It verifies the server's name at any of them.
+   * Returns the client for a server.
+   *
+   * @param address where to connect, or null for the first address of the server's name
    */
-  synchronized HttpClient get(URI server, URI url, boolean isForPolls) {
-    if (!HttpTransport.usesTls(server)) {
-      if (plain == null) {
-        plain = builder().connectTimeout(connectTimeout).build();
-      }
-      return plain;
-    }
-    if (timer.nowMillis() - checkedMillis >= CHECK_INTERVAL_MILLIS) {
+  synchronized HttpClient get(URI server, @Nullable InetSocketAddress address, boolean isForPolls) {
+    boolean usesTls = HttpTransport.usesTls(server);
+    if (usesTls && timer.nowMillis() - checkedMillis >= CHECK_INTERVAL_MILLIS) {
       checkedMillis = timer.nowMillis();
       reloadIfChanged();
     }
-    String name = url.equals(server) ? null : server.getHost().replaceFirst("\\.$", "");
-    return secure.computeIfAbsent(new Key(name, isForPolls), key -> newSecure(name));
+    InetSocketAddress proxy = address == null ? null : proxyFor(address, usesTls);
+    return clients.computeIfAbsent(new Key(usesTls, proxy, usesTls && isForPolls), this::create);
   }
 
-  /** Sets no connect timeout, because the JDK would apply it to the handshake too. */
-  private HttpClient newSecure(@Nullable String serverName) {
-    if (serverName == null) {
-      return builder().sslContext(context).build();
+  synchronized void close() {
+    isClosed = true;
+    dropProxies();
+  }
+
+  /** Without TLS, the server is its own proxy: HTTP/1.1 servers accept an absolute URL. */
+  private InetSocketAddress proxyFor(InetSocketAddress address, boolean usesTls) {
+    if (isClosed) {
+      throw new IllegalStateException("this client is closed");
     }
-    SSLParameters parameters = context.getDefaultSSLParameters();
-    parameters.setServerNames(List.of(new SNIHostName(serverName)));
-    return builder()
-        .sslContext(new NamedPeerContext(context, serverName))
-        .sslParameters(parameters)
-        .build();
+    if (clients.size() > CLIENTS_MAX) {
+      dropProxies();
+    }
+    tunnels.values().removeIf(tunnel -> !tunnel.isOpen());
+    return usesTls ? tunnels.computeIfAbsent(address, this::openTunnel).address() : address;
   }
 
-  private HttpClient.Builder builder() {
-    return HttpClient.newBuilder()
-        .version(HttpClient.Version.HTTP_1_1)
-        .followRedirects(HttpClient.Redirect.NEVER)
-        .executor(executor);
+  private Tunnel openTunnel(InetSocketAddress target) {
+    try {
+      return new Tunnel(target, (int) connectTimeout.toMillis());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void dropProxies() {
+    tunnels.values().forEach(Tunnel::close);
+    clients.keySet().removeIf(key -> key.proxy != null);
+  }
+
+  private HttpClient create(Key key) {
+    HttpClient.Builder builder =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .followRedirects(HttpClient.Redirect.NEVER)
+            .executor(executor);
+    if (key.proxy != null) {
+      builder.proxy(ProxySelector.of(key.proxy));
+    }
+    // The JDK would apply a connect timeout to the TLS handshake too.
+    return (key.usesTls ? builder.sslContext(context) : builder.connectTimeout(connectTimeout))
+        .build();
   }
 
   private static SSLContext defaultContext() {
@@ -105,7 +130,7 @@ final class HttpClients {
       int current = files.fingerprint();
       if (current != fingerprint) {
         context = files.load();
-        secure.clear();
+        clients.clear();
         fingerprint = current;
         LOG.log(Level.INFO, "Reloaded the TLS files");
       }

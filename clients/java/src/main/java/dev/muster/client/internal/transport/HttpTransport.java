@@ -2,29 +2,26 @@ package dev.muster.client.internal.transport;
 
 import dev.muster.client.internal.concurrent.Failures;
 import dev.muster.client.internal.concurrent.Timer;
+import dev.muster.client.internal.transport.ServerAddresses.Route;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
-import java.security.cert.CertificateException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Sends one request to one server asynchronously, trying each address of its name. */
-public final class HttpTransport implements Connections.Dialer {
+public final class HttpTransport {
   public static final int RESPONSE_BYTES_MAX = 32 << 20;
   private static final String USER_AGENT = "muster-java/0.6.0";
-  private static final Set<Integer> NOT_ROUTED = Set.of(400, 403, 404, 421);
 
   private final HttpClients clients;
   private final ServerAddresses addresses = new ServerAddresses();
@@ -61,41 +58,13 @@ public final class HttpTransport implements Connections.Dialer {
     this.clients = new HttpClients(executor, Duration.ofMillis(connectTimeoutMillis), tls, timer);
   }
 
-  /**
-   * Connects by sending a probe, because the JDK opens connections only for requests. The probe
-   * needs no credentials and changes nothing, and any status will do.
-   */
-  @Override
-  public CompletableFuture<?> connect(URI server, boolean isForPolls) {
-    CompletableFuture<URI> race =
-        new AddressRace(
-                () -> addresses.byAddress(server),
-                url -> probe(server, url, isForPolls),
-                executor,
-                timer)
-            .start(
-                connectTimeoutMillis,
-                Math.max(connectTimeoutMillis, Connections.ATTEMPT_MILLIS_MAX));
-    return cancelling(race, race.thenAccept(url -> addresses.prefer(server, url)));
-  }
-
-  @Override
-  public URI address(URI server) {
-    return addresses.preferred(server);
-  }
-
-  private CompletableFuture<ApiResponse> probe(URI server, URI url, boolean isForPolls) {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(url + "/api/v1/poll"))
-            .method("OPTIONS", BodyPublishers.noBody())
-            .header("User-Agent", USER_AGENT)
-            .build();
-    return sendTo(server, url, request, isForPolls);
-  }
-
   /** Loads the JDK's HTTP client now, so that this does not count against a request's timeout. */
   public void prepare(URI server) {
-    var unused = clients.get(server, server, false);
+    var unused = clients.get(server, null, false);
+  }
+
+  public void close() {
+    clients.close();
   }
 
   public void setInterceptor(Interceptor interceptor) {
@@ -103,30 +72,62 @@ public final class HttpTransport implements Connections.Dialer {
   }
 
   /**
-   * Sends a request. Cancelling the future aborts it.
+   * Sends a request, without a timeout. Cancelling or failing the future aborts it.
    *
-   * @param timeoutMillis the limit for receiving the entire response
+   * @param maySend asked once the request has a connection, and before any of it is sent
+   * @param overdue completes if the response is late, so that later requests use another address
    */
   public CompletableFuture<ApiResponse> send(
-      URI server, Call call, long minRevision, long timeoutMillis) {
+      URI server,
+      Call call,
+      long minRevision,
+      BooleanSupplier maySend,
+      CompletionStage<?> overdue) {
     try {
-      CompletableFuture<ApiResponse> response =
-          exchange(server, interceptor.beforeSend(call), minRevision, timeoutMillis);
-      var unused = response.thenAccept(received -> interceptor.onResponse(call, received));
-      return response;
+      Call sent = interceptor.beforeSend(call);
+      HttpRequest.Builder head = head(server, sent, minRevision);
+      AddressRace race =
+          new AddressRace(
+              () -> addresses.resolve(server),
+              (route, wins) ->
+                  sendTo(
+                      server,
+                      route,
+                      sent,
+                      head,
+                      () -> wins.getAsBoolean() && maySend.getAsBoolean()),
+              executor);
+      var unused = race.winner.thenAccept(route -> addresses.prefer(server, route));
+      Runnable leave =
+          () -> {
+            var unusedRoute = race.winner.thenAccept(route -> addresses.leave(server, route));
+          };
+      var unusedOverdue = overdue.thenRun(leave);
+      if (usesTls(server)) {
+        race.repeat(timer, connectTimeoutMillis);
+      }
+      race.tryNextAddress();
+      return cancelling(
+          race.response,
+          race.response.whenComplete(
+              (response, failure) -> {
+                if (response != null) {
+                  interceptor.onResponse(call, response);
+                }
+                if (response == null
+                    ? isBroken(failure)
+                    : isStopping(response) || !isFromWorkingNode(response)) {
+                  leave.run();
+                }
+              }));
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private CompletableFuture<ApiResponse> exchange(
-      URI server, Call call, long minRevision, long timeoutMillis) {
-    byte[] body = call.body();
+  private HttpRequest.Builder head(URI server, Call call, long minRevision) {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder()
-            .method(
-                call.method(),
-                body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
+        HttpRequest.newBuilder(URI.create(server + "/api/v1/" + call.path()));
     request.setHeader("User-Agent", USER_AGENT);
     call.headers()
         .forEach(
@@ -149,103 +150,26 @@ public final class HttpTransport implements Connections.Dialer {
         request.setHeader("Muster-Labels", labels);
       }
     }
-    return new Attempts(server, call, request).start(timeoutMillis);
-  }
-
-  /**
-   * The attempts of one request. It moves to the next address only if it has not reached Muster.
-   */
-  private final class Attempts {
-    private final CompletableFuture<ApiResponse> result = new CompletableFuture<>();
-    private final URI server;
-    private final Call call;
-    private final HttpRequest.Builder request;
-
-    /** The URL that later requests try first if the current attempt fails. */
-    private volatile URI alternative;
-
-    Attempts(URI server, Call call, HttpRequest.Builder request) {
-      this.server = server;
-      this.call = call;
-      this.request = request;
-      this.alternative = server;
-    }
-
-    CompletableFuture<ApiResponse> start(long timeoutMillis) {
-      // HttpRequest's own timeout covers only the response headers.
-      Timer.Task timeout =
-          timer.after(
-              timeoutMillis,
-              () -> {
-                addresses.prefer(server, alternative);
-                result.completeExceptionally(timeout(timeoutMillis));
-              });
-      var unused = result.whenComplete((ignored, failure) -> timeout.cancel());
-      proceed(() -> attempt(addresses.resolve(server), 0, null));
-      return result;
-    }
-
-    /** Runs a step on the executor, unless the request has ended. */
-    private void proceed(Runnable step) {
-      executor.execute(
-          () -> {
-            try {
-              if (!result.isDone()) {
-                step.run();
-              }
-            } catch (RuntimeException e) {
-              result.completeExceptionally(e);
-            }
-          });
-    }
-
-    private void attempt(List<URI> urls, int index, @Nullable Throwable earlier) {
-      if (index == urls.size()) {
-        result.completeExceptionally(earlier);
-        return;
-      }
-      URI url = urls.get(index);
-      alternative = urls.get((index + 1) % urls.size());
-      request.uri(URI.create(url + "/api/v1/" + call.path()));
-      CompletableFuture<ApiResponse> exchange =
-          sendTo(server, url, request.build(), call.waitSeconds() > 0);
-      var unusedAfter = cancelling(exchange, result);
-      var unused =
-          exchange.whenComplete(
-              (response, failure) ->
-                  proceed(
-                      () -> {
-                        if (response == null
-                            || isStopping(response)
-                            || !isFromWorkingNode(response)) {
-                          addresses.prefer(server, alternative);
-                        }
-                        if (response != null) {
-                          result.complete(response);
-                        } else if (isUnsent(failure)) {
-                          attempt(urls, index + 1, moreTelling(earlier, Failures.unwrap(failure)));
-                        } else {
-                          result.completeExceptionally(Failures.unwrap(failure));
-                        }
-                      }));
-    }
+    return request;
   }
 
   private CompletableFuture<ApiResponse> sendTo(
-      URI server, URI url, HttpRequest request, boolean isPoll) {
-    String named = request.headers().firstValue(Call.CLUSTER).orElse("");
+      URI server, Route route, Call call, HttpRequest.Builder head, BooleanSupplier maySend) {
+    GatedBody gated = new GatedBody(call.body(), maySend);
+    String named = Objects.requireNonNullElse(call.cluster(), "");
     CompletableFuture<ApiResponse> exchange =
         Exchanges.send(
-            clients.get(server, url, isPoll),
-            request,
-            (head, body) -> {
-              String cluster = head.headers().firstValue(Call.CLUSTER).orElse(named);
+            clients.get(server, route.isDefault() ? null : route.address(), call.waits()),
+            head.copy().method(call.method(), gated).build(),
+            (response, body) -> {
+              String cluster = response.headers().firstValue(Call.CLUSTER).orElse(named);
               return new ApiResponse(
-                  server, cluster, head.statusCode(), head.headers(), body, false);
+                  server, cluster, response.statusCode(), response.headers(), body, false);
             });
-    return url.equals(server)
-        ? exchange
-        : cancelling(exchange, exchange.thenCompose(response -> requireRouted(url, response)));
+    return cancelling(
+        exchange,
+        exchange.exceptionallyCompose(
+            failure -> CompletableFuture.failedFuture(gated.fail(Failures.unwrap(failure)))));
   }
 
   /** Returns the dependent future, whose cancellation now also aborts the request. */
@@ -263,17 +187,6 @@ public final class HttpTransport implements Connections.Dialer {
     return new HttpTimeoutException("no response within " + millis + " ms");
   }
 
-  /**
-   * Treats a reverse proxy that has no route for an IP address as unreachable. The JDK does not let
-   * the client put the server's name in the Host header.
-   */
-  private static CompletableFuture<ApiResponse> requireRouted(URI url, ApiResponse response) {
-    return NOT_ROUTED.contains(response.status()) && response.code().isEmpty()
-        ? CompletableFuture.failedFuture(
-            new ConnectException("a proxy at " + url + " responded with " + response.status()))
-        : CompletableFuture.completedFuture(response);
-  }
-
   /** A proxy that has closed every connection so far does not count as stopping. */
   private boolean isStopping(ApiResponse response) {
     if (response.closesConnection()) {
@@ -288,19 +201,10 @@ public final class HttpTransport implements Connections.Dialer {
     return isMuster && response.status() < 500 && !response.isCutOff();
   }
 
-  /** Keeps a rejected certificate from being hidden by an address that is merely down. */
-  static Throwable moreTelling(@Nullable Throwable earlier, Throwable latest) {
-    return earlier != null && latest instanceof ConnectException ? earlier : latest;
-  }
-
   /** Returns whether the failure proves that the request never reached the server. */
   public static boolean isUnsent(@Nullable Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof ConnectException
-          || cause instanceof HttpConnectTimeoutException
-          || cause instanceof CertificateException
-          || cause instanceof UnresolvedAddressException
-          || cause instanceof UnknownHostException) {
+      if (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException) {
         return true;
       }
     }

@@ -1,47 +1,60 @@
 package dev.muster.client.internal.transport;
 
-import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/**
- * Gives each address of a server's name a URL, because the JDK's HTTP client connects only to the
- * first. That address keeps the URL with the name, by which a reverse proxy may route. Thread-safe.
- */
+/** Orders the addresses of each server's name, and stays with one that works. Thread-safe. */
 final class ServerAddresses {
-  private static final int ADDRESSES_MAX = 16;
+  static final int ADDRESSES_MAX = 16;
 
-  private final Map<URI, URI> preferred = new ConcurrentHashMap<>();
+  /**
+   * One address of a server.
+   *
+   * @param isDefault whether the JDK's HTTP client chooses this address by itself
+   */
+  record Route(InetSocketAddress address, boolean isDefault) {}
 
-  /** Returns the server's URLs in the order in which to try them. Blocks to resolve the name. */
-  List<URI> resolve(URI server) {
-    return List.copyOf(byAddress(server).values());
+  /** The address that a request has last used, and whether it worked. */
+  private record Last(InetSocketAddress address, boolean works) {}
+
+  private final Map<URI, Last> last = new ConcurrentHashMap<>();
+
+  /** Returns the server's routes in the order in which to try them. Blocks to resolve the name. */
+  List<Route> resolve(URI server) {
+    int defaultPort = HttpTransport.usesTls(server) ? 443 : 80;
+    int port = server.getPort() < 0 ? defaultPort : server.getPort();
+    List<InetSocketAddress> addresses =
+        lookUp(server).stream().map(address -> new InetSocketAddress(address, port)).toList();
+    if (addresses.isEmpty()) {
+      return List.of(new Route(InetSocketAddress.createUnresolved(server.getHost(), port), true));
+    }
+    List<Route> routes = new ArrayList<>();
+    addresses.forEach(address -> routes.add(new Route(address, routes.isEmpty())));
+    Last used = last.get(server);
+    if (used != null && addresses.contains(used.address)) {
+      Collections.rotate(routes, -addresses.indexOf(used.address) - (used.works ? 0 : 1));
+    }
+    return routes;
   }
 
-  /** Like {@link #resolve}, with the address that each URL now stands for as its key. */
-  Map<String, URI> byAddress(URI server) {
-    List<InetAddress> addresses = lookUp(server);
-    if (addresses.isEmpty()) {
-      return Map.of("", server);
-    }
-    List<URI> urls = new ArrayList<>(List.of(server));
-    addresses.stream().skip(1).forEach(address -> urls.add(withAddress(server, address)));
-    int first = Math.max(0, urls.indexOf(preferred(server)));
-    Map<String, URI> ordered = new LinkedHashMap<>();
-    for (int i = 0; i < urls.size(); i++) {
-      int index = (first + i) % urls.size();
-      ordered.put(addresses.get(index).getHostAddress(), urls.get(index));
-    }
-    return ordered;
+  /** Puts a route first, for as long as the name has its address. */
+  void prefer(URI server, Route route) {
+    last.put(server, new Last(route.address, true));
+  }
+
+  /** Puts a route last, unless the client has already moved to another. */
+  void leave(URI server, Route route) {
+    last.replace(server, new Last(route.address, true), new Last(route.address, false));
   }
 
   private static List<InetAddress> lookUp(URI server) {
@@ -58,24 +71,5 @@ final class ServerAddresses {
     } catch (UnknownHostException e) {
       return List.of(); // The request fails for the same reason.
     }
-  }
-
-  URI preferred(URI server) {
-    return preferred.getOrDefault(server, server);
-  }
-
-  /** Puts one of the server's URLs first, for as long as the name has that address. */
-  void prefer(URI server, URI url) {
-    preferred.put(server, url);
-  }
-
-  private static URI withAddress(URI server, InetAddress address) {
-    String host = address.getHostAddress().replaceFirst("%.*", "");
-    return URI.create(
-        server.getScheme()
-            + "://"
-            + (address instanceof Inet6Address ? "[" + host + "]" : host)
-            + (server.getPort() < 0 ? "" : ":" + server.getPort())
-            + server.getRawPath());
   }
 }

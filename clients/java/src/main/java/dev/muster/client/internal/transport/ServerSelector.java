@@ -67,8 +67,7 @@ public final class ServerSelector {
     }
     List<Integer> indexes = others();
     indexes.add(0, preferred);
-    if (category
-        != Call.Category.LEASE) { // Heartbeats are rare, and a delay could expire the lease.
+    if (!category.isUrgent()) { // Heartbeats are rare, and a delay could expire the lease.
       long[] notBefore = notBefore(category);
       indexes.removeIf(i -> notBefore[i] - now > 0);
     }
