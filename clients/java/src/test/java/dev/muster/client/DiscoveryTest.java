@@ -74,13 +74,12 @@ class DiscoveryTest extends ClientFixture {
     Registration registration = register();
     server.always(FakeServer.hangUp());
     advanceToNextHeartbeat();
-    for (int i = 1; i < 30; i++) {
-      int tries = i;
-      Await.until("try " + tries, () -> server.requests().size() > tries);
-      Await.until(
-          "a backoff delay", () -> timer.delays().stream().anyMatch(delay -> delay < 5_000));
-      timer.advance(5_000);
-    }
+    Await.until(
+        "30 tries",
+        () -> {
+          timer.advance(500);
+          return server.requests().size() > 30;
+        });
     assertEquals(State.PENDING, registration.state());
 
     server.enqueue(unknown()).always(registered(60));

@@ -118,7 +118,7 @@ class HostileNetworkIT {
     long endMillis = clock.timer.nowMillis() + TTL_MILLIS;
     clock.sleep(random.nextBoolean() ? 0 : random.nextLong(TTL_MILLIS / 2));
 
-    String counter = name + "-" + fault.ordinal();
+    String counter = name + "-" + fault;
     CompletableFuture<List<Long>> possibleCounts = increment(counter);
     session.lock(name).tryAcquire().orElseThrow().release();
     possibleCounts.join();
@@ -208,11 +208,13 @@ class HostileNetworkIT {
     assertFalse(isFree(name));
   }
 
-  @Test
-  void leavesANodeThatIsSlowOnceAndThenFreezes() throws Exception {
+  @ParameterizedTest
+  @ValueSource(longs = {1_000, 4_000, 7_000})
+  void leavesANodeThatIsSlowOnceAndThenFreezes(long readAfterMillis) throws Exception {
     connect(true, false, 0);
     Session session = openSession();
     inject(Fault.SLOW_THEN_FROZEN, relayInUse(), new Random(0));
+    clock.sleep(readAfterMillis);
     assertEquals(0, client.counter(name).get().value());
     clock.sleep(TTL_MILLIS);
     assertTrue(session.isAlive());

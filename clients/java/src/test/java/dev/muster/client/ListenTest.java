@@ -161,8 +161,10 @@ class ListenTest {
 
   @Test
   void keepsStaleContentDuringOutage() throws Exception {
-    one.enqueue(FakeServer.item(7, "seven"), UNAVAILABLE);
+    one.enqueue(FakeServer.item(7, "seven"));
     client(one).listen("a", recorder);
+    recorder.await("seven@7");
+    one.enqueue(UNAVAILABLE);
 
     recorder.await("seven@7", "stale");
     assertTrue(clientSeesStale());
@@ -180,8 +182,10 @@ class ListenTest {
 
   @Test
   void afterAnOutageTheFirstPollDoesNotWait() throws Exception {
-    one.enqueue(FakeServer.item(7, "seven"), UNAVAILABLE);
+    one.enqueue(FakeServer.item(7, "seven"));
     client(one).listen("a", recorder);
+    recorder.await("seven@7");
+    one.enqueue(UNAVAILABLE);
     recorder.await("seven@7", "stale");
     timer.advance(100);
 

@@ -3,6 +3,7 @@ package dev.muster.client.internal.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.client.internal.transport.ServerAddresses.Route;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
@@ -10,17 +11,22 @@ import org.junit.jupiter.api.Test;
 
 class ServerAddressesTest {
   @Test
-  void prefersAnAddressOnlyWhileTheNameHasIt() {
+  void prefersAnAddressOnlyWhileTheNameHasIt() throws Exception {
     URI server = URI.create("https://first-down.test/muster");
-    Route first = new Route(new InetSocketAddress("127.0.0.2", 443), true);
-    Route second = new Route(new InetSocketAddress("127.0.0.1", 443), false);
+    Route first = route(2, true);
+    Route second = route(1, false);
     ServerAddresses addresses = new ServerAddresses();
     addresses.prefer(server, first);
     addresses.leave(server, first);
     assertEquals(List.of(second, first), addresses.resolve(server));
     addresses.prefer(server, second);
     assertEquals(List.of(second, first), addresses.resolve(server));
-    addresses.prefer(server, new Route(new InetSocketAddress("127.0.0.3", 443), false));
+    addresses.prefer(server, route(3, false));
     assertEquals(List.of(first, second), addresses.resolve(server));
+  }
+
+  private static Route route(int host, boolean isDefault) throws Exception {
+    InetAddress address = InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) host});
+    return new Route(new InetSocketAddress(address, 443), isDefault);
   }
 }
