@@ -8945,6 +8945,8 @@ export interface components {
         PREFER: string;
         /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md */
         REQUEST_COUNTS: string;
+        /** @description A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention` */
+        SESSION_EPOCH: string;
         /** @description The secret returned when the session was created */
         SESSION_SECRET: string;
         /** @description Required if the request names a session */
@@ -12633,6 +12635,8 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
+                /** @description A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention` */
+                "Muster-Session-Epoch"?: components["parameters"]["SESSION_EPOCH"];
                 /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
                 /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
@@ -12694,6 +12698,8 @@ export interface operations {
                 round?: number;
             };
             header: {
+                /** @description A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention` */
+                "Muster-Session-Epoch"?: components["parameters"]["SESSION_EPOCH"];
                 /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
                 /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
@@ -13144,6 +13150,8 @@ export interface operations {
                 stay?: boolean;
             };
             header: {
+                /** @description A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention` */
+                "Muster-Session-Epoch"?: components["parameters"]["SESSION_EPOCH"];
                 /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
                 /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
@@ -13211,6 +13219,8 @@ export interface operations {
                 token?: number;
             };
             header?: {
+                /** @description A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention` */
+                "Muster-Session-Epoch"?: components["parameters"]["SESSION_EPOCH"];
                 /** @description The session's secret; not needed with `force` */
                 "Muster-Session-Secret"?: components["parameters"]["SESSION_SECRET_UNLESS_FORCED"];
             };
@@ -13253,6 +13263,8 @@ export interface operations {
                 token?: number;
             };
             header: {
+                /** @description A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention` */
+                "Muster-Session-Epoch"?: components["parameters"]["SESSION_EPOCH"];
                 /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
             };
@@ -13482,6 +13494,8 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
+                /** @description A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention` */
+                "Muster-Session-Epoch"?: components["parameters"]["SESSION_EPOCH"];
                 /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
             };
@@ -13538,6 +13552,8 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
+                /** @description A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention` */
+                "Muster-Session-Epoch"?: components["parameters"]["SESSION_EPOCH"];
                 /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
             };
@@ -14269,6 +14285,8 @@ export interface operations {
                 stay?: boolean;
             };
             header: {
+                /** @description A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention` */
+                "Muster-Session-Epoch"?: components["parameters"]["SESSION_EPOCH"];
                 /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
                 /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
@@ -14361,6 +14379,8 @@ export interface operations {
                 token?: number;
             };
             header?: {
+                /** @description A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention` */
+                "Muster-Session-Epoch"?: components["parameters"]["SESSION_EPOCH"];
                 /** @description The session's secret; not needed with `force` */
                 "Muster-Session-Secret"?: components["parameters"]["SESSION_SECRET_UNLESS_FORCED"];
             };
@@ -15009,6 +15029,8 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
+                /** @description A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention` */
+                "Muster-Session-Epoch"?: components["parameters"]["SESSION_EPOCH"];
                 /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
                 /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
@@ -15054,6 +15076,8 @@ export interface operations {
                 token: number;
             };
             header: {
+                /** @description A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention` */
+                "Muster-Session-Epoch"?: components["parameters"]["SESSION_EPOCH"];
                 /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
             };
@@ -16489,6 +16513,8 @@ export interface operations {
                 stay?: boolean;
             };
             header: {
+                /** @description A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention` */
+                "Muster-Session-Epoch"?: components["parameters"]["SESSION_EPOCH"];
                 /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
                 /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
@@ -16556,6 +16582,8 @@ export interface operations {
                 token?: number;
             };
             header?: {
+                /** @description A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention` */
+                "Muster-Session-Epoch"?: components["parameters"]["SESSION_EPOCH"];
                 /** @description The session's secret; not needed with `force` */
                 "Muster-Session-Secret"?: components["parameters"]["SESSION_SECRET_UNLESS_FORCED"];
             };
