@@ -44,7 +44,7 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
   /** How long the end waits for missing evidence or a recovery, at most. */
   private static final long GRACE_MILLIS = 120_000;
 
-  /** A process must use a startup value for half the bake time, but no longer than this. */
+  /** A process must use a startup value for the whole bake time, but no longer than this. */
   private static final long STARTED_MILLIS_MAX = 300_000;
 
   /**
@@ -154,7 +154,7 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
   @Override
   public boolean hasLasted(CohortFindings cohort) {
     long neededMillis =
-        cohort.needsStart() ? Math.min(trial.plan().stepMillis(), STARTED_MILLIS_MAX) : 0;
+        cohort.needsStart() ? Math.min(trial.durationMillis(), STARTED_MILLIS_MAX) : 0;
     return cohort.has(Standing.TRYING) && cohort.healthyMillis() >= neededMillis;
   }
 

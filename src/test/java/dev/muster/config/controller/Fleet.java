@@ -450,7 +450,9 @@ final class Fleet implements AutoCloseable {
         }
       }
       if (pod.startup != null && now >= pod.readyMillis) {
+        now--; // Its report precedes its next read, and delivery records are ordered by time.
         pod.startup.run();
+        now++;
         pod.startup = null;
         loadedRevision = 0; // It has yet to see what has changed during its start.
       }

@@ -199,6 +199,20 @@ class StartupValueTest {
   }
 
   @Test
+  void theExitOfAWorkerIsRememberedUntilTheNextStartWithTheChange() {
+    fleet.deploy("cart", Style.JOB, 2);
+    commit(PLAN, Effect.RESTART, 0);
+    for (int i = 0; i < 2; i++) {
+      assertRollout(RolloutStatus.RUNNING, ReasonKind.RESTART_TO_TRY);
+      Pod canary = fleet.redeploy(fleet.pods.get(0));
+      run(MINUTE);
+      fleet.redeploy(canary); // Its supervisor replaces it before its end is noticed.
+      run(10 * MINUTE);
+    }
+    assertRollout(RolloutStatus.HALTED, ReasonKind.EXITED);
+  }
+
+  @Test
   void theLivePartOfAChangeEndsOnlyOneProcess() {
     commit(PLAN, Effect.RESTART, 5);
     for (int i = 0; i < 20; i++) {
@@ -228,7 +242,7 @@ class StartupValueTest {
     publishWithBakeTime(Style.OWN);
     run(200 * SECOND);
     fleet.redeploy(fleet.pods.get(0));
-    run(100 * SECOND);
+    run(220 * SECOND);
     assertBake(Bake.Outcome.BAKING);
     run(40 * SECOND);
     assertBake(Bake.Outcome.PASSED);

@@ -1,6 +1,7 @@
 package dev.muster.config.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -306,6 +307,23 @@ class VerdictTest {
     fleet.run(11 * MINUTE);
     assertBake(Bake.Outcome.PASSED);
     assertEquals(List.of(), fleet.events());
+  }
+
+  /** The bake time may end just as its only failing process gets the change back. */
+  @ParameterizedTest
+  @ValueSource(ints = {520, 540, 560, 580})
+  void aMetricPassesNothingWithoutItsSuspects(int onsetSeconds) {
+    Pod victim = deploy(Style.WATCHER, 3).get(0);
+    bake(HostileWorld.metric());
+    fleet.run(onsetSeconds * SECOND);
+    fleet.prometheus =
+        (namespace, check, query) -> {
+          boolean isWithdrawn = victim.hasCanary;
+          boolean isHigh = !isWithdrawn && query.replace("\\", "").contains(victim.address + ":");
+          return CompletableFuture.completedFuture(OptionalDouble.of(isHigh ? 1 : 0));
+        };
+    fleet.run(3 * MINUTE);
+    assertNotEquals(Bake.Outcome.PASSED, fleet.bake("cart.yml").outcome());
   }
 
   @Test

@@ -30,6 +30,11 @@ public final class Turnover {
    * @param isSuspicious false if it is outlived, or belongs to an earlier phase of the retest
    */
   public record Loss(Cause cause, Observed process, long atMillis, boolean isSuspicious) {
+    /** Only another start shows whether such an exit was chance, and that may come much later. */
+    private boolean hasStartedWithChange() {
+      return process.member().exposure().startMillis() != null;
+    }
+
     private Loss settled() {
       return new Loss(cause, process, atMillis, false);
     }
@@ -163,7 +168,12 @@ public final class Turnover {
       unrelated.add(Cause.EXITED);
     }
     if (!rules.othersKeepChange()) {
-      losses.removeIf(loss -> loss.cause == Cause.EXITED); // A deployment ends the canaries too.
+      // A deployment ends the canaries too.
+      losses.removeIf(
+          loss ->
+              loss.cause == Cause.EXITED
+                  && (!loss.hasStartedWithChange()
+                      || watchedMillis - loss.atMillis < ProcessWatch.CONFIRM_MILLIS));
     }
   }
 
@@ -194,7 +204,9 @@ public final class Turnover {
     losses.removeIf(
         loss ->
             unrelated.contains(loss.cause)
-                || (loss.cause == Cause.EXITED && idleMillis >= ProcessWatch.START_MILLIS_MAX)
+                || (loss.cause == Cause.EXITED
+                    && idleMillis >= ProcessWatch.START_MILLIS_MAX
+                    && (rules.othersKeepChange() || !loss.hasStartedWithChange()))
                 || (isOutlived.test(loss) && !(rules.remembersLosses() && lingers(loss, well))));
     if (losses.isEmpty() && !isRetesting() && well == running.size() && well > 0) {
       // The lowest number leaves out the extra processes of a deployment.

@@ -6,6 +6,7 @@ import dev.muster.config.controller.evidence.ProcessWatch;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.evidence.Turnover;
 import dev.muster.config.controller.signal.Measurement.Sample;
+import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
@@ -53,7 +54,13 @@ final class ExitSignal implements Signal {
     } else if (exits > 0
         && !round.rules().needsProof()
         && cohort.idleMillis() >= ProcessWatch.CONFIRM_MILLIS) {
-      return Objection.Kind.MISSING.because(ReasonKind.NOT_REPLACED.of(round.name()));
+      Reason request =
+          cohort.needsStart() ? ReasonKind.RESTART_TO_TRY.of(round.name()) : Reason.NONE;
+      return new Objection(
+          cohort.idleMillis() < ProcessWatch.START_MILLIS_MAX
+              ? Objection.Kind.MISSING
+              : Objection.Kind.UNTRIED,
+          ReasonKind.NOT_REPLACED.of(round.name()).and(request));
     }
     return exits > 0 || mayExitAgain(cohort) ? pending(round) : null;
   }
