@@ -167,8 +167,7 @@ class KubernetesIT {
     changed.withObject("/containers/0/securityContext").put("readOnlyRootFilesystem", false);
     assertEquals(changed, podSpec("shop", "muster-old"));
 
-    // These are the only defaults that differ from the released ones.
-    helm.run(upgrade + values + ",readinessPort=0,resources.requests.cpu=500m");
+    helm.run(upgrade + values);
     assertEquals(expected, podSpec("shop", "muster-old"));
     assertTrue(helm.fail(upgrade + values + ",fullnameOverride=new").contains("cannot rename"));
   }

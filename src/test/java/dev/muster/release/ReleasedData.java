@@ -46,7 +46,7 @@ public final class ReleasedData {
   static final ObjectMapper JSON = new ObjectMapper();
   private static final MusterClient CLIENT = new MusterClient(Duration.ofSeconds(30));
   private static final List<String> RELEASES =
-      List.of("d21ef91", "b0231d67", "95b6642d", "10a878dc", "b50f479b", "80e90e46");
+      List.of("d21ef91", "b0231d67", "95b6642d", "10a878dc", "b50f479b", "80e90e46", "601835f2");
   private static final String ZNODE = "/protected";
 
   /** A loopback address that no stored webhook, source or bridge uses. */

@@ -48,7 +48,9 @@ class ReleasedDataIT {
     "b50f479b, log.zip, true",
     "b50f479b, snapshot.zip, false",
     "80e90e46, log.zip, true",
-    "80e90e46, snapshot.zip, false"
+    "80e90e46, snapshot.zip, false",
+    "601835f2, log.zip, true",
+    "601835f2, snapshot.zip, false"
   })
   void servesWhatTheReleaseServed(
       String release, String fixture, boolean replaysWholeLog, @TempDir Path directory)

@@ -206,6 +206,18 @@ class VerdictTest {
   }
 
   @Test
+  void aCrashLoopDoesNotPassDuringItsBackoff() {
+    deploy(Style.OWN, 2);
+    bake(null);
+    for (int backoffSeconds : List.of(200, 500)) {
+      fleet.run(10 * SECOND);
+      fleet.stop(deploy(Style.OWN, 1).get(0));
+      fleet.run(backoffSeconds * SECOND);
+    }
+    assertBake(Bake.Outcome.UNVERIFIED);
+  }
+
+  @Test
   void anAutoscalerMayRemoveNewProcessesOneByOne() {
     deploy(Style.OWN, 2);
     bake(null);

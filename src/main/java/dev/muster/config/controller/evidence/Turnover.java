@@ -25,6 +25,11 @@ public final class Turnover {
   public static final long AFTERMATH_MILLIS = 60_000;
 
   /**
+   * How long a supervisor may take to replace a process: Kubernetes' longest delay, and a start.
+   */
+  private static final long BACKOFF_MILLIS_MAX = 600_000;
+
+  /**
    * A process that has failed to start or has ended, with the change.
    *
    * @param isSuspicious false if it is outlived, or belongs to an earlier phase of the retest
@@ -72,6 +77,10 @@ public final class Turnover {
   private boolean hasStartedWith;
 
   private boolean hasFailedToStart;
+
+  /** Whether exits and starts have alternated recently. */
+  private boolean isCrashLoop;
+
   private int wellBefore;
   private int departures;
   private int shortLives;
@@ -83,6 +92,7 @@ public final class Turnover {
   private long lastStartMillis = -1;
   private long unrelatedStartMillis;
   private long restartedMillis = -1;
+  private long lastExitMillis = -BACKOFF_MILLIS_MAX;
   private long startWithoutMillis = -1;
   private long failedStartMillis;
 
@@ -134,6 +144,12 @@ public final class Turnover {
 
   void lost(Cause cause, Observed process) {
     losses.add(new Loss(cause, process, watchedMillis, true));
+    if (cause == Cause.EXITED) {
+      isCrashLoop =
+          watchedMillis - lastExitMillis < BACKOFF_MILLIS_MAX
+              && (isCrashLoop || lastStartMillis > lastExitMillis);
+      lastExitMillis = watchedMillis;
+    }
   }
 
   /** A start that leaves no report may be seen to fail only after its replacement is up. */
@@ -223,6 +239,7 @@ public final class Turnover {
                 loss ->
                     loss.cause != Cause.EXITED
                         || retiredMillis > 0
+                        || isCrashLoop
                         || lastStartMillis >= loss.atMillis
                         || !isOutlived.test(loss))
             .toList();
@@ -244,7 +261,12 @@ public final class Turnover {
    */
   private boolean lingers(Loss loss, int well) {
     boolean isReplaced = well >= wellBefore || lastStartMillis >= loss.atMillis;
-    return watchedMillis - loss.atMillis < (loss.cause == Cause.EXITED ? 3 : 1) * AFTERMATH_MILLIS
+    boolean awaitsBackoff =
+        isCrashLoop
+            && lastStartMillis < loss.atMillis
+            && watchedMillis - loss.atMillis < BACKOFF_MILLIS_MAX;
+    return awaitsBackoff
+        || watchedMillis - loss.atMillis < (loss.cause == Cause.EXITED ? 3 : 1) * AFTERMATH_MILLIS
         || (loss.process.member().isLeaseExpired() && !isReplaced);
   }
 }
