@@ -164,8 +164,15 @@ record Verdict(
     boolean isBorrowed = cohort.processes().isEmpty();
     boolean needsAnotherStart =
         !policy.needsProof() && !isBorrowed && wouldRepeatStart(retest, raising);
+    // A canary that keeps the change must itself be seen to be well, unless it stays idle.
+    Predicate<Observed> isKeeping = isSuspect.and(each -> each.member().keepsChange());
+    boolean isUndecided =
+        cohort.count(isKeeping) > measured.wellFor(RECOVERY_MILLIS, isKeeping).size()
+            && !retest.cause().endsProcess()
+            && cohort.phaseMillis() < CALM_MILLIS;
     boolean hasRecovered =
         cohort.phaseMillis() >= RECOVERY_MILLIS
+            && !isUndecided
             && (isBorrowed
                 || (!recovered.isEmpty()
                     && (hasControl
