@@ -10,6 +10,7 @@ import dev.muster.config.controller.evidence.Member.Use;
 import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.controller.evidence.TrialDeliveries;
 import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.store.core.State;
@@ -133,7 +134,7 @@ public record CanaryProgress(
                           .filter(each -> each.isCanary() && each.use().isInUse())
                           .count(),
                   running.stream()
-                      .filter(CanaryProgress::needsRestart)
+                      .filter(each -> needsRestart(each, rollout))
                       .map(Member::name)
                       .sorted()
                       .toList()));
@@ -154,11 +155,16 @@ public record CanaryProgress(
                         == 1);
   }
 
-  private static boolean needsRestart(Member member) {
-    return member.keepsChange()
-        || (member.isCanary()
-            && member.use() == Use.NEEDS_RESTART
-            && member.exposure().restart() == Member.Restart.APPLIES_LATEST);
+  /**
+   * A canary that keeps the change may yet recover, so it is named only once the rollout gives up.
+   */
+  private static boolean needsRestart(Member member, ChangeRollout rollout) {
+    if (member.keepsChange()) {
+      return rollout.first().isHalted() || rollout.plan().why().has(ReasonKind.RESTART_WITHOUT);
+    }
+    return member.isCanary()
+        && member.use() == Use.NEEDS_RESTART
+        && member.exposure().restart() == Member.Restart.APPLIES_LATEST;
   }
 
   private static int canaries(List<Member> members, Condition condition) {

@@ -37,6 +37,9 @@ final class HostileWorld {
   /** Without them, only a plan with {@code untried=publish} can pass. */
   boolean workersHaveMetrics;
 
+  /** Whether processes report their loggers and outgoing calls, which takes much of the time. */
+  boolean countsSources;
+
   private final Fleet fleet;
   private final Random random;
   private final NavigableMap<Long, List<Runnable>> agenda = new TreeMap<>();
@@ -153,7 +156,7 @@ final class HostileWorld {
     for (Deployment deployment : deployments) {
       supervise(deployment, running);
       injectFaults(deployment, millis);
-      if (deployment.style.kind == Kind.OWN) {
+      if (countsSources && deployment.style.kind == Kind.OWN) {
         deployment.sources.advance(fleet.now(), millis);
       }
     }

@@ -46,7 +46,7 @@ class StartupValueTest {
     fleet.run(
         millis,
         pod -> {
-          pod.requestsPerSecond = pod.style == Style.OWN ? 5 : 0;
+          pod.requestsPerSecond = pod.style == Style.READS_ONCE ? 0 : 5;
           pod.serverErrorShare = failsRequests.test(pod) ? 0.3 : 0;
           if (pod.isUp) {
             fleet.setUnready(pod, isUnready.test(pod));
@@ -119,6 +119,7 @@ class StartupValueTest {
     failsRequests = pod -> isHealthy && hasChange(pod);
     isUnready = pod -> !isHealthy && hasChange(pod);
     run(20 * SECOND);
+    assertEquals(List.of(), progress().restart(), "it may yet recover");
     if (changesLeader) {
       fleet.electLeader();
     }
@@ -134,6 +135,19 @@ class StartupValueTest {
     assertFalse(hasChange(fleet.redeploy(canary)));
     run(MINUTE);
     assertProblemNames(List.of());
+  }
+
+  @Test
+  void aWorkerThatIsRestartedDuringItsRetestHasNotRecovered() {
+    fleet.deploy("cart", Style.JOB, 2);
+    failsRequests = StartupValueTest::hasChange;
+    commit(PLAN, Effect.RESTART, 0);
+    Pod canary = restartCanary();
+    run(12 * SECOND);
+    assertRollout(RolloutStatus.RUNNING, ReasonKind.TAKEN_FROM_CANARIES);
+    fleet.redeploy(canary); // Its end is noticed only after 30 s.
+    run(MINUTE);
+    assertRollout(RolloutStatus.HALTED, ReasonKind.NO_RETEST);
   }
 
   @Test
