@@ -1,6 +1,7 @@
 # The server's URL is set only at startup, so the build fails if it loads the configuration.
-muster:
-  app: depot
+"%prod":
+  muster:
+    app: depot
 admins: [ann, bo, cy]
 fleet:
   trucks:

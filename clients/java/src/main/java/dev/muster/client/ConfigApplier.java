@@ -32,6 +32,7 @@ public interface ConfigApplier {
   /**
    * Returns a stage that completes once the application has started. Until then, a version that
    * this applier accepts is neither cached nor reported as applied, because the start may fail.
+   * Complete it with a {@link ConfigRejectedException} to report a failed start.
    */
   default CompletionStage<?> started() {
     return CompletableFuture.completedStage(true);

@@ -161,6 +161,7 @@ final class EffectiveWatcher implements EffectiveWatch {
       record(Slot.REJECTED, null);
       if (!wasRejected || !offerCachedInsteadOf(version)) {
         offer(version);
+        reportIfStartFails(version);
       }
       ready.complete(null);
     } else if (failure != null) {
@@ -181,6 +182,9 @@ final class EffectiveWatcher implements EffectiveWatch {
             && wasRejected(version)
             && offerCachedInsteadOf(version);
     String rejection = apply(version);
+    if (rejection == null && !ready.isDone()) {
+      reportIfStartFails(version);
+    }
     // If the cached version failed too, the next start tries the latest one again.
     record(Slot.REJECTED, rejection == null || (triedCache && accepted == null) ? null : version);
     if (accepted == null && !ready.isDone() && !triedCache && !offerCachedInsteadOf(version)) {
@@ -371,6 +375,25 @@ final class EffectiveWatcher implements EffectiveWatch {
         report.run(); // The application may never start.
       }
     }
+  }
+
+  /**
+   * Reports every layer of a version as failed if the application fails to start with it. The watch
+   * may be closed by then, and the process is about to exit.
+   */
+  private void reportIfStartFails(Version version) {
+    var unused =
+        started.whenComplete(
+            (done, failure) -> {
+              if (failure instanceof ConfigRejectedException) {
+                Verdict verdict = Verdict.failed(String.valueOf(failure.getMessage()));
+                for (Layer layer : version.config().layers()) {
+                  reports.report(
+                      this, version.raw().cluster(), layer.item(), layer.revision(), verdict);
+                }
+                reports.awaitSent();
+              }
+            });
   }
 
   /** Runs a step now or, unless one with the same key replaces it, when the application starts. */

@@ -3,6 +3,7 @@ package dev.muster.quarkus;
 import dev.muster.client.Muster;
 import dev.muster.client.MusterBuilder;
 import dev.muster.quarkus.internal.DevServicesSettings;
+import dev.muster.quarkus.internal.FailedStart;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -63,6 +64,7 @@ public record Connection(
         .addShutdownHook(
             new Thread(
                 () -> {
+                  FailedStart.report();
                   REGISTRATIONS.values().forEach(Registrations::prepareForExit);
                   CLIENTS.values().forEach(Muster::close);
                 },

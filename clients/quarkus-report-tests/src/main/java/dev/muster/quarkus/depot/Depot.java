@@ -64,6 +64,7 @@ public class Depot {
   static class Beta {}
 
   @Inject Libraries libraries;
+  @Inject Calls calls;
   @Inject Lookups lookups;
   @Inject Fleet fleet;
   @Inject Late late;
@@ -81,6 +82,7 @@ public class Depot {
   @Path("behavior")
   public String behavior() throws SQLException {
     Map<String, Object> values = new TreeMap<>(libraries.behavior());
+    values.putAll(calls.behavior());
     values.putAll(lookups.behavior());
     values.put("admins", admins.get().orElse(List.of()));
     values.put(
@@ -91,6 +93,12 @@ public class Depot {
     values.put("traffic", Stream.generate(busy).limit(300).filter(String::isEmpty).count());
     values.put("busy", late.busy());
     return values.entrySet().stream().map(Object::toString).collect(Collectors.joining("\n"));
+  }
+
+  @GET
+  @Path("lookup/{key}")
+  public String lookup(String key) {
+    return ConfigProvider.getConfig().getValue(key, String.class);
   }
 
   @GET

@@ -15,16 +15,24 @@ import java.util.stream.Stream;
  * under a prefix at startup, so they also miss a new key that nothing has read. Not thread-safe.
  */
 final class BoundValues {
-  private static final Pattern FRAMEWORK_KEY =
-      Pattern.compile("(quarkus|smallrye|mp|stork|kafka|otel|camel|muster)\\..*|.*/mp-rest/.*");
+  private static final Pattern LIBRARY_KEY =
+      Pattern.compile("(smallrye|mp|stork|kafka|otel|camel|muster)\\..*|.*/mp-rest/.*");
 
   private final List<ConfigClass> mappings;
+  private final BuildTimeSettings buildTime;
+  private final RequestedNames requested;
 
   /** The values that were bound and have changed since; empty for a key that was not set. */
   private final Map<String, Optional<String>> outdated = new HashMap<>();
 
-  BoundValues(Stream<ConfigClass> mappings, InjectionPoints points) {
+  BoundValues(
+      Stream<ConfigClass> mappings,
+      InjectionPoints points,
+      BuildTimeSettings buildTime,
+      RequestedNames requested) {
     this.mappings = Stream.concat(mappings, points.configClasses().stream()).toList();
+    this.buildTime = buildTime;
+    this.requested = requested;
   }
 
   /**
@@ -34,8 +42,7 @@ final class BoundValues {
    */
   void update(ValueChange change, Set<String> applied) {
     for (String key : change.keys()) {
-      if (FRAMEWORK_KEY.matcher(key).matches()
-          || mappings.stream().anyMatch(mapping -> binds(mapping, key))) {
+      if (isBound(ConfigValues.nameOf(key))) {
         outdated.putIfAbsent(key, change.before(key));
       }
     }
@@ -45,6 +52,20 @@ final class BoundValues {
 
   Set<String> outdatedKeys() {
     return outdated.keySet();
+  }
+
+  /**
+   * Libraries find their keys by a prefix. Quarkus maps its runtime settings or looks them up, so a
+   * restart does nothing for any other key under {@code quarkus}.
+   */
+  private boolean isBound(String name) {
+    return LIBRARY_KEY.matcher(name).matches()
+        || isMapped(name)
+        || (name.startsWith("quarkus.") && !buildTime.includes(name) && requested.includes(name));
+  }
+
+  boolean isMapped(String name) {
+    return mappings.stream().anyMatch(mapping -> binds(mapping, name));
   }
 
   /** A mapping's names may have wildcards, or name a whole list. */

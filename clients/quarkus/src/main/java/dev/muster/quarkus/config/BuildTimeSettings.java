@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The settings that Quarkus reads only when it builds the application. */
 public final class BuildTimeSettings {
@@ -30,6 +31,10 @@ public final class BuildTimeSettings {
 
   boolean includes(String key) {
     return names.contains(PropertyName.name(key));
+  }
+
+  Stream<String> names() {
+    return names.stream().map(PropertyName::getName);
   }
 
   /**

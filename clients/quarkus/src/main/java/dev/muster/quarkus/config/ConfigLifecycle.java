@@ -48,31 +48,23 @@ class ConfigLifecycle {
         }
       }
     }
-    missingSettings(config).forEach(warning -> LOG.log(Level.WARNING, warning));
+    missingRegistration(config).ifPresent(warning -> LOG.log(Level.WARNING, warning));
   }
 
   /**
-   * Names the settings that Dev Services provide and this application lacks. Without them, it would
-   * silently do less than in its tests.
+   * Returns a warning if registration, which Dev Services turn on, is not set. The application
+   * would silently do less than in its tests.
    */
-  static List<String> missingSettings(Config config) {
+  static Optional<String> missingRegistration(Config config) {
     Function<String, Optional<String>> setting =
         DevServicesSettings.over(key -> Optional.ofNullable(config.getConfigValue(key).getValue()));
     Predicate<String> isSet = key -> setting.apply(key).isPresent();
-    List<String> warnings = new ArrayList<>();
-    if (Connection.from(config).isEmpty()) {
-      return warnings;
-    }
-    if (!isSet.test(Settings.APP) && !isSet.test(Settings.ITEMS)) {
-      warnings.add(
-          "This application loads no configuration from Muster. Set muster.app=%s to load it, or muster.app= to turn off this warning."
-              .formatted(setting.apply("quarkus.application.name").orElse("NAME")));
-    }
-    if (isSet.test("quarkus.http.port") && !isSet.test("muster.registration.enabled")) {
-      warnings.add(
-          "This application does not register with Muster. Set muster.registration.enabled=true to register it, or to false to turn off this warning.");
-    }
-    return warnings;
+    return Connection.from(config).isPresent()
+            && isSet.test("quarkus.http.port")
+            && !isSet.test("muster.registration.enabled")
+        ? Optional.of(
+            "This application does not register with Muster. Set muster.registration.enabled=true to register it, or to false to turn off this warning.")
+        : Optional.empty();
   }
 
   void stop(@Observes ShutdownEvent shutdown) {

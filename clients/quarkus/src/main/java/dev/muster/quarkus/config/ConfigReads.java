@@ -76,6 +76,10 @@ final class ConfigReads {
     }
   }
 
+  static boolean isOwnRead() {
+    return IS_OWN_READ.get();
+  }
+
   /** Runs the observers of a change. Their reads count even if other threads keep the key busy. */
   void announce(Runnable observers) {
     announcing = Thread.currentThread();
@@ -139,7 +143,7 @@ final class ConfigReads {
             : readers.inspectionsLeft.get() > 0
                 || BeanCreations.isCreating()
                 || Thread.currentThread() == announcing;
-    if (!isDue || IS_OWN_READ.get()) {
+    if (!isDue || isOwnRead()) {
       return null;
     }
     ReadSite site = ReadSite.ofCaller();

@@ -2,6 +2,7 @@ package dev.muster.quarkus.config;
 
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import java.lang.reflect.Type;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,16 @@ record InjectionPoints(Set<Property> properties, Set<ConfigClass> configClasses)
 
   boolean names(String key) {
     return properties.stream().anyMatch(point -> point.name.equals(key));
+  }
+
+  /** Returns whether a key is injected, by itself or as an entry of a map. */
+  boolean includes(String key) {
+    return names(key)
+        || properties.stream()
+            .anyMatch(
+                point ->
+                    key.startsWith(point.name + ".")
+                        && point.type.getTypeName().contains(Map.class.getName()));
   }
 
   /**

@@ -16,7 +16,7 @@ public final class MusterConfigCustomizer implements SmallRyeConfigBuilderCustom
     builder.withMappingIgnore("muster.**");
     if (builder.getSources().removeIf(MusterConfigCustomizer::isMusterFactory)) {
       StaticInitValues early = StaticInitValues.take();
-      builder.withInterceptors(early.reads().interceptor(), new ListReplacement());
+      builder.withInterceptors(early.interceptors());
       builder.withSources(new MusterConfigSourceFactory(builder, early));
     }
   }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -39,6 +39,7 @@ final class MusterConfigSource extends ValuesConfigSource {
   private final StaticInitValues early;
   private final ConfigReads reads;
   private final BoundValues bound;
+  private final UnreadKeys unread;
   private final LogLevels logLevels = new LogLevels();
   private final ClassLoader applicationLoader = Thread.currentThread().getContextClassLoader();
   private final BuildTimeSettings buildTime = new BuildTimeSettings(applicationLoader);
@@ -59,7 +60,8 @@ final class MusterConfigSource extends ValuesConfigSource {
     this.points = points;
     this.early = early;
     this.reads = early.reads();
-    this.bound = new BoundValues(trials.mappings(), points);
+    this.bound = new BoundValues(trials.mappings(), points, buildTime, early.requested());
+    this.unread = new UnreadKeys(early.requested(), points, bound, buildTime);
   }
 
   Settings settings() {
@@ -67,14 +69,19 @@ final class MusterConfigSource extends ValuesConfigSource {
   }
 
   /** Watches the configuration until this source is closed or garbage collected. */
-  EffectiveWatch watch(List<String> profiles, CompletionStage<?> started) {
+  EffectiveWatch watch(List<String> profiles, CompletableFuture<?> started) {
     EffectiveWatch watch =
         settings
             .connection()
             .client()
             .applyEffective(
                 settings.query(profiles),
-                new Applier(new WeakReference<>(this), started, reads, early.nextPhase(settings)));
+                new Applier(
+                    new WeakReference<>(this),
+                    started,
+                    reads,
+                    early.requested(),
+                    early.nextPhase(settings)));
     subscription = CLEANER.register(this, watch::close);
     return watch;
   }
@@ -82,19 +89,25 @@ final class MusterConfigSource extends ValuesConfigSource {
   /** Without CDI nothing closes a source, so the shared client must not keep it reachable. */
   private record Applier(
       WeakReference<MusterConfigSource> self,
-      CompletionStage<?> started,
+      CompletableFuture<?> started,
       ConfigReads reads,
+      RequestedNames requested,
       Phase phase)
       implements FrameworkApplier {
     @Override
     public Unused use(EffectiveConfig config) {
       MusterConfigSource source = self.get();
-      return source == null ? Unused.NONE : source.update(config);
+      Unused unused = source == null ? Unused.NONE : source.update(config);
+      // A key is unread only if the whole start has not read it.
+      return started.isDone()
+          ? unused
+          : new Unused(unused.restart(), unused.overridden(), unused.build(), Map.of());
     }
 
     @Override
     public void onReread(Runnable action) {
       reads.onReread(action);
+      var unused = started.thenRun(() -> requested.onFirstRequest(action));
     }
   }
 
@@ -148,23 +161,28 @@ final class MusterConfigSource extends ValuesConfigSource {
         LOG.log(Level.INFO, "Configuration changed: {0}", list(update.change.keys()));
         reads.announce(() -> observer.accept(new ConfigChangeEvent(update.change.keys())));
       }
-      Map<String, String> pending = pending(update.change); // An observer may have read keys again.
-      if (update.isAnnounced && !pending.isEmpty()) {
-        LOG.log(Level.WARNING, "Restart the application to apply: {0}", list(pending.keySet()));
+      Unused unused = unused(config, update); // An observer may have read keys again.
+      Set<String> needingRestart = new HashSet<>(unused.restart().keySet());
+      needingRestart.removeAll(unused.build());
+      if (update.isAnnounced && !needingRestart.isEmpty()) {
+        LOG.log(Level.WARNING, "Restart the application to apply: {0}", list(needingRestart));
       }
-      return new Unused(pending, update.overridden);
+      return unused;
     } finally {
       thread.setContextClassLoader(original);
     }
   }
 
-  /** Returns the keys whose old values are in use, each with its new one. */
-  private synchronized Map<String, String> pending(ValueChange change) {
+  private synchronized Unused unused(EffectiveConfig config, Update update) {
     Map<String, String> pending = new HashMap<>();
     Stream.concat(reads.outdatedKeys().stream(), bound.outdatedKeys().stream())
-        .forEach(key -> pending.put(key, change.after(key).toString()));
+        .forEach(key -> pending.put(key, update.change.after(key).toString()));
     needingBuild.forEach(key -> pending.put(key, String.valueOf(getValue(key))));
-    return pending;
+    return new Unused(
+        pending,
+        update.overridden,
+        needingBuild,
+        unread.in(config, key -> pending.containsKey(key) || update.overridden.contains(key)));
   }
 
   private static String list(Set<String> keys) {

@@ -4,6 +4,7 @@ import dev.muster.client.EffectiveConfig;
 import dev.muster.client.EffectiveWatch;
 import dev.muster.client.MusterException;
 import dev.muster.quarkus.internal.ApplicationStart;
+import dev.muster.quarkus.internal.FailedStart;
 import io.smallrye.config.ConfigSourceContext;
 import io.smallrye.config.ConfigSourceFactory;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -57,7 +58,7 @@ public final class MusterConfigSourceFactory implements ConfigSourceFactory {
   }
 
   List<ConfigSource> sources(ConfigSourceContext context, Supplier<InjectionPoints> points) {
-    return Settings.from(context).map(settings -> start(settings, context, points.get())).stream()
+    return early.settings(context).map(settings -> start(settings, context, points.get())).stream()
         .toList();
   }
 
@@ -75,12 +76,7 @@ public final class MusterConfigSourceFactory implements ConfigSourceFactory {
     List<String> profiles = profiles(context);
     TrialConfigs trials = new TrialConfigs(settings, template, profiles, context);
     MusterConfigSource source = new MusterConfigSource(settings, trials, points, early);
-    EffectiveWatch watch =
-        source.watch(
-            profiles,
-            isPresent("io.quarkus.runtime.Application")
-                ? ApplicationStart.completion()
-                : CompletableFuture.completedStage(true));
+    EffectiveWatch watch = source.watch(profiles, applicationStart());
     try {
       Optional<MusterException> failure =
           early.hasFailedWith(settings) ? early.failure() : await(watch, settings.startTimeout());
@@ -93,6 +89,15 @@ public final class MusterConfigSourceFactory implements ConfigSourceFactory {
       source.close();
       throw e;
     }
+  }
+
+  private static CompletableFuture<?> applicationStart() {
+    if (!isPresent("io.quarkus.runtime.Application")) {
+      return CompletableFuture.completedFuture(true);
+    }
+    CompletableFuture<?> started = ApplicationStart.completion();
+    FailedStart.reportTo(started);
+    return started;
   }
 
   static List<String> profiles(ConfigSourceContext context) {

@@ -33,11 +33,13 @@ record ReadSite(Kind kind, String reader, Set<String> callers, boolean isMapEntr
     LOOKUP
   }
 
+  static final String DIAGNOSTIC = "io.quarkus.runtime.configuration.ConfigDiagnostic";
+
   private static final Set<String> CHECKS =
       Set.of(
           "io.quarkus.arc.runtime.ConfigRecorder",
           "io.quarkus.arc.runtime.ConfigStaticInitValues",
-          "io.quarkus.runtime.configuration.ConfigDiagnostic");
+          DIAGNOSTIC);
   private static final Set<String> SETUPS =
       Set.of("io.quarkus.runner.ApplicationImpl", "io.quarkus.arc.impl.AbstractSharedContext");
   private static final Set<String> MAP_READS =

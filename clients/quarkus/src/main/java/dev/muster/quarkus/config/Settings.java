@@ -91,6 +91,19 @@ record Settings(
                 .filter(value -> !value.isBlank()));
   }
 
+  /** Returns a warning if there is a URL, but no application or item is set, not even as empty. */
+  static Optional<String> missingApp(Function<String, Optional<String>> configured) {
+    Function<String, Optional<String>> setting = DevServicesSettings.over(configured);
+    if (setting.apply(Connection.URL).orElse("").isBlank()
+        || setting.apply(APP).isPresent()
+        || setting.apply(ITEMS).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "This application loads no configuration from Muster. Set muster.app=%s to load it, or muster.app= to turn off this warning."
+            .formatted(setting.apply("quarkus.application.name").orElse("NAME")));
+  }
+
   EffectiveQuery query(List<String> profiles) {
     List<String> requested =
         items.stream().map(item -> isOptional && !item.endsWith("?") ? item + "?" : item).toList();

@@ -23,7 +23,7 @@ public class StaticInitConfig implements ConfigBuilder {
     } else {
       values.reads().enable();
     }
-    return builder.withInterceptors(values.reads().interceptor(), new ListReplacement());
+    return builder.withInterceptors(values.interceptors());
   }
 
   /** Runs once that config has been built. */

@@ -5,7 +5,9 @@ import dev.muster.client.EffectiveWatch;
 import dev.muster.client.MusterException;
 import dev.muster.client.internal.framework.FrameworkApplier;
 import dev.muster.client.internal.framework.FrameworkApplier.Phase;
+import dev.muster.quarkus.internal.FailedStart;
 import io.smallrye.config.ConfigSourceContext;
+import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 import java.lang.System.Logger;
@@ -15,7 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.spi.ConfigSource;
@@ -34,6 +36,8 @@ final class StaticInitValues {
       new AtomicReference<>();
 
   private final ConfigReads reads = new ConfigReads();
+  private final RequestedNames requested = new RequestedNames();
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
   private volatile @Nullable Source source;
   private volatile @Nullable SmallRyeConfig config;
   private volatile @Nullable EffectiveConfig loaded;
@@ -63,6 +67,29 @@ final class StaticInitValues {
     return reads;
   }
 
+  RequestedNames requested() {
+    return requested;
+  }
+
+  /** Returns the extension's interceptors for either config. */
+  ConfigSourceInterceptor[] interceptors() {
+    return new ConfigSourceInterceptor[] {
+      reads.interceptor(), requested.interceptor(), new ListReplacement()
+    };
+  }
+
+  /**
+   * Reads the settings for either config, and warns once if they name nothing to load. The warning
+   * cannot wait for the end of the start, which is likely to fail without the configuration.
+   */
+  Optional<Settings> settings(ConfigSourceContext context) {
+    Settings.missingApp(
+            key -> Optional.ofNullable(context.getValue(key)).map(ConfigValue::getValue))
+        .filter(warning -> !hasWarned.getAndSet(true))
+        .ifPresent(warning -> LOG.log(Level.WARNING, warning));
+    return Settings.from(context);
+  }
+
   /**
    * Waits for the values of a server or the cache. Only the runtime config fails without them,
    * because it may have other settings, such as a token from a runtime source.
@@ -70,7 +97,7 @@ final class StaticInitValues {
   List<ConfigSource> load(ConfigSourceContext context) {
     Settings settings;
     try {
-      settings = Settings.from(context).orElse(null);
+      settings = settings(context).orElse(null);
     } catch (IllegalArgumentException incomplete) {
       settings = null; // A runtime source may complete them. Otherwise the runtime config fails.
       reads.enable();
@@ -79,6 +106,7 @@ final class StaticInitValues {
       return List.of();
     }
     FirstVersion first = new FirstVersion(new CompletableFuture<>(), new CompletableFuture<>());
+    FailedStart.reportTo(first.started);
     try (EffectiveWatch watch =
         settings
             .connection()
@@ -138,7 +166,7 @@ final class StaticInitValues {
   }
 
   private record FirstVersion(
-      CompletableFuture<EffectiveConfig> version, CompletionStage<?> started)
+      CompletableFuture<EffectiveConfig> version, CompletableFuture<?> started)
       implements FrameworkApplier {
     @Override
     public Unused use(EffectiveConfig offered) {

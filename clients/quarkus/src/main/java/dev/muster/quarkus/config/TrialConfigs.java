@@ -103,11 +103,13 @@ final class TrialConfigs {
         : key;
   }
 
-  /** Returns the application's config mappings. */
+  /** Returns the application's config mappings, without those that the build has fixed. */
   Stream<ConfigClass> mappings() {
     var mappings = template.getMappingsBuilder();
     return Stream.concat(
-        mappings.getMappings().stream(), mappings.getMappingsInstances().keySet().stream());
+        mappings.getMappings().stream(),
+        mappings.getMappingsInstances().keySet().stream()
+            .filter(early -> !early.getPrefix().startsWith("quarkus")));
   }
 
   private SmallRyeConfigBuilder withValues(SmallRyeConfigBuilder trial, ConfigValues values) {

@@ -3,8 +3,10 @@ package dev.muster.quarkus.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.smallrye.config.SmallRyeConfigBuilder;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,9 +32,14 @@ class ConfigLifecycleTest {
       String[] parts = setting.split("=", 2);
       config.withDefaultValue(parts[0], parts[1]);
     }
+    var built = config.build();
     assertEquals(
         expected,
-        ConfigLifecycle.missingSettings(config.build()).stream()
+        Stream.of(
+                Settings.missingApp(
+                    key -> Optional.ofNullable(built.getConfigValue(key).getValue())),
+                ConfigLifecycle.missingRegistration(built))
+            .flatMap(Optional::stream)
             .map(warning -> ADVICE.matcher(warning).results().findFirst().orElseThrow().group())
             .collect(Collectors.joining(" ")));
   }
