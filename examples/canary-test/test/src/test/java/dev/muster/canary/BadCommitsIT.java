@@ -144,7 +144,7 @@ class BadCommitsIT {
     assertEquals(false, published.path("untried").asBoolean(), published::toString);
   }
 
-  /** Restarts what has crashed or what the rollout asks for, and returns how the rollout ends. */
+  /** Restarts a process whenever the rollout asks for that, and returns how the rollout ends. */
   private static JsonNode operate(Application application, String key) {
     int port = application.ports.get(0);
     boolean refreshes = application.kind == Kind.CONFIG_CLIENT && !key.matches("zone|lanes");
@@ -152,10 +152,10 @@ class BadCommitsIT {
     while (progress.path("state").asText().equals("running")) {
       String why = progress.at("/rollout/why").asText();
       System.out.println(application.kind + ", " + key + " waits: " + why);
-      if (why.startsWith("Restart") && refreshes) {
+      boolean asksForRestart = why.contains("Restart ") || why.contains("Start or restart ");
+      if (asksForRestart && refreshes) {
         application.refresh(port);
-      } else if (why.startsWith("Restart")
-          || why.matches(".*could not start.*from the canaries\\.")) {
+      } else if (asksForRestart) {
         application.restart(port);
       }
       progress = application.awaitNews(why);

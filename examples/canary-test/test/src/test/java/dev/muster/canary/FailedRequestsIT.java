@@ -1,6 +1,5 @@
 package dev.muster.canary;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,8 +27,6 @@ import org.junit.jupiter.api.Timeout;
  * several copies of each application share the scenarios. The logs are in {@code target}.
  */
 class FailedRequestsIT {
-  private static final int QUIET_SECONDS = 15;
-
   /** The scenarios of one copy. The leader changes during the first. */
   private record Lane(int processes, boolean registers, List<Consumer<Shop>> scenarios) {}
 
@@ -81,32 +78,13 @@ class FailedRequestsIT {
       // One start for each core. Traffic begins only afterwards, so that it does not slow them.
       shops.keySet().stream().toList().parallelStream().forEach(Shop::deploy);
       shops.keySet().forEach(shop -> shop.shoppers.forEach(each -> each.start(timer, threads)));
-      shops.keySet().forEach(shop -> shop.awaitAll(200, QUIET_SECONDS));
+      shops.keySet().forEach(shop -> shop.awaitAll(200, Shop.QUIET_SECONDS));
 
       List<Future<?>> runs = new ArrayList<>();
-      shops.forEach((shop, lane) -> runs.add(threads.submit(() -> runAll(shop, lane))));
+      shops.forEach((shop, lane) -> runs.add(threads.submit(() -> shop.runAll(lane.scenarios))));
       assertTrue(canariesFail.await(1, TimeUnit.MINUTES));
       cluster.changeLeader();
       assertAll(runs.stream().map(run -> run::get));
-    }
-  }
-
-  private static void runAll(Shop shop, Lane lane) {
-    try (shop) {
-      assertAll(shop.name, lane.scenarios.stream().map(scenario -> () -> run(shop, scenario)));
-    }
-  }
-
-  /** Runs a scenario and restores the good file, so that one failure does not hide the others. */
-  private static void run(Shop shop, Consumer<Shop> scenario) {
-    shop.awaitAll(200, QUIET_SECONDS);
-    try {
-      scenario.accept(shop);
-    } catch (RuntimeException | AssertionError e) {
-      shop.log("FAILED: " + e);
-      throw e;
-    } finally {
-      shop.restore();
     }
   }
 
@@ -164,11 +142,7 @@ class FailedRequestsIT {
     shop.send("PUT", "/configs/till.yml", shop.goodFile.replace("enabled: true", "enabled: false"));
     shop.awaitAll(503, 1);
     shop.shoppers.forEach(Shopper::reset);
-    await("the bake time ends")
-        .pollInterval(2, TimeUnit.SECONDS)
-        .atMost(10, TimeUnit.MINUTES)
-        .until(() -> !shop.lastChange().at("/bake/state").asText().equals("baking"));
-    JsonNode change = shop.lastChange();
+    JsonNode change = shop.awaitBake();
     shop.log("a kill switch: " + change);
     assertTrue(change.at("/bake/state").asText().matches("failed|unverified"), change::toString);
     shop.awaitAll(503, 70);

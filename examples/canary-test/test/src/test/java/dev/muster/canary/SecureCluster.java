@@ -115,6 +115,19 @@ final class SecureCluster {
    * Sends a request below {@code /api/v1/} to the first node that can serve it. It must succeed.
    */
   JsonNode send(String method, String path, String body) {
+    Servers.Response response = serve(method, path, body);
+    assertTrue(response.status() / 100 == 2, path + ": " + response);
+    return response.json();
+  }
+
+  /** Reads a resource, or returns a missing node if it does not exist. */
+  JsonNode find(String path) {
+    Servers.Response response = serve("GET", path, "");
+    assertTrue(response.status() == 200 || response.status() == 404, path + ": " + response);
+    return response.status() == 200 ? response.json() : Servers.JSON.missingNode();
+  }
+
+  private Servers.Response serve(String method, String path, String body) {
     List<Servers.Response> served = new ArrayList<>();
     Servers.until(
         method + " " + path,
@@ -123,8 +136,7 @@ final class SecureCluster {
                 .map(url -> sendTo(url, method, path, body))
                 .filter(response -> response.status() != 0 && response.status() != 503)
                 .anyMatch(served::add));
-    assertTrue(served.get(0).status() / 100 == 2, path + ": " + served);
-    return served.get(0).json();
+    return served.get(0);
   }
 
   private Servers.Response sendTo(String url, String method, String path, String body) {

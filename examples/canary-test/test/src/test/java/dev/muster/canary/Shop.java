@@ -1,18 +1,20 @@
 package dev.muster.canary;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.canary.Application.Kind;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The processes of a checkout under traffic, with a namespace and a token of their own. */
 final class Shop implements AutoCloseable {
+  static final int QUIET_SECONDS = 15;
+
   /** What the application needs to start, and a default URL that does not work. */
   private static final String DEFAULTS =
       """
@@ -33,14 +35,14 @@ final class Shop implements AutoCloseable {
   final Payments payments = new Payments();
   final String goodFile = GOOD.formatted(payments.url());
   final List<Shopper> shoppers;
+  final List<Pod> pods;
 
   private final Servers servers;
   private final SecureCluster cluster;
   private final Kind kind;
   private final boolean registers;
-  private final List<Integer> ports;
-  private final List<Process> processes = new ArrayList<>();
   private String token = "";
+  private String lastWhy = "";
 
   Shop(Servers servers, SecureCluster cluster, Kind kind, int size, boolean registers)
       throws IOException {
@@ -48,7 +50,8 @@ final class Shop implements AutoCloseable {
     this.cluster = cluster;
     this.kind = kind;
     this.registers = registers;
-    this.ports = Stream.generate(Servers::freePort).limit(size).toList();
+    List<Integer> ports = Stream.generate(Servers::freePort).limit(size).toList();
+    this.pods = ports.stream().map(port -> new Pod(port, process -> start(port, process))).toList();
     this.shoppers = ports.stream().map(Shopper::new).toList();
     this.name = kind.module() + "-x" + size + "-" + ports.get(0);
   }
@@ -65,18 +68,19 @@ final class Shop implements AutoCloseable {
             .formatted(name));
     String request = "{\"name\":\"%1$s\",\"roles\":[\"%1$s\"]}".formatted(name);
     token = cluster.send("POST", "access/tokens", request).path("token").asText();
-    for (int port : ports) {
-      processes.add(start(port));
-      awaitStart(port);
-    }
+    pods.forEach(Pod::restart);
   }
 
-  private Process start(int port) {
+  private Process start(int port, String process) {
     List<String> properties =
         Application.properties(servers, kind, String.join(",", cluster.urls), name, port);
     // Like a new pod. On a busy machine, a process would otherwise start on its cached values.
-    properties.add(
-        "muster.cache-directory=" + servers.directory.resolve("cache-" + UUID.randomUUID()));
+    properties.add("muster.cache-directory=" + servers.directory.resolve("cache-" + process));
+    List<String> nameSettings =
+        kind == Kind.QUARKUS
+            ? List.of("muster.client-name", "muster.registration.instance-id")
+            : List.of("muster.instance-id");
+    nameSettings.forEach(setting -> properties.add(setting + "=" + process));
     properties.add("muster.token=" + token);
     properties.add("muster.tls.ca=" + cluster.certificate);
     properties.add("muster.registration.enabled=" + registers);
@@ -89,18 +93,35 @@ final class Shop implements AutoCloseable {
     return servers.java(name + "-" + port, kind.jar(), properties);
   }
 
-  void restartFirstProcess() {
-    log("restarting a process");
-    processes.get(0).destroy();
-    processes.get(0).onExit().join();
-    processes.set(0, start(ports.get(0)));
-    awaitStart(ports.get(0));
+  /** Returns the pods whose current process a text names. */
+  List<Pod> namedIn(String text) {
+    return pods.stream().filter(pod -> text.contains(pod.processName())).toList();
   }
 
-  private void awaitStart(int port) {
-    Servers.until(
-        name + " has started",
-        () -> Servers.get("http://127.0.0.1:" + port + "/work").status() == 200);
+  /** Returns the pods that the rollout's status lists for a restart. */
+  List<Pod> namedByRollout() {
+    return namedIn(
+        cluster.find("namespaces/" + name + "/rollouts/till.yml").findValues("restart").toString());
+  }
+
+  /** Returns the pods that the problem {@code restart-needed} names. */
+  List<Pod> namedByProblem() {
+    return namedIn(restartProblem().toString());
+  }
+
+  JsonNode restartProblem() {
+    for (JsonNode problem : cluster.send("GET", "problems", "").path("problems")) {
+      if (problem.path("kind").asText().equals("restart-needed")
+          && problem.path("namespace").asText().equals(name)) {
+        return problem;
+      }
+    }
+    return Servers.JSON.missingNode();
+  }
+
+  void restart(Pod pod) {
+    log("restarting " + pod.processName());
+    pod.restart();
   }
 
   /** Waits until every process has responded with nothing but a status for some time. */
@@ -121,39 +142,70 @@ final class Shop implements AutoCloseable {
   }
 
   /**
-   * Restarts a process whenever the rollout asks for that. Returns the rollout once it has stopped,
+   * Restarts the processes that the running rollout names. Returns the rollout once it has stopped,
    * or a missing node if it is published.
    */
   JsonNode operate() {
-    JsonNode rollout = awaitNews("");
-    while (rollout.path("state").asText().equals("running")) {
+    return await(name + ": the rollout stops")
+        .dontCatchUncaughtExceptions()
+        .pollInterval(Duration.ofSeconds(2))
+        .atMost(Duration.ofMinutes(15))
+        .until(this::obeyRollout, rollout -> !isRunning(rollout));
+  }
+
+  private JsonNode obeyRollout() {
+    List<Pod> named = namedByRollout();
+    JsonNode rollout = rollout(); // Read second, because a halted rollout names processes too.
+    if (isRunning(rollout)) {
       String why = rollout.path("why").asText();
-      log("waiting: " + why);
-      if (why.contains("Restart")) {
-        restartFirstProcess();
+      if (!why.equals(lastWhy)) {
+        log("waiting: " + why);
+        lastWhy = why;
       }
-      rollout = awaitNews(why);
+      named.forEach(this::restart);
     }
     return rollout;
   }
 
-  private JsonNode awaitNews(String why) {
-    return await(name + ": news after '" + why + "'")
-        .dontCatchUncaughtExceptions()
-        .pollInterval(Duration.ofSeconds(2))
-        .atMost(Duration.ofMinutes(10))
-        .until(
-            this::rollout,
-            rollout ->
-                !rollout.path("state").asText().equals("running")
-                    || !rollout.path("why").asText().equals(why));
+  private static boolean isRunning(JsonNode rollout) {
+    return rollout.path("state").asText().equals("running");
   }
 
-  private JsonNode rollout() {
+  /** Waits until the bake time of the newest change is over, and returns that change. */
+  JsonNode awaitBake() {
+    return await(name + ": the bake time ends")
+        .pollInterval(Duration.ofSeconds(2))
+        .atMost(Duration.ofMinutes(10))
+        .until(this::lastChange, change -> !change.at("/bake/state").asText().equals("baking"));
+  }
+
+  JsonNode rollout() {
     return send("GET", "/rollouts", "").at("/rollouts/0");
   }
 
-  void restore() {
+  /** Runs the scenarios in turn, and then stops the processes. */
+  void runAll(List<Consumer<Shop>> scenarios) {
+    try {
+      assertAll(name, scenarios.stream().map(scenario -> () -> run(scenario)));
+    } finally {
+      close();
+    }
+  }
+
+  /** Runs a scenario and restores the good file, so that one failure does not hide the others. */
+  private void run(Consumer<Shop> scenario) {
+    awaitAll(200, QUIET_SECONDS);
+    try {
+      scenario.accept(this);
+    } catch (RuntimeException | AssertionError e) {
+      log("FAILED: " + e);
+      throw e;
+    } finally {
+      restore();
+    }
+  }
+
+  private void restore() {
     if (!rollout().isMissingNode()) {
       send("DELETE", "/rollouts/till.yml", "");
     }
@@ -172,7 +224,7 @@ final class Shop implements AutoCloseable {
 
   @Override
   public void close() {
-    processes.forEach(Process::destroyForcibly);
+    pods.forEach(Pod::close);
     payments.close();
   }
 }
