@@ -310,8 +310,10 @@ public final class Deliveries {
     for (DeliveryRecord each : byRevision.values()) {
       last = each;
     }
-    if (last != before && last.result == Result.RECEIVED) {
-      // Preserve the order: the client has since received another revision, not yet reported.
+    if (last.revision > record.revision && last.result == Result.RECEIVED) {
+      // Preserve the order: the client has since received a newer revision, not yet reported. An
+      // older one does not count, because a client that starts on a canary also reads the published
+      // revision, and never reports on it.
       byRevision.put(record.revision, record.withMillis(before.millis));
     } else {
       byRevision.remove(record.revision);

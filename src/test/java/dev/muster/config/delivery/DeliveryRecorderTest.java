@@ -144,6 +144,16 @@ class DeliveryRecorderTest extends DeliveryFixture {
   }
 
   @Test
+  void aClientThatStartsOnACanaryHasItAlthoughItReadsThePublishedRevisionLast() {
+    one.recordSent("n", "a/x", "web", 0, 9);
+    clockMillis++;
+    one.recordSent("n", "a/x", "web", 0, 7);
+    reportApplied(one, "web", 9);
+    runScheduled();
+    assertEquals(List.of("web: 9 applied, 7 received"), statusLines());
+  }
+
+  @Test
   void deduplicatesRepeatedDeliveries() {
     one.recordSent("n", "a/x", "web", 0, 7);
     runScheduled();
