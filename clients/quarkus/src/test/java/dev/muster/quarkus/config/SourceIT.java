@@ -204,13 +204,13 @@ class SourceIT {
   @Test
   void aValueThatNeedsARestartIsAppliedAfterIt() throws Exception {
     muster.put(ITEM, "port: 1");
-    String reference = "quarkus.http.port=${port}";
+    String reference = "mp.messaging.port=${port}";
     config(muster.uri(), APP, reference);
     muster.put(ITEM, "port: 2").awaitReport(ITEM, "needs-restart");
 
     closeSources();
-    assertEquals("2", value("quarkus.http.port", UNREACHABLE, APP, reference), "cached");
-    assertEquals("2", value("quarkus.http.port", muster.uri(), APP, reference));
+    assertEquals("2", value("mp.messaging.port", UNREACHABLE, APP, reference), "cached");
+    assertEquals("2", value("mp.messaging.port", muster.uri(), APP, reference));
     muster.awaitReport(ITEM, "applied");
   }
 
