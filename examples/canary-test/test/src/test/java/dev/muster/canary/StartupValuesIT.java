@@ -131,7 +131,8 @@ class StartupValuesIT {
 
   /** Leaves the processes with another value, so it must be last. */
   private void unusedInBake(Shop shop) {
-    shop.send("PUT", "/configs/till.yml?bake=1m", shop.goodFile + "orders.table: orders2");
+    shop.send("PUT", "", "{\"rollout\":{\"steps\":\"10:1m,100\",\"bake\":\"1m\"}}");
+    shop.send("PUT", "/configs/till.yml", shop.goodFile + "orders.table: orders2");
     JsonNode bake = shop.awaitBake().path("bake");
     shop.log("a bake time without a restart: " + bake);
     assertEquals("ended", bake.path("state").asText(), bake::toString);
