@@ -234,7 +234,10 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
         return halt(
             cohort,
             retest.phase() == Phase.CONFIRMED
-                ? retest.reason().without(ReasonKind.TAKEN_FROM_CANARIES)
+                ? retest
+                    .reason()
+                    .without(ReasonKind.TAKEN_FROM_CANARIES)
+                    .without(ReasonKind.NO_LONGER_SERVED)
                 : retest.reason(),
             retest.cause().mayBeIntended());
       }

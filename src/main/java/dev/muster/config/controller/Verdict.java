@@ -134,8 +134,11 @@ record Verdict(
   }
 
   private Retest withdraw(Trend trend) {
-    ReasonKind action =
-        policy.othersKeepChange() ? ReasonKind.TAKEN_FROM_ONE : ReasonKind.TAKEN_FROM_CANARIES;
+    ReasonKind ofCanaries =
+        cohort.startedWithChange().isEmpty()
+            ? ReasonKind.TAKEN_FROM_CANARIES
+            : ReasonKind.NO_LONGER_SERVED;
+    ReasonKind action = policy.othersKeepChange() ? ReasonKind.TAKEN_FROM_ONE : ofCanaries;
     boolean isAlone =
         cohort.processes().size() == 1 && cohort.count(Observed::isWell) == 1 && cohort.hasCanary();
     Reason outlook = isAlone && !cohort.needsStart() ? ReasonKind.TRIES_AGAIN.of() : Reason.NONE;

@@ -42,6 +42,8 @@ public enum ReasonKind {
 
   // The course of a retest.
   TAKEN_FROM_CANARIES("Muster took the change from the canaries."),
+  NO_LONGER_SERVED(
+      "Muster no longer serves the change, but a process that started with it keeps it."),
   TAKEN_FROM_ONE("Muster took the change from one process, or the next to start."),
   TRIES_AGAIN("It tries again after two minutes without a failure."),
   APPLICATION_RECOVERED("The application recovered, so Muster gave it again."),

@@ -144,7 +144,7 @@ class StartupValueTest {
     commit(PLAN, Effect.RESTART, 0);
     Pod canary = restartCanary();
     run(12 * SECOND);
-    assertRollout(RolloutStatus.RUNNING, ReasonKind.TAKEN_FROM_CANARIES);
+    assertRollout(RolloutStatus.RUNNING, ReasonKind.NO_LONGER_SERVED);
     fleet.redeploy(canary); // Its end is noticed only after 30 s.
     run(MINUTE);
     assertRollout(RolloutStatus.HALTED, ReasonKind.NO_RETEST);
@@ -224,6 +224,15 @@ class StartupValueTest {
       run(10 * MINUTE);
     }
     assertRollout(RolloutStatus.HALTED, ReasonKind.EXITED);
+  }
+
+  @Test
+  void scalingDownDoesNotHoldUpAChangeThatNeedNotBeTried() {
+    commit(PLAN.withChecks(new RolloutChecks(true, null, 0)), Effect.RESTART, 4);
+    fleet.stop(fleet.canaries().get(0));
+    fleet.stop(fleet.pods.get(0));
+    run(2 * MINUTE);
+    assertEquals("published", fleet.outcome());
   }
 
   @Test

@@ -172,6 +172,8 @@ public final class Turnover {
    */
   void departed(boolean isNew, long ageMillis, boolean mayBeJob) {
     departures++;
+    restartedMillis = -1; // Scaling down ends the canaries too, and they get no successor.
+
     boolean endsAlike =
         isNew
             && retest != null
