@@ -3,19 +3,26 @@ package dev.muster.spring;
 import dev.muster.client.Registration;
 import dev.muster.spring.config.LiveConfiguration;
 import dev.muster.spring.discovery.ActuatorHealth;
+import dev.muster.spring.discovery.ActuatorHealth.Result;
 import dev.muster.spring.discovery.SelfRegistration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.actuate.health.CompositeHealth;
 import org.springframework.boot.actuate.health.CompositeHealthContributor;
 import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthComponent;
 import org.springframework.boot.actuate.health.HealthContributor;
 import org.springframework.boot.actuate.health.HealthEndpoint;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.health.actuate.endpoint.CompositeHealthDescriptor;
+import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -26,6 +33,28 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 final class HealthConfiguration {
   private static final String ENABLED = "management.health.muster.enabled";
+
+  /** Health that knows its indicators. */
+  private interface Check extends ActuatorHealth {
+    @Override
+    Result check();
+
+    @Override
+    default String status() {
+      return check().status();
+    }
+  }
+
+  /** Runs indicators, given by their beans' names, and names them as the endpoint does. */
+  private static <T> Result ask(Map<String, T> contributors, Function<T, Stream<String>> statuses) {
+    Map<String, String> indicators = new LinkedHashMap<>();
+    contributors.forEach(
+        (bean, contributor) ->
+            indicators.put(
+                bean.replaceFirst("Health(Indicator|Contributor)$", ""),
+                ActuatorHealth.worst(statuses.apply(contributor))));
+    return new Result(ActuatorHealth.worst(indicators.values().stream()), indicators);
+  }
 
   /** The result of the health indicator. */
   private record Status(String code, Map<String, Object> details) {
@@ -64,14 +93,25 @@ final class HealthConfiguration {
     }
 
     @Bean
-    ActuatorHealth musterActuatorHealth(
-        ObjectProvider<HealthEndpoint> endpoint, ObjectProvider<HealthContributor> contributors) {
-      return () ->
-          endpoint.stream()
-              .findAny()
-              .map(health -> health.health().getStatus().getCode())
-              .orElseGet(
-                  () -> ActuatorHealth.worst(contributors.stream().flatMap(Boot3::statuses)));
+    ActuatorHealth musterActuatorHealth(ListableBeanFactory beans) {
+      var endpoint = beans.getBeanProvider(HealthEndpoint.class);
+      return (Check)
+          () ->
+              endpoint.stream()
+                  .findAny()
+                  .map(each -> resultOf(each.health()))
+                  .orElseGet(
+                      () -> ask(beans.getBeansOfType(HealthContributor.class), Boot3::statuses));
+    }
+
+    private static Result resultOf(HealthComponent health) {
+      Map<String, String> indicators = new HashMap<>();
+      if (health instanceof CompositeHealth composite && composite.getComponents() != null) {
+        composite
+            .getComponents()
+            .forEach((name, part) -> indicators.put(name, part.getStatus().getCode()));
+      }
+      return new Result(health.getStatus().getCode(), indicators);
     }
 
     private static Stream<String> statuses(HealthContributor contributor) {
@@ -98,16 +138,33 @@ final class HealthConfiguration {
     }
 
     @Bean
-    ActuatorHealth musterActuatorHealth(
-        ObjectProvider<org.springframework.boot.health.actuate.endpoint.HealthEndpoint> endpoint,
-        ObjectProvider<org.springframework.boot.health.contributor.HealthContributor>
-            contributors) {
-      return () ->
-          endpoint.stream()
-              .findAny()
-              .map(health -> health.health().getStatus().getCode())
-              .orElseGet(
-                  () -> ActuatorHealth.worst(contributors.stream().flatMap(Boot4::statuses)));
+    ActuatorHealth musterActuatorHealth(ListableBeanFactory beans) {
+      var endpoint =
+          beans.getBeanProvider(
+              org.springframework.boot.health.actuate.endpoint.HealthEndpoint.class);
+      return (Check)
+          () ->
+              endpoint.stream()
+                  .findAny()
+                  .map(each -> resultOf(each.health()))
+                  .orElseGet(
+                      () ->
+                          ask(
+                              beans.getBeansOfType(
+                                  org.springframework.boot.health.contributor.HealthContributor
+                                      .class),
+                              Boot4::statuses));
+    }
+
+    private static Result resultOf(HealthDescriptor health) {
+      Map<String, String> indicators = new HashMap<>();
+      if (health instanceof CompositeHealthDescriptor composite
+          && composite.getComponents() != null) {
+        composite
+            .getComponents()
+            .forEach((name, part) -> indicators.put(name, part.getStatus().getCode()));
+      }
+      return new Result(health.getStatus().getCode(), indicators);
     }
 
     private static Stream<String> statuses(

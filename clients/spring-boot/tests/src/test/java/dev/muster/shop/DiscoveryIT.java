@@ -65,6 +65,8 @@ class DiscoveryIT extends Fixture {
 
     Files.delete(disk);
     eventually(() -> assertThat(instances("health")).containsExactly("critical"));
+    assertThat(operator.get("/services/shop/instances").toString())
+        .contains("health is DOWN: diskSpace");
     eventually(() -> assertThat(discovery.getInstances("shop")).isEmpty());
 
     context.close();
@@ -83,6 +85,8 @@ class DiscoveryIT extends Fixture {
 
     Files.delete(disk);
     eventually(() -> assertThat(instances("health")).containsExactly("critical"));
+    assertThat(operator.get("/services/shop/instances").toString())
+        .contains("health is DOWN: diskSpace");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.muster.spring.discovery;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -7,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
 
@@ -17,7 +19,7 @@ public final class Readiness {
 
   private final ApplicationAvailability availability;
   private final ActuatorHealth health;
-  private CompletableFuture<String> check = CompletableFuture.completedFuture("");
+  private CompletableFuture<ActuatorHealth.Result> check = CompletableFuture.completedFuture(null);
 
   public Readiness(ApplicationAvailability availability, ActuatorHealth health) {
     this.availability = availability;
@@ -30,15 +32,25 @@ public final class Readiness {
       return Optional.of("The application refuses traffic");
     }
     if (check.isDone()) { // A check that hangs is awaited again instead of repeated.
-      check = CompletableFuture.supplyAsync(health::status, executor);
+      check = CompletableFuture.supplyAsync(health::check, executor);
     }
     try {
-      String status = check.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-      return UNHEALTHY.contains(status)
-          ? Optional.of("Actuator's health is " + status)
-          : Optional.empty();
+      return Optional.of(check.get(TIMEOUT_SECONDS, TimeUnit.SECONDS))
+          .filter(result -> UNHEALTHY.contains(result.status()))
+          .map(Readiness::describe);
     } catch (ExecutionException | TimeoutException e) {
       return Optional.of("The health indicators did not complete: " + e);
     }
+  }
+
+  /** Names the failing indicators. Their details may contain secrets. */
+  private static String describe(ActuatorHealth.Result result) {
+    String failing =
+        result.indicators().entrySet().stream()
+            .filter(indicator -> UNHEALTHY.contains(indicator.getValue()))
+            .map(Map.Entry::getKey)
+            .sorted()
+            .collect(Collectors.joining(", "));
+    return "Actuator's health is " + result.status() + (failing.isEmpty() ? "" : ": " + failing);
   }
 }
