@@ -20,11 +20,13 @@
     <module>starter</module>
     <module>tests</module>
     <module>tests-boot4</module>
+    <module>report-tests</module>
   </modules>
 
   <properties>
     <spring-boot4.version>4.2.0</spring-boot4.version>
     <grpc.version>1.84.1</grpc.version>
+    <spring-cloud-boot4.version>2026.0.0</spring-cloud-boot4.version>
     <jasypt.version>3.0.5</jasypt.version>
     <spring-grpc.version>1.1.2</spring-grpc.version>
 

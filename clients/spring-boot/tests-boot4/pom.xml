@@ -15,7 +15,7 @@
 
   <properties>
     <spring-boot.version>${spring-boot4.version}</spring-boot.version>
-    <spring-cloud.version>2026.0.0</spring-cloud.version>
+    <spring-cloud.version>${spring-cloud-boot4.version}</spring-cloud.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

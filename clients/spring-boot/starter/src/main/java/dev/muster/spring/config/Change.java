@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 /**
  * The difference between two environments.
  *
- * @param names the names that were added, edited or removed
+ * @param names the names that were added, edited, removed or spelt differently
  */
 record Change(Values before, Values after, Set<ConfigurationPropertyName> names) {
   static Change between(Values before, Values after) {
@@ -18,8 +18,16 @@ record Change(Values before, Values after, Set<ConfigurationPropertyName> names)
         before,
         after,
         Stream.concat(before.names().stream(), after.names().stream())
-            .filter(name -> !before.comparable(name).equals(after.comparable(name)))
+            .filter(
+                name ->
+                    !before.comparable(name).equals(after.comparable(name))
+                        || !before.spellings(name).equals(after.spellings(name)))
             .collect(Collectors.toSet()));
+  }
+
+  /** Returns whether a changed name has kept its value, as from {@code gold} to {@code GOLD}. */
+  boolean isOnlyRespelt(ConfigurationPropertyName name) {
+    return before.comparable(name).equals(after.comparable(name));
   }
 
   Change reversed() {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -91,8 +92,19 @@ record ConfiguredBean(
             .anyMatch(name -> className.startsWith(name + "."));
   }
 
+  /** Returns whether the application defines the bean's class or, for a plain map, its method. */
   boolean isOwn() {
-    return isOwn(context, type.getName());
+    return isOwn(context, type.getName())
+        || (isBoundMap() && type.getName().startsWith("java.") && hasOwnFactoryMethod());
+  }
+
+  boolean hasOwnFactoryMethod() {
+    Method factory = definition.getResolvedFactoryMethod();
+    return factory != null && isOwn(context, factory.getDeclaringClass().getName());
+  }
+
+  boolean isBoundMap() {
+    return prefix != null && Map.class.isAssignableFrom(type);
   }
 
   boolean isRefreshScoped() {
@@ -174,7 +186,7 @@ record ConfiguredBean(
         Stream.of(type.getDeclaredConstructors()));
   }
 
-  private Stream<Method> methods() {
+  Stream<Method> methods() {
     return Stream.of(ReflectionUtils.getAllDeclaredMethods(type));
   }
 

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.springframework.boot.context.config.ConfigData;
 import org.springframework.boot.context.config.ConfigData.Option;
 import org.springframework.boot.context.config.ConfigData.Options;
@@ -58,6 +59,15 @@ final class Documents {
                 ? (Object) number.intValue()
                 : value);
     return values;
+  }
+
+  /**
+   * Returns whether the key selects documents, and so is neither read nor overridden as a value.
+   */
+  static boolean isDirective(String key) {
+    return isCondition(key)
+        || Stream.of("spring.config.import", "spring.profiles.include", "muster.include")
+            .anyMatch(key::startsWith);
   }
 
   /** The server has evaluated these keys, and Spring Boot would reject the legacy ones. */

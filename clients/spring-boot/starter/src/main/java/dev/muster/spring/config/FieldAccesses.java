@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
@@ -22,6 +23,7 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
+import org.springframework.asm.Handle;
 import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
@@ -33,11 +35,18 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Finds the fields that a bean's constructors and setters use, from the application's class files.
- * It follows calls within the application's packages, but not into lambdas or to the
- * implementations of an interface. Not thread-safe.
+ * It follows calls within the application's packages, but not to the implementations of an
+ * interface, and into lambdas only if they are configurers. Not thread-safe.
  */
 final class FieldAccesses {
   private static final Log LOG = LogFactory.getLog(FieldAccesses.class);
+
+  /** The interfaces that Spring calls to set something up, such as {@code WebMvcConfigurer}. */
+  private static final Pattern CONFIGURER =
+      Pattern.compile("org/springframework/.*(Configurer|Customizer)");
+
+  private static final Pattern MAP =
+      Pattern.compile("java/util/[\\w/]*(Map|Properties|Hashtable)\\b");
 
   /** An instruction that refers to a member. A method's name includes its descriptor. */
   private record Access(int opcode, String owner, String member) {}
@@ -51,16 +60,44 @@ final class FieldAccesses {
     this.context = context;
   }
 
-  /** Returns the names of the properties that a bean reads from another one while it is created. */
+  /** Returns the names of the properties that a bean reads from another one while it is set up. */
   Set<ConfigurationPropertyName> copiedBy(ConfiguredBean reader, ConfiguredBean properties) {
+    ConfigurationPropertyName prefix = Objects.requireNonNull(properties.prefix());
+    Set<Access> accesses =
+        reachableFrom(Stream.concat(reader.creationCode(), configurerMethods(reader)));
+    if (properties.isBoundMap()) {
+      boolean isGivenToLibrary =
+          !reader.isOwn()
+              && List.of(context.getBeanFactory().getDependentBeans(properties.name()))
+                  .contains(reader.name());
+      boolean isOwnCode = reader.isOwn() || reader.hasOwnFactoryMethod();
+      return isGivenToLibrary
+              || (isOwnCode
+                  && accesses.stream().anyMatch(access -> mayRead(access, properties.type())))
+          ? Set.of(prefix)
+          : Set.of();
+    }
     Set<ConfigurationPropertyName> names = new HashSet<>();
-    addCopied(
-        reachableFrom(reader.creationCode()),
-        properties.type(),
-        Objects.requireNonNull(properties.prefix()),
-        new HashSet<>(),
-        names);
+    addCopied(accesses, properties.type(), prefix, new HashSet<>(), names);
     return names;
+  }
+
+  private static Stream<Method> configurerMethods(ConfiguredBean bean) {
+    Set<String> names =
+        ClassUtils.getAllInterfacesForClassAsSet(bean.type()).stream()
+            .filter(type -> CONFIGURER.matcher(Type.getInternalName(type)).matches())
+            .flatMap(type -> Stream.of(type.getMethods()))
+            .map(Method::getName)
+            .collect(Collectors.toSet());
+    return bean.methods().filter(method -> names.contains(method.getName()));
+  }
+
+  /** Returns whether an instruction calls a method of any map, or passes one to a library. */
+  private boolean mayRead(Access access, Class<?> mapType) {
+    return access.opcode == Opcodes.INVOKEVIRTUAL
+        && !access.member.equals("<init>()V")
+        && (access.owner.equals(Type.getInternalName(mapType))
+            || (!isOwn(access.owner) && MAP.matcher(access.owner + " " + access.member).find()));
   }
 
   private void addCopied(
@@ -197,6 +234,20 @@ final class FieldAccesses {
     Collector(List<Access> accesses) {
       super(SpringAsmInfo.ASM_VERSION);
       this.accesses = accesses;
+    }
+
+    @Override
+    public void visitInvokeDynamicInsn(
+        String name, String descriptor, Handle bootstrap, Object... arguments) {
+      if (CONFIGURER.matcher(Type.getReturnType(descriptor).getInternalName()).matches()) {
+        for (Object argument : arguments) {
+          if (argument instanceof Handle body) {
+            accesses.add(
+                new Access(
+                    Opcodes.INVOKEVIRTUAL, body.getOwner(), body.getName() + body.getDesc()));
+          }
+        }
+      }
     }
 
     @Override

@@ -7,21 +7,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.cloud.context.named.NamedContextFactory;
+import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Records which keys each bean reads while it is created, and which keys the rest of startup reads.
- * These readers keep the values, so a change does not reach them unless they are refreshed or read
- * the key again. Other reads are not recorded, because they are repeated with the new value.
+ * Records which keys each bean reads while it is created, and which keys the rest of startup, child
+ * contexts and static initializers read. These readers keep the values, so a change does not reach
+ * them unless they are refreshed or read the key again. Other readers get the new value at their
+ * next lookup.
  */
 final class KeyReaders implements InstantiationAwareBeanPostProcessor {
   /** The name of the empty property source that sees each lookup before the others do. */
@@ -32,6 +37,12 @@ final class KeyReaders implements InstantiationAwareBeanPostProcessor {
 
   /** Starts the name of a reader that is a class, such as a runner, and not a bean in creation. */
   static final String CLASS_PREFIX = "class ";
+
+  /**
+   * Starts the name of the reader for child contexts and static initializers. They can run at any
+   * time, so each version has its own reader.
+   */
+  private static final String INITIALIZER_PREFIX = "initializers of version ";
 
   /** The classes that pass a lookup on. */
   private static final Pattern PLUMBING =
@@ -57,7 +68,10 @@ final class KeyReaders implements InstantiationAwareBeanPostProcessor {
 
     @Override
     public @Nullable Object getProperty(String key) {
-      record(key);
+      if (!key.equals(Libraries.RENAMED_PREFIX)) {
+        lookups.record(key);
+        record(key);
+      }
       return null;
     }
   }
@@ -81,7 +95,10 @@ final class KeyReaders implements InstantiationAwareBeanPostProcessor {
   private final ThreadLocal<Deque<String>> creating = ThreadLocal.withInitial(ArrayDeque::new);
 
   private final Set<String> processedSources = ConcurrentHashMap.newKeySet();
-  private final Rereads rereads = new Rereads();
+  private volatile Runnable onUse = () -> {};
+  private final Rereads rereads = new Rereads(this::signalUse);
+  private final Lookups lookups = new Lookups(this::signalUse);
+  private final AtomicInteger version = new AtomicInteger();
   private volatile boolean areBeansCreated;
   private int runnerReadsLeft = RUNNER_READS_MAX;
   private volatile @Nullable Values current;
@@ -112,6 +129,7 @@ final class KeyReaders implements InstantiationAwareBeanPostProcessor {
             "spring.output",
             "spring.profiles")
         .forEach(this::record);
+    Stream.of("spring.application.name", "spring.profiles").forEach(lookups::record);
   }
 
   void onBeansCreated() {
@@ -121,6 +139,19 @@ final class KeyReaders implements InstantiationAwareBeanPostProcessor {
   /** Returns whether the environment had a source when its post-processors had just run. */
   boolean isProcessed(String source) {
     return processedSources.contains(source);
+  }
+
+  /** Sets the action to run when the application starts to use a key that it did not use. */
+  void onUse(Runnable action) {
+    onUse = action;
+  }
+
+  void signalUse() {
+    onUse.run();
+  }
+
+  Lookups lookups() {
+    return lookups;
   }
 
   Rereads rereads() {
@@ -164,13 +195,35 @@ final class KeyReaders implements InstantiationAwareBeanPostProcessor {
     }
     String reader = beans.isEmpty() ? startupReader() : beans.getFirst();
     if (reader != null) {
-      ConfigurationPropertyName name = ConfigurationPropertyName.adapt(key, '.');
-      if (!name.isEmpty()) {
-        reads
-            .computeIfAbsent(reader, any -> new Reads(ConcurrentHashMap.newKeySet(), current))
-            .names
-            .add(name);
-      }
+      add(reader, key);
+    }
+    // What a scoped bean initializes outlives it.
+    if ((reader == null || ScopedProxyUtils.isScopedTarget(reader))
+        && lookups.tryInspect(key)
+        && StackWalker.getInstance().walk(frames -> frames.anyMatch(this::isInitializer))) {
+      add(INITIALIZER_PREFIX + version, key);
+    }
+  }
+
+  /** A load balancer, for example, gets its context at the first call to its service. */
+  private boolean isInitializer(StackFrame frame) {
+    return switch (frame.getMethodName()) {
+      case "createContext" -> frame.getClassName().equals(NamedContextFactory.class.getName());
+      case "refresh" ->
+          areBeansCreated
+              && frame.getClassName().equals(AbstractApplicationContext.class.getName());
+      case "<clinit>" -> areBeansCreated;
+      default -> false;
+    };
+  }
+
+  private void add(String reader, String key) {
+    ConfigurationPropertyName name = ConfigurationPropertyName.adapt(key, '.');
+    if (!name.isEmpty()) {
+      reads
+          .computeIfAbsent(reader, any -> new Reads(ConcurrentHashMap.newKeySet(), current))
+          .names
+          .add(name);
     }
   }
 
@@ -205,6 +258,8 @@ final class KeyReaders implements InstantiationAwareBeanPostProcessor {
   /** Sets the values that readers get from now on. */
   void setCurrent(Values values) {
     current = values;
+    version.incrementAndGet();
+    lookups.resetInspections();
   }
 
   /** Returns the reads by the name of the bean, with an empty name for startup. */
@@ -214,6 +269,23 @@ final class KeyReaders implements InstantiationAwareBeanPostProcessor {
 
   boolean isAffected(String reader, Change change) {
     Reads known = reads.get(reader);
-    return known != null && change.names().stream().anyMatch(known::include);
+    return known != null && changedFor(known, change).findAny().isPresent();
+  }
+
+  /** Returns the changed names that would give the reader something else if it read them again. */
+  Stream<ConfigurationPropertyName> changedFor(Reads reader, Change change) {
+    return change.names().stream()
+        .filter(reader::include)
+        .filter(
+            name ->
+                !change.isOnlyRespelt(name)
+                    || mayBeInMap(reader, name)
+                    || lookups.isReadLiterally(change.before().key(name))
+                    || lookups.isReadLiterally(change.after().key(name)));
+  }
+
+  private boolean mayBeInMap(Reads reader, ConfigurationPropertyName name) {
+    return reader.names.stream()
+        .anyMatch(each -> each.isAncestorOf(name) && !lookups.isObject(each));
   }
 }

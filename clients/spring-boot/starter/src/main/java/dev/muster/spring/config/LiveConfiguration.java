@@ -226,6 +226,9 @@ public final class LiveConfiguration {
     final EffectiveWatch subscription;
     volatile CompletableFuture<@Nullable Void> applying = CompletableFuture.completedFuture(null);
 
+    /** The version in use. It is offered again only to update its report. */
+    private @Nullable EffectiveConfig accepted;
+
     Watch(EffectiveQuery query) {
       subscription = client.applyEffective(query, this);
     }
@@ -254,7 +257,7 @@ public final class LiveConfiguration {
 
     @Override
     public void onReread(Runnable action) {
-      readers.rereads().onReread(action);
+      readers.onUse(action);
     }
 
     @Override
@@ -263,18 +266,24 @@ public final class LiveConfiguration {
       Refresher refresher = awaitStart();
       applying = new CompletableFuture<>();
       try {
-        Map<String, String> pending = Map.of();
+
         if (isFirst) {
           refresher.validateUncreatedBeans();
-        } else {
+        } else if (config != accepted) {
           ConfigData documents = Documents.of(config.sources(), List.of());
-          pending = refresher.refresh(documents);
-          restartKeys = pending.keySet();
+          refresher.refresh(documents);
           imported = documents;
           layers = config.layers();
           rejection = null;
         }
-        return new Unused(pending, refresher.overridden(config.properties().keySet()));
+        accepted = config;
+        Unused unused = refresher.unused(config.properties().keySet());
+        Set<String> pending = unused.restart().keySet();
+        if (!restartKeys.containsAll(pending)) {
+          log.warn("These keys take effect at the next restart: " + pending);
+        }
+        restartKeys = pending;
+        return unused;
       } catch (ConfigRejectedException e) {
         rejection = e.getMessage();
         throw e;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.InitializingBean;
@@ -76,6 +77,10 @@ final class Rebinding {
   }
 
   private void update(Object live, Object fresh, ConfigurationPropertyName prefix) {
+    if (live instanceof Map<?, ?> entries) {
+      updateEntries(entries, (Map<?, ?>) fresh, prefix);
+      return;
+    }
     for (BeanProperty property : BeanProperty.of(live.getClass())) {
       ConfigurationPropertyName name = BeanProperty.nameOf(prefix, property.name());
       if (!change.touches(name)) {
@@ -95,6 +100,25 @@ final class Rebinding {
       if ((bound == null || !property.set(live, bound)) && !takeFields(live, fresh, property)) {
         unapplied.add(name);
       }
+    }
+  }
+
+  /**
+   * Updates a bean that is itself a map, and so cannot be replaced. Other threads may be reading
+   * it, so only a concurrent map can gain or lose keys.
+   */
+  @SuppressWarnings("unchecked") // Both maps come from the same bean definition.
+  private void updateEntries(Map<?, ?> live, Map<?, ?> fresh, ConfigurationPropertyName prefix) {
+    Map<Object, Object> entries = (Map<Object, Object>) live;
+    keepRandomEntries(prefix, live, fresh);
+    if (live instanceof ConcurrentMap) {
+      entries.putAll(fresh);
+      entries.keySet().retainAll(fresh.keySet());
+    } else if (live.keySet().equals(fresh.keySet())) {
+      VarHandle.releaseFence();
+      entries.replaceAll((key, old) -> fresh.get(key));
+    } else {
+      unapplied.add(prefix);
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.muster.spring.config;
 
 import dev.muster.client.ConfigRejectedException;
-import java.lang.reflect.Method;
+import dev.muster.client.internal.framework.FrameworkApplier.Unused;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.config.ConfigData;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
@@ -31,9 +32,13 @@ final class Refresher {
   private final FieldAccesses code;
   private final RestartKeys restartKeys;
   private final Overrides overrides;
+  private final @Nullable GatewayRoutes routes;
 
   /** Whether the values in use are known to suit the beans that have not been created yet. */
   private boolean isValidated;
+
+  /** The values in use, or null before the first change. */
+  private @Nullable Values installed;
 
   Refresher(
       ConfigurableApplicationContext context,
@@ -46,13 +51,30 @@ final class Refresher {
     this.scope = scope;
     this.logLevels = new LogLevels(context);
     this.code = new FieldAccesses(context);
-    this.restartKeys = new RestartKeys(context, readers, code, new Values(reloader.current()));
+    this.routes =
+        Libraries.hasGateway(context) ? GatewayRoutes.observe(context, readers::signalUse) : null;
+    this.restartKeys =
+        new RestartKeys(context, readers, code, new Values(reloader.current()), routes);
     this.overrides = new Overrides(reloader, readers);
   }
 
-  /** Returns those of the keys in use that a higher source overrides. */
-  Set<String> overridden(Set<String> keys) {
-    return overrides.find(reloader.current(), keys);
+  /**
+   * Returns the keys that need a restart, and those of the given ones that are overridden or
+   * unread.
+   */
+  Unused unused(Set<String> keys) {
+    Set<String> settings =
+        keys.stream()
+            .filter(key -> !Documents.isDirective(key))
+            .collect(Collectors.toCollection(HashSet::new));
+    Set<String> overridden = overrides.find(reloader.current(), settings);
+    settings.removeAll(overridden);
+    return new Unused(
+        findRestartKeys(), overridden, Set.of(), readers.lookups().findUnread(settings));
+  }
+
+  private Map<String, String> findRestartKeys() {
+    return installed == null ? Map.of() : restartKeys.find(ConfiguredBean.all(context), installed);
   }
 
   /**
@@ -65,7 +87,6 @@ final class Refresher {
         () -> {
           validateUncreatedBeans(reloader.current());
           isValidated = true;
-          return Set.of();
         });
   }
 
@@ -82,32 +103,32 @@ final class Refresher {
   }
 
   /**
-   * Applies a version, and returns the keys that need a restart with their new values.
+   * Applies a version.
    *
    * @throws ConfigRejectedException if it is invalid; the application then has the previous values
    */
-  Map<String, String> refresh(ConfigData documents) {
-    return withApplicationClassLoader(() -> validateAndApply(documents));
+  void refresh(ConfigData documents) {
+    withApplicationClassLoader(() -> validateAndApply(documents));
   }
 
-  private <T> T withApplicationClassLoader(Supplier<T> action) {
+  private void withApplicationClassLoader(Runnable action) {
     Thread thread = Thread.currentThread();
     ClassLoader original = thread.getContextClassLoader();
     thread.setContextClassLoader(context.getClassLoader());
     try {
-      return action.get();
+      action.run();
     } finally {
       thread.setContextClassLoader(original);
     }
   }
 
-  private Map<String, String> validateAndApply(ConfigData documents) {
+  private void validateAndApply(ConfigData documents) {
     ConfigurableEnvironment previous = reloader.current();
     ConfigurableEnvironment next;
     try {
       next = reloader.load(documents);
     } catch (RuntimeException e) {
-      throw reject(e);
+      throw Rejections.of("", e);
     }
     Change change = Change.between(new Values(previous), new Values(next));
     for (ConfigurationPropertyName name : change.names()) {
@@ -121,7 +142,7 @@ final class Refresher {
     List<ConfiguredBean> all = ConfiguredBean.all(context);
     if (change.names().isEmpty()) {
       reloader.install(next);
-      return restartKeys.find(all, change.after());
+      return;
     }
 
     List<ConfiguredBean> affected = affected(all, change);
@@ -139,19 +160,17 @@ final class Refresher {
       scope.replace(context, toRecreate(affected));
     } catch (RuntimeException | LinkageError e) {
       undo(previous, change.reversed(), rebound);
-      throw reject(e);
+      throw Rejections.of("", e);
     }
     isValidated = true;
     logLevels.update();
-    Map<String, String> pending = restartKeys.find(all, change.after());
-    announce(change);
-    if (!pending.isEmpty()) {
-      pending = restartKeys.find(all, change.after()); // A listener may have read keys again.
+    // The search makes the starter watch these keys, which a listener may now read again.
+    var unused = findRestartKeys();
+    if (routes == null) {
+      announce(change);
+    } else {
+      routes.rebuild(change, () -> announce(change));
     }
-    if (!pending.isEmpty()) {
-      LOG.warn("These keys take effect at the next restart: " + pending.keySet());
-    }
-    return pending;
   }
 
   /** Returns the beans that use a changed value, or will once they are created. */
@@ -159,7 +178,8 @@ final class Refresher {
     Set<String> direct = new HashSet<>();
     Set<String> dependents = new HashSet<>();
     for (ConfiguredBean bean : all) {
-      if (readers.isAffected(bean.name(), change) || (!exists(bean) && declaresUse(bean, change))) {
+      if (readers.isAffected(bean.name(), change)
+          || ((!exists(bean) || bean.isBoundMap()) && declaresUse(bean, change))) {
         direct.add(bean.name());
         if (bean.isRefreshScoped() || bean.isRebindable()) {
           dependents.addAll(bean.dependents());
@@ -189,11 +209,7 @@ final class Refresher {
 
   /** Returns whether the bean's annotations name something that has changed. */
   private static boolean declaresUse(ConfiguredBean bean, Change change) {
-    Method factory = bean.definition().getResolvedFactoryMethod();
-    boolean isOwn =
-        bean.isOwn()
-            || (factory != null
-                && ConfiguredBean.isOwn(bean.context(), factory.getDeclaringClass().getName()));
+    boolean isOwn = bean.isOwn() || bean.hasOwnFactoryMethod();
     return (bean.prefix() != null && change.touches(bean.prefix()))
         || (isOwn
             && ValuePoint.of(bean).stream().flatMap(ValuePoint::names).anyMatch(change::touches));
@@ -206,9 +222,9 @@ final class Refresher {
    */
   private Trial validate(
       ConfigurableEnvironment previous, ConfigurableEnvironment next, List<ConfiguredBean> beans) {
-    Trial trial = new Trial(context, next, beans, code);
+    Trial trial = trial(next, beans);
     if (!trial.failures().isEmpty()) {
-      Map<String, String> known = new Trial(context, previous, beans, code).failures();
+      Map<String, String> known = trial(previous, beans).failures();
       trial
           .failures()
           .forEach(
@@ -221,8 +237,13 @@ final class Refresher {
     return trial;
   }
 
+  private Trial trial(ConfigurableEnvironment environment, List<ConfiguredBean> beans) {
+    return new Trial(context, environment, beans, code, readers.lookups());
+  }
+
   private void install(ConfigurableEnvironment environment, Change change) {
     reloader.install(environment);
+    installed = change.after();
     readers.setCurrent(change.after());
   }
 
@@ -247,7 +268,7 @@ final class Refresher {
 
   private void undo(ConfigurableEnvironment previous, Change back, List<ConfiguredBean> rebound) {
     install(previous, back);
-    Trial trial = new Trial(context, previous, rebound, code);
+    Trial trial = trial(previous, rebound);
     for (ConfiguredBean bean : rebound) {
       try {
         rebind(bean, back, trial);
@@ -270,10 +291,5 @@ final class Refresher {
         LOG.error("A listener failed on the configuration change", e);
       }
     }
-  }
-
-  private static ConfigRejectedException reject(Throwable cause) {
-    LOG.debug("The cause of the rejection", cause); // Its message may contain a secret.
-    return new ConfigRejectedException(Rejections.describe(cause));
   }
 }

@@ -1,6 +1,9 @@
 package dev.muster.spring.config;
 
+import dev.muster.client.ConfigRejectedException;
 import java.util.stream.Collectors;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
@@ -11,10 +14,18 @@ import org.springframework.validation.ObjectError;
 
 /** Describes failures for delivery reports, which must not disclose values. */
 final class Rejections {
+  private static final Log LOG = LogFactory.getLog(Rejections.class);
+
   /** Spring Cloud names the key only in this message. */
   private static final String UNDECRYPTABLE = "Cannot decrypt: key=";
 
   private Rejections() {}
+
+  /** Returns the rejection for a failure. Only the debug log gets its message. */
+  static ConfigRejectedException of(String subject, Throwable cause) {
+    LOG.debug("The cause of the rejection", cause);
+    return new ConfigRejectedException(subject + describe(cause));
+  }
 
   /** Names the invalid keys if binding failed, and otherwise the bean and the exception's class. */
   static String describe(Throwable failure) {

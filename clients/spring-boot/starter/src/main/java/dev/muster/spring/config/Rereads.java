@@ -20,10 +20,10 @@ final class Rereads {
   private final AtomicInteger inspectionsLeft = new AtomicInteger();
   private volatile Set<Reread> awaited = Set.of();
   private volatile Set<ConfigurationPropertyName> names = Set.of();
-  private volatile Runnable listener = () -> {};
+  private final Runnable listener;
 
-  void onReread(Runnable action) {
-    listener = action;
+  Rereads(Runnable listener) {
+    this.listener = listener;
   }
 
   /** Replaces the names to wait for, each with the classes that hold its old value. */

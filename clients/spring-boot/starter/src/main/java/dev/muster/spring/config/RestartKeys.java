@@ -1,6 +1,7 @@
 package dev.muster.spring.config;
 
 import dev.muster.spring.config.KeyReaders.Reads;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -21,6 +22,7 @@ final class RestartKeys {
   private final KeyReaders readers;
   private final FieldAccesses code;
   private final Values initial;
+  private final @Nullable GatewayRoutes routes;
 
   private record Copier(String bean, String properties) {}
 
@@ -36,11 +38,13 @@ final class RestartKeys {
       ConfigurableApplicationContext context,
       KeyReaders readers,
       FieldAccesses code,
-      Values initial) {
+      Values initial,
+      @Nullable GatewayRoutes routes) {
     this.context = context;
     this.readers = readers;
     this.code = code;
     this.initial = initial;
+    this.routes = routes;
   }
 
   /** Records what other beans have copied from a properties bean that is about to change. */
@@ -72,50 +76,80 @@ final class RestartKeys {
 
   /** Returns the keys that a reader holds with an old value, each with its current one. */
   Map<String, String> find(List<ConfiguredBean> beans, Values current) {
-    Map<String, Reads> held = new HashMap<>(readers.all());
-    for (ConfiguredBean bean : beans) {
-      if (bean.isRecreated()) {
-        held.remove(bean.name());
-      } else if (bean.isOwn() && bean.isRebindable()) {
-        // A library may have copied its properties elsewhere, as the web server does.
-        held.computeIfPresent(bean.name(), (name, reads) -> injected(bean, reads));
-      }
-    }
     Map<Values, Change> changes = new HashMap<>();
     Function<Reads, Change> since =
         reads ->
             changes.computeIfAbsent(
                 Objects.requireNonNullElse(reads.values(), initial),
                 old -> Change.between(old, current));
+    Map<String, Reads> held = new HashMap<>(readers.all());
+    Map<String, ConfiguredBean> libraries = new HashMap<>();
+    for (ConfiguredBean bean : beans) {
+      if (bean.isRecreated()) {
+        held.remove(bean.name());
+      } else if (bean.isRebindable() && bean.isOwn()) {
+        held.computeIfPresent(bean.name(), (name, reads) -> injected(bean, reads));
+      } else if (bean.isRebindable()) {
+        libraries.put(bean.name(), bean);
+      }
+    }
     Map<String, String> keys = new TreeMap<>();
     Map<ConfigurationPropertyName, Set<String>> awaited = new HashMap<>();
     held.forEach(
         (reader, reads) -> {
           Change change = since.apply(reads);
-          for (ConfigurationPropertyName name : outdated(reads, change)) {
+          ConfiguredBean library = libraries.get(reader);
+          for (ConfigurationPropertyName name :
+              library == null ? outdated(reads, change) : outdatedIn(library, reads, change)) {
             Optional<String> type = lookingUp(reader, name, beans);
             if (type.isEmpty() || !readers.rereads().follows(type.get(), name)) {
-              keys.put(change.key(name), current.comparable(name));
+              keys.put(change.key(name), pending(current, name));
               type.ifPresent(
                   each -> awaited.computeIfAbsent(name, any -> new HashSet<>()).add(each));
             }
           }
         });
     readers.rereads().await(awaited);
-    for (Reads reads :
-        Stream.concat(copies.values().stream(), unapplied.values().stream()).toList()) {
+    List<Reads> derived = new ArrayList<>(copies.values());
+    derived.addAll(unapplied.values());
+    if (routes != null) {
+      derived.add(routes.reads());
+    }
+    for (Reads reads : derived) {
       Change change = since.apply(reads);
-      outdated(reads, change).forEach(name -> keys.put(change.key(name), current.comparable(name)));
+      outdated(reads, change).forEach(name -> keys.put(change.key(name), pending(current, name)));
     }
     return keys;
   }
 
+  private static String pending(Values current, ConfigurationPropertyName name) {
+    return current.spellings(name) + current.comparable(name);
+  }
+
   private List<ConfigurationPropertyName> outdated(Reads reads, Change change) {
-    return change.names().stream()
-        .filter(reads::include)
+    return readers
+        .changedFor(reads, change)
         .filter(name -> !LogLevels.PREFIX.isAncestorOf(name))
-        .filter(name -> !Libraries.follows(context, name, change))
         .toList();
+  }
+
+  /**
+   * A library may have copied its properties elsewhere, as the web server does, unless it is known
+   * to follow them. The names outside its prefix are placeholders, which matter only through the
+   * properties that refer to them.
+   */
+  private List<ConfigurationPropertyName> outdatedIn(
+      ConfiguredBean library, Reads reads, Change change) {
+    ConfigurationPropertyName prefix = Objects.requireNonNull(library.prefix());
+    List<ConfigurationPropertyName> changed = outdated(reads, change);
+    List<ConfigurationPropertyName> left =
+        changed.stream()
+            .filter(name -> !Libraries.follows(context, name, change))
+            .filter(name -> routes == null || !routes.reads().include(name))
+            .toList();
+    boolean followsAll =
+        left.size() < changed.size() && left.stream().noneMatch(prefix::isAncestorOf);
+    return followsAll ? List.of() : left;
   }
 
   /** Returns a reader's class if its own code has looked the name up, and so can do that again. */

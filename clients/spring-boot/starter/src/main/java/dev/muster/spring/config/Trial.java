@@ -1,5 +1,7 @@
 package dev.muster.spring.config;
 
+import dev.muster.client.ConfigRejectedException;
+import dev.muster.spring.internal.Environments;
 import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,11 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.factory.annotation.AutowiredAnnotationBeanPostProcessor;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
@@ -29,6 +32,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.CommonAnnotationBeanPostProcessor;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.Assert;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -52,16 +56,24 @@ final class Trial {
   private final Set<String> uninitialized = new HashSet<>();
   private final Map<String, Copy> copies = new HashMap<>();
   private final Map<String, String> failures = new LinkedHashMap<>();
+  private final Lookups lookups;
   private final DefaultListableBeanFactory beans;
   private Map<ConfigurationPropertyName, Object> lastBound = Map.of();
 
-  /** Checks the log levels, the beans' {@code @Value} expressions, and the copies. */
+  /**
+   * Checks the log levels, the beans' {@code @Value} expressions, the copies and a gateway's
+   * routes.
+   */
   Trial(
       ConfigurableApplicationContext application,
       ConfigurableEnvironment environment,
       List<ConfiguredBean> affected,
-      FieldAccesses code) {
-    beans = createFactory(application, environment);
+      FieldAccesses code,
+      Lookups lookups) {
+    this.lookups = lookups;
+    ConfigurableEnvironment observed = Environments.copy(environment);
+    observed.getPropertySources().addFirst(lookups.asSource());
+    beans = createFactory(application, observed);
     List<ConfiguredBean> copied = affected.stream().filter(Trial::canCopy).toList();
     copied.forEach(this::define);
     Map<Field, Optional<Object>> statics = new HashMap<>();
@@ -81,6 +93,11 @@ final class Trial {
       for (ConfiguredBean bean : copied) {
         check(bean.name(), "", () -> beans.getBean(ConfiguredBean.injectedName(bean.name())));
       }
+      if (Libraries.hasGateway(application)) {
+        copies.forEach(
+            (name, copy) ->
+                check(name, "", () -> GatewayRoutes.validate(application, copy.instance)));
+      }
     } finally {
       statics.forEach((field, value) -> ReflectionUtils.setField(field, null, value.orElse(null)));
     }
@@ -96,9 +113,11 @@ final class Trial {
     return failures.containsKey(bean.name()) ? null : copies.get(bean.name());
   }
 
-  private void check(String name, String subject, Supplier<@Nullable Object> check) {
+  private void check(String name, String subject, Runnable check) {
     try {
-      var unused = check.get();
+      check.run();
+    } catch (ConfigRejectedException e) {
+      failures.putIfAbsent(name, subject + e.getMessage());
     } catch (RuntimeException | LinkageError e) {
       LOG.debug("The check of " + name + " failed", e); // Its message may contain a secret.
       failures.putIfAbsent(name, subject + Rejections.describe(e));
@@ -134,6 +153,19 @@ final class Trial {
       ConfigurableApplicationContext application, ConfigurableEnvironment environment) {
     DefaultListableBeanFactory factory =
         new DefaultListableBeanFactory(application.getBeanFactory()) {
+          /** A bean method may return the object that is in use, which a trial must not bind. */
+          @Override
+          protected BeanWrapper createBeanInstance(
+              String name, RootBeanDefinition definition, @Nullable Object @Nullable [] arguments) {
+            BeanWrapper created = super.createBeanInstance(name, definition, arguments);
+            if (created.getWrappedInstance() != application.getBeanFactory().getSingleton(name)) {
+              return created;
+            }
+            Assert.state(
+                !(created.getWrappedInstance() instanceof Map), "The map's defaults are unknown");
+            return new BeanWrapperImpl(BeanUtils.instantiateClass(created.getWrappedClass()));
+          }
+
           @Override
           protected void invokeInitMethods(
               String name, Object bean, @Nullable RootBeanDefinition definition) throws Throwable {
@@ -177,6 +209,16 @@ final class Trial {
     Recorder(BindHandler parent) {
       super(parent);
       lastBound = values;
+    }
+
+    @Override
+    public <T> Bindable<T> onStart(
+        ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
+      Class<?> type = target.getType().toClass();
+      if (type.isRecord() || BeanProperty.isJavaBean(type)) {
+        lookups.recordObject(name);
+      }
+      return super.onStart(name, target, context);
     }
 
     @Override

@@ -4,6 +4,9 @@ import dev.muster.spring.internal.Environments;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -29,13 +32,17 @@ final class Values {
   private record Value(String source, String key, @Nullable String text) {}
 
   private final Map<ConfigurationPropertyName, Value> values = new HashMap<>();
+  private final Map<ConfigurationPropertyName, Set<String>> spellings = new HashMap<>();
   private final PropertyResolver placeholders;
 
   Values(ConfigurableEnvironment environment) {
     for (PropertySource<?> source : Environments.sourcesOf(environment).toList()) {
       if (ConfigurationPropertySource.from(source)
           instanceof IterableConfigurationPropertySource names) {
-        names.forEach(name -> values.computeIfAbsent(name, any -> read(source, names, name)));
+        for (ConfigurationPropertyName name : names) {
+          values.computeIfAbsent(name, any -> read(source, names, name));
+          spellings.computeIfAbsent(name, any -> new TreeSet<>()).add(spell(name));
+        }
       }
     }
     MutablePropertySources unresolved = new MutablePropertySources();
@@ -67,6 +74,17 @@ final class Values {
     } catch (RuntimeException undecryptable) {
       return new Value(source.getName(), name.toString(), null);
     }
+  }
+
+  private static String spell(ConfigurationPropertyName name) {
+    return IntStream.range(0, name.getNumberOfElements())
+        .mapToObj(i -> name.getElement(i, ConfigurationPropertyName.Form.ORIGINAL))
+        .collect(Collectors.joining("."));
+  }
+
+  /** Returns the name's spellings in all sources. A map gets an entry for each of them. */
+  Set<String> spellings(ConfigurationPropertyName name) {
+    return spellings.getOrDefault(name, Set.of());
   }
 
   Set<ConfigurationPropertyName> names() {
