@@ -130,23 +130,26 @@ class BakeCommandsIT extends CliFixture {
 
   @Test
   void theWaitEndsWhenTheBakeTimeHasPassed() {
-    // A bake time that ends during a pause of the machine is rightly "unverified".
-    put("", Map.of("rollout", Map.of("bake", "12s")));
-    assertContains("passed", ok("config", "put", ITEM, changed, "--wait-bake").err());
+    assertContains("passed", bakeWithReport(Map.of()).err());
   }
 
-  @Test
-  void theWaitWarnsButSucceedsIfNoProcessHasRestarted() {
+  /** Waits through a short bake time, in which one process reports a result. */
+  private Run bakeWithReport(Map<String, String> result) {
+    // A bake time that ends during a pause of the machine is rightly "unverified".
     put("", Map.of("rollout", Map.of("bake", "12s")));
     startProcess();
     var waiting =
         CompletableFuture.supplyAsync(
-            () -> ok("config", "put", ITEM, changed, "--wait-bake", "--json"),
+            () -> ok("config", "put", ITEM, changed, "--wait-bake"),
             task -> new Thread(task).start());
     Await.until("the change is published", () -> read("web@1", "/effective/web").contains("large"));
-    report(Map.of("restart", "true"));
+    report(result);
+    return waiting.orTimeout(60, TimeUnit.SECONDS).join();
+  }
 
-    String notes = waiting.orTimeout(60, TimeUnit.SECONDS).join().err();
+  @Test
+  void theWaitWarnsButSucceedsIfNoProcessHasRestarted() {
+    String notes = bakeWithReport(Map.of("restart", "true")).err();
     assertContains(
         "Warning: Revision " + newestRevision() + " is published. Bake time: ended.", notes);
     assertContains("No process of web has used the change", notes);
