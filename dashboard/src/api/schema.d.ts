@@ -2690,7 +2690,7 @@ export interface components {
         ApplicationChange: {
             /**
              * Format: int32
-             * @description The number of registered instances of the service with this name that the labels select
+             * @description The number of registered instances of the service with this name that the labels select, without those that are known to run other profiles
              */
             instanceCount: number;
             /** @description The first of these instances */
@@ -2764,6 +2764,8 @@ export interface components {
         ApplicationProcess: {
             /** @description Its instance's address, or else the one that its client connected from */
             address?: string;
+            /** @description Those of `restartKeys` that only a new build of the application applies. They are limited like `restartKeys`, and `…` also stands for keys of secret items */
+            buildKeys: string[];
             /** @description The name of its configuration client; absent for an instance without a known client */
             client?: string;
             /** @description Whether it has ended. Such a process is listed only because it rejected what is still published */
@@ -2791,6 +2793,8 @@ export interface components {
             service?: string;
             /** @description `current`, `unknown`, `needs-restart`, `behind`, `rolling-out`, `rejecting` or `denied` */
             status: string;
+            /** @description The changed keys that nothing in the process has read so far. They do not affect its status, and are limited like `restartKeys` */
+            unreadKeys: components["schemas"]["UnreadKey"][];
         };
         ApplicationTraffic: {
             /** @description Every step of the last hour, oldest first */
@@ -3353,9 +3357,21 @@ export interface components {
             needsRestart: number;
             /**
              * Format: int32
+             * @description The number of its running processes that the change affects
+             */
+            processes: number;
+            /**
+             * Format: int32
              * @description The number of its canary clients that have not reported a result for every item
              */
             received: number;
+            /** @description The processes that need a restart to use the change or, once it has been taken from them, to stop using it */
+            restart: string[];
+            /**
+             * Format: int32
+             * @description The number of its canaries that use all of the change
+             */
+            using: number;
         };
         CanaryFailure: {
             /** @description The client's name */
@@ -3445,6 +3461,8 @@ export interface components {
             applications: components["schemas"]["CanaryApplication"][];
             /** @description Until when the published change is rolled back if it fails (RFC 3339); absent without a bake time */
             bakeEnds?: string;
+            /** @description Up to 100 changed keys that a canary applies only with a new build. `…` stands for keys that are secret or were cut from a report */
+            buildKeys: string[];
             /** @description The first 100 failures that clients have reported, while there is a rollout and for a day after it is aborted */
             failures: components["schemas"]["CanaryFailure"][];
             /** @description The namespace's name */
@@ -3472,6 +3490,8 @@ export interface components {
             rollout?: components["schemas"]["RolloutSummary"];
             /** @description The request's state or, once it has started a rollout, one of `running`, `paused`, `halted`, `aborted` and `published` */
             state: string;
+            /** @description Up to 100 changed keys that a canary has not read so far. Keys of secret items are left out */
+            unreadKeys: components["schemas"]["UnreadKey"][];
             /** @description Whether the change has or had a canary that no process, or no process of an application that it affects, has used */
             untried: boolean;
             /** @description Those applications, during the rollout and for a week after its automatic publication */
@@ -3552,6 +3572,8 @@ export interface components {
         ClientReport: {
             /** @description Whether the client has neither the published revision nor the canary */
             behind: boolean;
+            /** @description Those of `restartKeys` that only a new build of the application applies. They are limited like `restartKeys`, and `…` also stands for keys of secret items */
+            buildKeys: string[];
             /** @description The client's name, as in its `Muster-Client` header */
             client: string;
             /** @description The client's previous deliveries, newest first */
@@ -3571,6 +3593,8 @@ export interface components {
              * @description The item's revision that the client received
              */
             revision: number;
+            /** @description The changed keys that nothing in the process has read so far. They do not affect its status, and are limited like `restartKeys` */
+            unreadKeys: components["schemas"]["UnreadKey"][];
         };
         ClientStatus: {
             /** @description The client's network address */
@@ -5131,6 +5155,10 @@ export interface components {
             value: string;
         };
         ItemReport: {
+            /** @description Those of `restartKeys` that only a new build of the application applies. They are limited like `restartKeys`, and `…` also stands for keys of secret items */
+            buildKeys?: string[];
+            /** @description All keys that need a restart also need a new build, so a restart alone applies nothing. Like `buildKeys`, it requires `restart` */
+            buildOnly?: boolean;
             /** @description The reason the content could not be applied; omit it to report success */
             failed?: string;
             /** @description The item's name */
@@ -5148,6 +5176,8 @@ export interface components {
              * @description The item's revision that the client reported on
              */
             revision: number;
+            /** @description The changed keys that nothing in the process has read so far. They do not affect its status, and are limited like `restartKeys` */
+            unreadKeys?: components["schemas"]["UnreadKey"][];
         };
         ItemReturned: {
             /** @description Whether the item went back to the queue, instead of being acknowledged and removed */
@@ -7190,11 +7220,15 @@ export interface components {
             roles: components["schemas"]["RoleInfo"][];
         };
         RolloutDetail: {
+            /** @description The applications that the whole change affects, as far as the caller may know of them */
+            applications: components["schemas"]["CanaryApplication"][];
             /**
              * Format: int32
              * @description The number of clients that reported using the canary content
              */
             applied: number;
+            /** @description Up to 100 changed keys that a canary applies only with a new build. `…` stands for keys that are secret or were cut from a report */
+            buildKeys: string[];
             /** @description The canary content, if it is valid UTF-8; absent for a secret that the caller may not reveal */
             content?: string;
             /** @description The canary content in base64, instead of `content`, if it is not valid UTF-8 */
@@ -7225,6 +7259,8 @@ export interface components {
             revision: number;
             /** @description The rollout, without its content */
             rollout: components["schemas"]["RolloutSummary"];
+            /** @description Up to 100 changed keys that a canary has not read so far. Keys of secret items are left out */
+            unreadKeys: components["schemas"]["UnreadKey"][];
             /** @description Why the tested client is targeted or not; absent if no client was tested */
             why?: string;
         };
@@ -7263,6 +7299,8 @@ export interface components {
              * @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure
              */
             failures: number;
+            /** @description Whether `why` offers to go on with `requests=ignore`; absent otherwise */
+            mayBeIntended?: boolean;
             /** @description The reason given by the author; may be empty */
             message: string;
             /** @description A Prometheus query whose result must stay within a limit for each application's canaries */
@@ -7321,6 +7359,8 @@ export interface components {
             where: string;
             /** @description Why the rollout is paused or halted, or what it waits for; absent if there is no reason */
             why?: string;
+            /** @description The statements of `why`, which spaces join. A retest adds one for each of its events */
+            whyParts?: string[];
         };
         SchemaPage: {
             /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
@@ -8457,6 +8497,12 @@ export interface components {
             request?: number;
             /** @description One of `syncing`, `queued`, `in-review`, `rolling-out`, `blocked`, `failed`, `halted`, `aborted`, `rejected`, `overridden` and `rolled-back` */
             state: string;
+        };
+        UnreadKey: {
+            /** @description The key that has changed */
+            key: string;
+            /** @description A key that the process does read, and that may have been meant */
+            similar?: string;
         };
         Unresolved: {
             /** @description The item that defines the property */
