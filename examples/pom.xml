@@ -120,6 +120,8 @@
         <module>canary-test/starter</module>
         <module>canary-test/config-client</module>
         <module>canary-test/quarkus</module>
+        <module>canary-test/gateway</module>
+        <module>canary-test/prices</module>
         <module>canary-test/test</module>
       </modules>
     </profile>

@@ -107,6 +107,17 @@ final class SecureCluster {
     nodes.set(index, startNode(index));
   }
 
+  /** Returns a new token that may read and register in a namespace. */
+  String createToken(String namespace) {
+    send(
+        "PUT",
+        "access/roles/" + namespace,
+        "{\"grants\":[{\"verbs\":[\"read\",\"register\"],\"on\":\"/namespaces/%s\"}]}"
+            .formatted(namespace));
+    String request = "{\"name\":\"%1$s\",\"roles\":[\"%1$s\"]}".formatted(namespace);
+    return send("POST", "access/tokens", request).path("token").asText();
+  }
+
   private String leader() {
     return send("GET", "cluster", "").path("leader").asText();
   }

@@ -61,13 +61,7 @@ final class Shop implements AutoCloseable {
     send("PUT", "", "{}");
     send("PUT", "/configs/application.yml", DEFAULTS.formatted(payments.url()));
     send("PUT", "/configs/till.yml", goodFile);
-    cluster.send(
-        "PUT",
-        "access/roles/" + name,
-        "{\"grants\":[{\"verbs\":[\"read\",\"register\"],\"on\":\"/namespaces/%s\"}]}"
-            .formatted(name));
-    String request = "{\"name\":\"%1$s\",\"roles\":[\"%1$s\"]}".formatted(name);
-    token = cluster.send("POST", "access/tokens", request).path("token").asText();
+    token = cluster.createToken(name);
     pods.forEach(Pod::restart);
   }
 
