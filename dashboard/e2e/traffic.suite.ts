@@ -11,7 +11,10 @@ const shop = (method: string, path: string, body?: string | object) =>
 function read(app: string, counts?: string) {
   return env.muster.call("GET", `namespaces/shop/effective/${app}?profile=prod`, undefined, {
     "Muster-Client": `${app}-1`,
-    ...(counts && { "Muster-Requests": `shop a1 ${counts}`, "Muster-Sources": "log:com.acme.PaymentAdvice=0,69" }),
+    ...(counts && {
+      "Muster-Requests": `shop a1 ${counts}`,
+      "Muster-Sources": "log:com.acme.PaymentAdvice=0,69",
+    }),
   });
 }
 

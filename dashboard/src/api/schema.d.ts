@@ -6417,6 +6417,8 @@ export interface components {
              * @description The time that the figures cover. It is about a minute, or less after a change or a start
              */
             seconds: number;
+            /** @description The loggers and clients that have failed in that time, with the most failures first. Absent if the process does not count them */
+            sources?: components["schemas"]["SourceFailures"][];
         };
         Proclaimed: {
             /** @description The election's name */
@@ -8032,6 +8034,22 @@ export interface components {
             /** @description When this failure first occurred */
             since: string;
         };
+        SourceFailures: {
+            /**
+             * Format: int64
+             * @description All calls of a client. Absent for a logger
+             */
+            calls?: number;
+            /**
+             * Format: int64
+             * @description The ERROR events or the failed calls
+             */
+            failures: number;
+            /** @description `log` for a logger, or `call` for a client that makes outgoing calls */
+            kind: string;
+            /** @description The name of the logger or client, or `*` for all that are not counted by name */
+            name: string;
+        };
         SourcePage: {
             /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
             filtered?: boolean;
@@ -8355,6 +8373,16 @@ export interface components {
              * @description The share of client errors, from 0 to 1. Absent without requests
              */
             clientErrorShare?: number;
+            /**
+             * Format: int64
+             * @description The outgoing calls that failed. Absent if none were counted
+             */
+            failedCalls?: number;
+            /**
+             * Format: int64
+             * @description The ERROR events of all loggers. Absent if none were counted
+             */
+            loggedErrors?: number;
             /**
              * Format: int64
              * @description The 90th percentile of the time until the response starts, estimated from buckets and at most 10,000. Absent without requests
@@ -8999,6 +9027,8 @@ export interface components {
         SESSION_SECRET_IF_BOUND: string;
         /** @description The session's secret; not needed with `force` */
         SESSION_SECRET_UNLESS_FORCED: string;
+        /** @description The errors that this process has logged, and its outgoing calls. See docs/reference/request-counts.md */
+        SOURCE_COUNTS: string;
     };
     requestBodies: never;
     headers: {
@@ -12819,6 +12849,8 @@ export interface operations {
                 "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
                 /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md */
                 "Muster-Requests"?: components["parameters"]["REQUEST_COUNTS"];
+                /** @description The errors that this process has logged, and its outgoing calls. See docs/reference/request-counts.md */
+                "Muster-Sources"?: components["parameters"]["SOURCE_COUNTS"];
                 /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
                 Prefer?: components["parameters"]["PREFER"];
             };
@@ -17289,6 +17321,8 @@ export interface operations {
                 "Muster-Applied"?: components["parameters"]["APPLIED"];
                 /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md */
                 "Muster-Requests"?: components["parameters"]["REQUEST_COUNTS"];
+                /** @description The errors that this process has logged, and its outgoing calls. See docs/reference/request-counts.md */
+                "Muster-Sources"?: components["parameters"]["SOURCE_COUNTS"];
             };
             path: {
                 id: string;
@@ -18233,6 +18267,8 @@ export interface operations {
                 "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
                 /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md */
                 "Muster-Requests"?: components["parameters"]["REQUEST_COUNTS"];
+                /** @description The errors that this process has logged, and its outgoing calls. See docs/reference/request-counts.md */
+                "Muster-Sources"?: components["parameters"]["SOURCE_COUNTS"];
                 /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
                 Prefer?: components["parameters"]["PREFER"];
             };

@@ -5,7 +5,9 @@ const LISTED_MAX = 5;
 /** Names the loggers and clients that have failed most in each process's last minute. */
 export function FailingSources({ processes }: { processes: readonly Schemas["ProcessTraffic"][] }) {
   const all = processes
-    .flatMap(({ client, seconds, sources = [] }) => sources.map((source) => ({ client, seconds, ...source })))
+    .flatMap(({ client, seconds, sources = [] }) =>
+      sources.map((source) => ({ client, seconds, ...source })),
+    )
     .sort((a, b) => b.failures - a.failures);
   if (all.length === 0) return null;
   const items = all.map(({ client, seconds, kind, name, failures, calls }) => (

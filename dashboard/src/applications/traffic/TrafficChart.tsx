@@ -7,14 +7,7 @@ import type { Schemas } from "../../api/http";
 import { formatList } from "../../ui/numbers";
 import { changeAddress, subjectOf, useRecentChanges, type Change } from "../api";
 import { FailingSources } from "./FailingSources";
-import {
-  isTrial,
-  LATENCY,
-  LINES,
-  measuresOf, textOf,
-  type Measure,
-  type Point,
-} from "./measures";
+import { isTrial, LATENCY, LINES, measuresOf, textOf, type Measure, type Point } from "./measures";
 import { MARGIN, Plot } from "./Plot";
 import { marksOf, positionOf, spanOf } from "./timeAxis";
 import "./traffic.css";
@@ -97,8 +90,8 @@ export default function TrafficChart({
           </div>
         </div>
       </div>
-    <FailingSources processes={processes} />
-</section>
+      <FailingSources processes={processes} />
+    </section>
   );
 }
 

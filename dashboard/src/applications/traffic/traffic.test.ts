@@ -34,7 +34,12 @@ test("a trial has two lines, which branch off the total but bridge no gap", () =
 
 test("failures inside the processes get a row only if there were any", () => {
   const points = [at(0), { ...at(1), total: { ...figures(9), failedCalls: 3 } }];
-  expect(measuresOf(points).map(({ name }) => name)).toEqual(["Failed", "Failed calls", "Requests", "Latency (p90)"]);
+  expect(measuresOf(points).map(({ name }) => name)).toEqual([
+    "Failed",
+    "Failed calls",
+    "Requests",
+    "Latency (p90)",
+  ]);
 });
 
 test("the axis starts at the hour's first count or change", () => {
