@@ -1,5 +1,6 @@
 package dev.muster.config.traffic;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -7,6 +8,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One process's intervals in bounded memory. An interval is a row of numbers, with its times
@@ -40,6 +42,9 @@ final class IntervalBuffer {
   /** A zero counts as one byte, although it takes none. That bounds an idle process's rows too. */
   private int freeBytes = CAPACITY_BYTES;
 
+  /** Several signals read a history in each round. The next garbage collection frees this copy. */
+  private @Nullable WeakReference<List<Interval>> unpacked;
+
   void add(Interval interval) {
     if (freeBytes < ROW_BYTES_MAX || sources.bytes() > SOURCE_BYTES_MAX) {
       compact();
@@ -48,6 +53,7 @@ final class IntervalBuffer {
   }
 
   void clear() {
+    unpacked = null;
     rows.clear();
     sources = new SourceRows();
     freeBytes = CAPACITY_BYTES;
@@ -56,6 +62,15 @@ final class IntervalBuffer {
 
   /** Returns the intervals, oldest first. */
   List<Interval> toList() {
+    List<Interval> intervals = unpacked == null ? null : unpacked.get();
+    if (intervals == null) {
+      intervals = List.copyOf(unpack());
+      unpacked = new WeakReference<>(intervals);
+    }
+    return intervals;
+  }
+
+  private List<Interval> unpack() {
     List<Interval> intervals = new ArrayList<>();
     long[] times = new long[TIMES];
     var ofSources = sources.toList().iterator();
@@ -144,6 +159,7 @@ final class IntervalBuffer {
     for (long number : row) {
       freeBytes -= PackedRows.varintBytes(number);
     }
+    unpacked = null;
     rows.add(row);
     sources.add(interval.sources());
   }

@@ -20,23 +20,32 @@ public record Onset(long millis, RequestCounts before, SourceBaseline sourcesBef
 
   private static final long WARM_UP_MILLIS = 60_000;
 
+  /** How many processes stand for the sources of a large application. */
+  private static final int SAMPLED_MAX = 20;
+
   /** Requests that are no worse than these are no worse than any baseline. */
   private static final RequestCounts FLAWLESS =
       new RequestCounts(1_000_000, 0, 0, RequestCounts.NONE.slower());
 
   /** Returns the onset at a moment, or null if no process was running shortly before it. */
   public static @Nullable Onset at(List<List<Interval>> histories, long millis) {
-    return histories.stream()
-        .map(history -> history.stream().filter(each -> each.fromMillis() < millis).toList())
-        .filter(
-            past ->
-                !past.isEmpty()
-                    && past.get(past.size() - 1).toMillis() > millis - PREDECESSOR_MILLIS)
-        .map(past -> new Onset(millis, Stretch.baseline(past), SourceBaseline.measure(past)))
-        .reduce(
-            (a, b) ->
-                new Onset(millis, a.before.plus(b.before), a.sourcesBefore.plus(b.sourcesBefore)))
-        .orElse(null);
+    List<List<Interval>> pasts =
+        histories.stream()
+            .map(history -> history.stream().filter(each -> each.fromMillis() < millis).toList())
+            .filter(
+                past ->
+                    !past.isEmpty()
+                        && past.get(past.size() - 1).toMillis() > millis - PREDECESSOR_MILLIS)
+            .toList();
+    return pasts.isEmpty()
+        ? null
+        : new Onset(
+            millis,
+            pasts.stream().map(Stretch::baseline).reduce(RequestCounts.NONE, RequestCounts::plus),
+            pasts.stream()
+                .limit(SAMPLED_MAX)
+                .map(SourceBaseline::measure)
+                .reduce(SourceBaseline.NONE, SourceBaseline::plus));
   }
 
   /** Returns how many requests have succeeded with the configurations applied since a moment. */
@@ -129,6 +138,7 @@ public record Onset(long millis, RequestCounts before, SourceBaseline sourcesBef
     return histories.stream()
         .map(history -> history.stream().filter(isIncluded).toList())
         .filter(history -> !history.isEmpty())
+        .limit(SAMPLED_MAX)
         .toList();
   }
 

@@ -57,6 +57,9 @@ public record SourceBaseline(
    * thus becomes the baseline while it lasts, and is left out once it is over.
    */
   private static SourceSample usual(Source source, List<SourceSample> series) {
+    if (series.stream().allMatch(each -> each.failures() == 0)) {
+      return SourceSample.sum(series);
+    }
     SourceSample usual = SourceSample.NONE;
     for (int end = series.size(); end > 0; ) {
       int start =
@@ -95,6 +98,15 @@ public record SourceBaseline(
 
   SourceSample of(Source source) {
     return bySource.getOrDefault(source, silent);
+  }
+
+  /**
+   * Each run names the loggers that fail first, so a new one may name what others call the rest.
+   */
+  SourceSample ofNewProcess(Source source) {
+    return bySource.containsKey(source) || source.kind() != Source.Kind.LOG
+        ? of(source)
+        : of(new Source(Source.Kind.LOG, Source.REST));
   }
 
   public SourceBaseline plus(SourceBaseline other) {

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,9 +58,11 @@ public record SourceRegression(
     Set<Source> sources = SourceSample.sources(window);
     // Each source is another chance of a coincidence (Bonferroni's correction).
     double allowance = Math.log(sources.size());
+    Function<Source, SourceSample> before =
+        isFromStart(window.get(0)) ? baseline::ofNewProcess : baseline::of;
     return sources.stream()
         .filter(source -> baseline.levels().isComparable(source, levels))
-        .flatMap(source -> candidates(source, baseline.of(source), window, allowance).stream())
+        .flatMap(source -> candidates(source, before.apply(source), window, allowance).stream())
         .max(BY_EVIDENCE)
         .orElse(null);
   }
@@ -95,10 +98,13 @@ public record SourceRegression(
     return found;
   }
 
+  private static boolean isFromStart(Interval interval) {
+    return interval.appliedMillis() == interval.startedMillis();
+  }
+
   /** A process that has started with its configuration must still fail after its warm-up. */
   private static boolean isWarm(Interval first, long lastFailureMillis) {
-    return first.appliedMillis() != first.startedMillis()
-        || lastFailureMillis >= first.startedMillis() + WARM_UP_MILLIS;
+    return !isFromStart(first) || lastFailureMillis >= first.startedMillis() + WARM_UP_MILLIS;
   }
 
   /**

@@ -96,7 +96,7 @@ class SourceSignalTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"60, published", "999, halted"})
+  @CsvSource({"60, published", "999, halted: .*without the change stayed well"})
   void aNewProcessIsComparedWithItsPeersAfterItsWarmUp(int seconds, String outcome) {
     deployAndCommit(2, Effect.RESTART);
     run(20 * SECOND);
@@ -147,7 +147,7 @@ class SourceSignalTest {
                 ChangeRecord.newestFirst(fleet.store.local(), Fleet.NS).findFirst().orElseThrow())
             .canary()
             .reason();
-    assertTrue(basis.matches(".*their logs and calls.*`com.acme` were not compared.*"), basis);
+    assertTrue(basis.matches(".*their error counts.*`com.acme` were not compared.*"), basis);
   }
 
   @Test

@@ -18,7 +18,7 @@ public final class SourceCounter {
   private final List<Map<String, Value>> snapshots = new ArrayList<>(List.of(now));
 
   public void log(String logger, long errors) {
-    now.merge("log:" + logger, new Value(errors, 0), Value::plus);
+    now.merge("log:" + (errors == 0 ? Source.REST : logger), new Value(errors, 0), Value::plus);
   }
 
   public void call(String client, long failures, long calls) {

@@ -82,6 +82,14 @@ class SourceRegressionTest {
   }
 
   @Test
+  void aNewProcessMayNameALoggerThatOthersCountWithTheRest() {
+    assertNull(run.judge(i -> sources.log(Source.REST, 9)));
+    var next = new Run();
+    IntStream.range(0, 24).forEach(i -> next.report(any -> next.process.sources.log(LOGGER, 9), i));
+    assertNull(SourceRegression.find(run.baseline, next.process.historyIn(next.traffic)));
+  }
+
+  @Test
   void burstsAreSingleEvents() {
     assertNull(run.judge(i -> sources.log(LOGGER, i == 2 || i == 9 ? 5_000 : 0)));
   }

@@ -100,6 +100,11 @@ abstract class CountSignal<T, C extends CountSignal.Compared<T>> implements Sign
     return null;
   }
 
+  /** Returns whether a retest judges a process only by its counts in the current phase. */
+  boolean startsAfresh(Round round, Observed process) {
+    return round.isRetested(process) || process.hasChange();
+  }
+
   @Override
   public final @Nullable String baseline() {
     return baseline == null ? null : baseline.encode();
@@ -247,7 +252,7 @@ abstract class CountSignal<T, C extends CountSignal.Compared<T>> implements Sign
           process.hasChange()
               ? process.member().exposure().millis()
               : coveringAgeMillis(all, past.ageMillis());
-      if (retest != null && (round.isRetested(process) || process.hasChange())) {
+      if (retest != null && startsAfresh(round, process)) {
         ageMillis = Math.min(ageMillis, clock.ageMillis(retest.sinceMillis()));
       }
       T before = expected(past.own(process.client(), all), past.total(), usual);

@@ -5,6 +5,7 @@ import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest.Cause;
+import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.traffic.Interval;
 import dev.muster.config.traffic.RequestHistory;
 import dev.muster.config.traffic.SourceBaseline;
@@ -82,6 +83,15 @@ final class SourceSignal extends CountSignal<SourceBaseline, SourceSignal.Findin
   @Override
   List<Interval> intervals(Round round, Member member) {
     return super.intervals(round, member).stream().filter(each -> each.sources() != null).toList();
+  }
+
+  /**
+   * A canary that cannot give up the change would seem to recover until its failure is clear again.
+   */
+  @Override
+  boolean startsAfresh(Round round, Observed process) {
+    return super.startsAfresh(round, process)
+        && !(process.member().keepsChange() && round.retests(this, Phase.WITHDRAWN));
   }
 
   @Override
@@ -162,7 +172,7 @@ final class SourceSignal extends CountSignal<SourceBaseline, SourceSignal.Findin
     return new Wording(
         failure,
         failure,
-        judged.isEmpty() ? "" : "their logs and calls",
+        judged.isEmpty() ? "" : "their error counts",
         0,
         skipped.isEmpty()
             ? Reason.NONE
