@@ -37,8 +37,11 @@ final class HostileWorld {
   /** Without them, only a plan with {@code untried=publish} can pass. */
   boolean workersHaveMetrics;
 
-  /** Whether processes report their loggers and outgoing calls, which takes much of the time. */
-  boolean countsSources;
+  /**
+   * Whether processes start slowly, are restarted with a growing backoff, and report their loggers
+   * and outgoing calls. That takes too long for a simulation of whole days.
+   */
+  boolean isDetailed;
 
   private final Fleet fleet;
   private final Random random;
@@ -156,7 +159,7 @@ final class HostileWorld {
     for (Deployment deployment : deployments) {
       supervise(deployment, running);
       injectFaults(deployment, millis);
-      if (countsSources && deployment.style.kind == Kind.OWN) {
+      if (isDetailed && deployment.style.kind == Kind.OWN) {
         deployment.sources.advance(fleet.now(), millis);
       }
     }
@@ -315,7 +318,7 @@ final class HostileWorld {
   private void supervise(Deployment deployment, Set<Pod> running) {
     for (Pod pod : deployment.pods) {
       if (!running.contains(pod) && restarting.add(pod)) {
-        long backoffMillis = backoffMillis(pod);
+        long backoffMillis = isDetailed ? backoffMillis(pod) : between(10 * SECOND, MINUTE);
         after(
             backoffMillis,
             () -> {
@@ -356,8 +359,9 @@ final class HostileWorld {
   }
 
   private void start(Deployment deployment, Pod pod) {
-    pod.startupMillis = between(10 * SECOND, 90 * SECOND);
-    pod.reportsFailedStart = pod.style.kind == Kind.OWN && random.nextBoolean();
+    pod.startupMillis =
+        isDetailed ? between(10 * SECOND, 90 * SECOND) : between(5 * SECOND, 45 * SECOND);
+    pod.reportsFailedStart = isDetailed && pod.style.kind == Kind.OWN && random.nextBoolean();
     after(pod.startupMillis, () -> {});
     deployment.pods.add(fleet.start(pod));
   }

@@ -122,7 +122,7 @@ final class TrialSimulation implements AutoCloseable {
     this.operator = new Operator(fleet, world);
     this.hasStartupValues = plan.equals(WAITING_PLAN);
     world.workersHaveMetrics = hasStartupValues;
-    world.countsSources = true;
+    world.isDetailed = true;
     pause(5 * MINUTE);
     fleet.configure(ChangeRule.Update.NONE, plan);
   }
