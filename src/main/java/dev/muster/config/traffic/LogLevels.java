@@ -1,6 +1,5 @@
 package dev.muster.config.traffic;
 
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -12,22 +11,14 @@ import java.util.stream.Stream;
 public record LogLevels(Map<String, Boolean> off) {
   public static final LogLevels ALL_ON = new LogLevels(Map.of());
 
-  /** Returns the configured loggers that are on here and off in other levels, or the reverse. */
-  public List<String> differences(LogLevels other) {
-    return Stream.concat(off.keySet().stream(), other.off.keySet().stream())
-        .filter(logger -> isOff(logger) != other.isOff(logger))
-        .distinct()
-        .sorted()
-        .toList();
-  }
-
   /** Returns whether a source counts the same events under other levels. */
   boolean isComparable(Source source, LogLevels other) {
     if (source.kind() != Source.Kind.LOG) {
       return true;
     }
     return source.name().equals(Source.REST)
-        ? differences(other).isEmpty()
+        ? Stream.concat(off.keySet().stream(), other.off.keySet().stream())
+            .allMatch(logger -> isOff(logger) == other.isOff(logger))
         : isOff(source.name()) == other.isOff(source.name());
   }
 

@@ -109,6 +109,24 @@ public record SourceBaseline(
         : of(new Source(Source.Kind.LOG, Source.REST));
   }
 
+  /**
+   * Returns the loggers whose errors cannot be compared with later intervals, because they were
+   * turned on or off. A logger without errors is left out: its level may only have become known on
+   * its first use.
+   */
+  public List<String> skipped(List<Interval> later) {
+    LogLevels now = later.isEmpty() ? null : later.get(later.size() - 1).levels();
+    if (now == null || now.equals(levels)) {
+      return List.of();
+    }
+    return Stream.concat(bySource.keySet().stream(), SourceSample.sources(later).stream())
+        .filter(source -> !levels.isComparable(source, now))
+        .map(Source::name)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
   public SourceBaseline plus(SourceBaseline other) {
     return isEmpty()
         ? other

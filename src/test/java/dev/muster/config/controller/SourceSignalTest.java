@@ -47,6 +47,7 @@ class SourceSignalTest {
           pod.sources =
               (counter, tick) -> {
                 counter.setOff("com.acme", isLoggerOff.test(pod));
+                counter.setOff("unused", pod.hasCanary);
                 counter.log("noisy", tick.events(20));
                 harm.addTo(counter, tick, isHarmed.test(pod));
               };
@@ -147,7 +148,9 @@ class SourceSignalTest {
                 ChangeRecord.newestFirst(fleet.store.local(), Fleet.NS).findFirst().orElseThrow())
             .canary()
             .reason();
-    assertTrue(basis.matches(".*their error counts.*`com.acme` were not compared.*"), basis);
+    assertTrue(
+        basis.matches(".*their error counts.*from `com.acme.PaymentAdvice` were not compared.*"),
+        basis);
   }
 
   @Test

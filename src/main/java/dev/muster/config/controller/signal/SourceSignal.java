@@ -14,7 +14,6 @@ import dev.muster.store.replicated.ClusterClock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +46,7 @@ final class SourceSignal extends CountSignal<SourceBaseline, SourceSignal.Findin
    * @param worst null unless one looks worse
    * @param watchedMillis the time that it has reported since it got or lost the change
    * @param silenceMillisMin how long its latest clear failure must stay away to be over
+   * @param skipped the loggers that were not compared
    */
   record Finding(
       Interval newest,
@@ -54,7 +54,8 @@ final class SourceSignal extends CountSignal<SourceBaseline, SourceSignal.Findin
       @Nullable SourceRegression worst,
       long wellSinceMillis,
       long watchedMillis,
-      long silenceMillisMin)
+      long silenceMillisMin,
+      List<String> skipped)
       implements CountSignal.Compared<SourceBaseline> {
     @Override
     public boolean isRaised() {
@@ -123,7 +124,8 @@ final class SourceSignal extends CountSignal<SourceBaseline, SourceSignal.Findin
         worst,
         worst == null ? wellSinceMillis : clock.millis(),
         newest.toMillis() - fromMillis,
-        worst != null && worst.isClear() ? worst.after().silenceMillisMin() : silenceMillisMin);
+        worst != null && worst.isClear() ? worst.after().silenceMillisMin() : silenceMillisMin,
+        before.skipped(since));
   }
 
   @Override
@@ -162,11 +164,7 @@ final class SourceSignal extends CountSignal<SourceBaseline, SourceSignal.Findin
             .toList();
     String skipped =
         judged.stream()
-            .flatMap(
-                each ->
-                    Objects.requireNonNull(each.newest.levels())
-                        .differences(each.before.levels())
-                        .stream())
+            .flatMap(each -> each.skipped.stream())
             .distinct()
             .collect(Collectors.joining("`, `"));
     return new Wording(
