@@ -5,7 +5,9 @@ import dev.muster.client.internal.transport.Connections;
 import dev.muster.client.internal.transport.Failover;
 import java.io.IOException;
 import java.net.URI;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,6 +22,7 @@ final class ModelClient {
   final long leaseMillis;
   long renewedMillis = timer.nowMillis();
   long polledMillis;
+  final Set<Long> readMillis = new HashSet<>();
   private final Connections connections;
   private long longestGapMillis;
 
@@ -54,6 +57,7 @@ final class ModelClient {
 
   /** Repeats a read until it succeeds, as a watch does after an outage. */
   void read() {
+    readMillis.add(timer.nowMillis());
     call(Call.get("item"), Long.MAX_VALUE, () -> {}, () -> connections.retry(100, this::read));
   }
 

@@ -4,9 +4,7 @@ import dev.muster.client.internal.transport.Call;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
@@ -19,7 +17,6 @@ final class ModelNode {
   long responseMillis = 5;
   boolean closesConnections;
   int connections;
-  final Set<Long> refusedMillis = new HashSet<>();
   private final ManualTimer timer;
   private final int[] idle = new int[2];
   private final List<CompletableFuture<Boolean>> open = new ArrayList<>();
@@ -34,7 +31,6 @@ final class ModelNode {
   CompletableFuture<Boolean> send(Call call, BooleanSupplier maySend) {
     CompletableFuture<Boolean> response = new CompletableFuture<>();
     if (!isRunning) {
-      refusedMillis.add(timer.nowMillis());
       timer.after(1, () -> response.completeExceptionally(new ConnectException()));
       return response;
     }

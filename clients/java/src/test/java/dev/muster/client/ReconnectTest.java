@@ -266,7 +266,7 @@ class ReconnectTest {
             client.read();
           }
           client.timer.advance(60_000);
-          assertAtMost(50, client.nodes.get(0).refusedMillis.size());
+          assertAtMost(50, client.readMillis.size());
         });
   }
 

@@ -15,17 +15,20 @@ import java.util.random.RandomGenerator;
  * What all calls of a client have observed of its servers. The JDK's HTTP client owns the
  * connections themselves. Thread-safe.
  *
- * <p>A request never waits for another's response. It only stays away from a server at which a TLS
+ * <p>A request does not wait for a busy connection. It only stays away from a server at which a TLS
  * handshake has stalled, because further handshakes would lengthen that server's queue.
  */
 public final class Connections {
   /** How long before a lease ends its stalled handshakes restart. TCP repeats a SYN after 1 s. */
   private static final long LAST_ATTEMPT_MILLIS = 1_200;
 
-  /** The connect timeouts until a second handshake joins a stalled one at the only URL. */
+  /** The connect timeouts until a handshake is added that is unlikely to help. */
   private static final int SECOND_HANDSHAKE_STEPS = 3;
 
   private static final int LATER_HANDSHAKE_STEPS = 12;
+
+  /** How long a response shows that its server works. */
+  private static final long RESPONSIVE_MILLIS = 20_000;
 
   private static final class Server {
     /** Whether the server was unreachable or silent when the client last tried it. */
@@ -92,7 +95,7 @@ public final class Connections {
   }
 
   private synchronized Timer.Task retryWithin(long delayMillis, long maxMillis, Runnable task) {
-    return servers.values().stream().allMatch(server -> server.isDown)
+    return areAllDown()
         ? gate.await(maxMillis, task)
         : timer.after(Math.min(delayMillis, maxMillis), task);
   }
@@ -139,14 +142,12 @@ public final class Connections {
 
   /**
    * Returns whether the call should stay away from the server, because a handshake there has taken
-   * {@code stepMillis} or longer. A short request ignores the handshakes of long polls, which have
-   * their own pool, and those that began before a response, which has freed a connection.
+   * {@code stepMillis} or longer. Long polls and other requests have separate pools.
    */
   synchronized boolean isStalled(URI uri, Call call, long stepMillis) {
     List<Long> ages =
         handshakes.stream()
-            .filter(each -> each.server.equals(uri) && each.call.waits() == call.waits())
-            .filter(each -> call.waits() || each.startMillis >= server(uri).respondedMillis)
+            .filter(each -> each.sharesPool(uri, call) && !each.isOvertaken)
             .map(each -> timer.nowMillis() - each.startMillis)
             .toList();
     if (ages.isEmpty() || ages.get(0) < stepMillis) {
@@ -158,8 +159,35 @@ public final class Connections {
     return servers.size() > 1 || ages.get(ages.size() - 1) < steps * stepMillis;
   }
 
-  synchronized boolean hasRespondedWithin(URI uri, long millis) {
-    return !server(uri).isDown && server(uri).respondedMillis > timer.nowMillis() - millis;
+  /**
+   * Returns whether the call should wait for the handshakes in progress before it adds one at this
+   * server. If the cluster works, one of a majority will connect. After an outage of all servers,
+   * the whole fleet is connecting, and slow handshakes are normal.
+   */
+  synchronized boolean isTooSoon(URI uri, Call call, long stepMillis) {
+    List<Exchange<?>> pending = select(handshakes, each -> each.call.waits() == call.waits());
+    List<URI> trying = pending.stream().map(each -> each.server).distinct().toList();
+    if (pending.isEmpty() || isResponsive(uri) || (trying.contains(uri) && !server(uri).isDown)) {
+      return false;
+    }
+    boolean isMajority = trying.size() > Math.max(1, servers.size() / 2);
+    int steps = 1;
+    if (isMajority || areAllDown()) {
+      steps = isMajority && areAllDown() ? LATER_HANDSHAKE_STEPS : SECOND_HANDSHAKE_STEPS;
+    }
+    URI latest = trying.get(trying.size() - 1);
+    long beforeMillis = timer.nowMillis() - steps * stepMillis;
+    return pending.stream()
+        .noneMatch(each -> each.server.equals(latest) && each.startMillis <= beforeMillis);
+  }
+
+  synchronized boolean isResponsive(URI uri) {
+    return !server(uri).isDown
+        && server(uri).respondedMillis > timer.nowMillis() - RESPONSIVE_MILLIS;
+  }
+
+  private boolean areAllDown() {
+    return servers.values().stream().allMatch(server -> server.isDown);
   }
 
   synchronized long lastRenewalMillis(URI uri) {
@@ -174,9 +202,18 @@ public final class Connections {
   }
 
   synchronized void onConnected(Exchange<?> exchange) {
+    if (exchange.call.mayOutliveCaller() && isSlow(exchange)) {
+      return; // Its response will free the connection sooner than another handshake would end.
+    }
     if (handshakes.remove(exchange) && exchange.call.waits()) {
       server(exchange.server).isDown = false; // The response may take the whole wait.
     }
+  }
+
+  /** Returns whether an exchange that has just connected has needed a slow TLS handshake. */
+  boolean isSlow(Exchange<?> exchange) {
+    return HttpTransport.usesTls(exchange.server)
+        && timer.nowMillis() - exchange.startMillis >= connectTimeoutMillis;
   }
 
   synchronized void onEnd(Exchange<?> exchange) {
@@ -192,11 +229,15 @@ public final class Connections {
     if (exchange.call.isRenewal()) {
       server.renewalMillis = isServerError ? 0 : timer.nowMillis() - exchange.startMillis;
     }
+    select(handshakes, each -> each.sharesPool(exchange.server, exchange.call))
+        .forEach(each -> each.isOvertaken = true);
     gate.open();
     hasSeenKeepAlive |= !closesConnection;
     server.isClosing = closesConnection && hasSeenKeepAlive;
     if (server.isClosing) {
       selector.avoid(exchange.server);
+    } else if (exchange.isAbandoned && handshakes.contains(exchange)) {
+      selector.markResponsive(exchange.server); // The next call should use the new connection.
     }
   }
 

@@ -26,10 +26,17 @@ final class Exchange<R> {
   /** Whether the call has ended, and the exchange continues only to leave a pooled connection. */
   volatile boolean isAbandoned;
 
+  /** Whether a response has freed a connection of the same pool during its handshake. */
+  volatile boolean isOvertaken;
+
   Exchange(URI server, Call call, long startMillis) {
     this.server = server;
     this.call = call;
     this.startMillis = startMillis;
+  }
+
+  boolean sharesPool(URI otherServer, Call other) {
+    return server.equals(otherServer) && call.waits() == other.waits();
   }
 
   void abort() {

@@ -31,6 +31,9 @@ public abstract class Failover<R> {
   /** How much longer an overdue read or renewal may wait for its TLS handshake or response. */
   private static final long LINGER_MILLIS = 40_000;
 
+  /** The first delay of a call that waits for other calls' handshakes. It then doubles. */
+  private static final long RECHECK_MILLIS_MIN = 25;
+
   private final SerialExecutor steps = new SerialExecutor();
   private final Set<URI> tried = new HashSet<>();
   private final CompletableFuture<?> result;
@@ -140,6 +143,7 @@ public abstract class Failover<R> {
     private final List<Exchange<R>> entrants = new ArrayList<>();
     private final long stepMillis =
         Math.max(1, Math.min(connections.connectTimeoutMillis(), timeoutMillis / 2));
+    private long recheckMillis = RECHECK_MILLIS_MIN;
     private Timer.Task nextStep = () -> {};
 
     void start() {
@@ -160,21 +164,24 @@ public abstract class Failover<R> {
         return;
       }
       URI server = nextServer();
-      if (server != null) {
-        connect(server);
+      if (server == null) {
+        nextStep = timer.after(recheckMillis, () -> step(this::addEntrant));
+        recheckMillis = Math.min(2 * recheckMillis, stepMillis);
+        return;
       }
-      if (server == null || HttpTransport.usesTls(server)) {
+      connect(server);
+      if (HttpTransport.usesTls(server)) {
         nextStep = timer.after(stepMillis, () -> step(this::addEntrant));
       }
     }
 
     private @Nullable URI nextServer() {
       for (URI server : untried()) {
-        if (!connections.isStalled(server, call, stepMillis)) {
+        if (!connections.isStalled(server, call, stepMillis)
+            && !connections.isTooSoon(server, call, stepMillis)) {
           return server;
         }
-        if (call.category() == Call.Category.POLL
-            && connections.hasRespondedWithin(server, requestTimeoutMillis)) {
+        if (call.category() == Call.Category.POLL && connections.isResponsive(server)) {
           break; // The server is only busy, and the poll stays with the heartbeats.
         }
       }
@@ -237,7 +244,10 @@ public abstract class Failover<R> {
       }
       List<URI> silent = untried();
       tried.addAll(silent);
-      entrants.forEach(exchange -> connections.markDown(exchange.server));
+      entrants.stream()
+          .map(exchange -> exchange.server)
+          .filter(server -> !connections.isResponsive(server))
+          .forEach(connections::markDown);
       onFailure(silent, new HttpConnectTimeoutException("no connection within " + millis + " ms"));
     }
 
@@ -270,16 +280,19 @@ public abstract class Failover<R> {
   }
 
   private void startTimeouts(Exchange<R> exchange, boolean hasAlternative) {
+    // A renewal that has spent its time on a handshake gets more, or its retry would need another.
+    boolean isExtended = exchange.call.isRenewal() && connections.isSlow(exchange);
     long dueMillis =
         Math.min(
-            requestTimeoutMillis + exchange.call.waitSeconds() * 1_000L, leftMillis.getAsLong());
+            requestTimeoutMillis + exchange.call.waitSeconds() * 1_000L,
+            Math.max(leftMillis.getAsLong(), isExtended ? timeoutMillis / 2 : 0));
     timer.unlessDone(exchange.outcome, dueMillis, () -> step(() -> onOverdue(exchange, dueMillis)));
     // A silent server must not use up a lease, so the next one gets the request too. If the server
-    // is
-    // known to be slow, that would only add to the load, and the next call still has time to move.
+    // is known to be slow, that would only add load, and the next call still has time to move.
     long aloneMillis = Math.max(dueMillis / 2, LEASE_TRY_MILLIS_MIN);
     if (exchange.call.category().isUrgent()
         && hasAlternative
+        && !isExtended
         && connections.lastRenewalMillis(exchange.server) < aloneMillis) {
       timer.unlessDone(
           exchange.outcome, aloneMillis, () -> step(() -> stopAwaiting(exchange.outcome)));
