@@ -234,7 +234,13 @@ test("processes show their software version and configuration status", async () 
   await api("PUT", "fleet/configs/application.yaml", "timeout: 6\n");
   await report("billing-1", "application.yaml");
   await report("batch-job", item);
-  const unused = { restart: true, restartKeys: ["pool", "kind"], buildKeys: ["kind"], unreadKeys: [{ key: "maxsize", similar: "max-size" }], overriddenKeys: ["url"] };
+  const unused = {
+    restart: true,
+    restartKeys: ["pool", "kind"],
+    buildKeys: ["kind"],
+    unreadKeys: [{ key: "maxsize", similar: "max-size" }],
+    overriddenKeys: ["url"],
+  };
   await api(
     "POST",
     "fleet/reports",
@@ -259,9 +265,12 @@ test("processes show their software version and configuration status", async () 
   }
   await page.getByRole("list", { name: "need a restart" }).getByText("pool in cart-2").waitFor();
   await page.getByRole("list", { name: "overrides" }).getByText("url in cart-2").waitFor();
-await page.getByRole("list", { name: "new build" }).getByText("kind in cart-2").waitFor();
-await page.getByRole("list", { name: "not been read" }).getByText("maxsize in cart-2. Did you mean max-size?").waitFor();
-expect(await page.getByText("kind in cart-2").count()).toBe(1);
+  await page.getByRole("list", { name: "new build" }).getByText("kind in cart-2").waitFor();
+  await page
+    .getByRole("list", { name: "not been read" })
+    .getByText("maxsize in cart-2. Did you mean max-size?")
+    .waitFor();
+  expect(await page.getByText("kind in cart-2").count()).toBe(1);
   expect(await page.getByText("billing-1").count()).toBe(0);
   await browser.checkAccessibility("application-instances");
   browser.expectNoErrors();

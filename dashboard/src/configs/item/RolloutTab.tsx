@@ -69,8 +69,8 @@ export function RolloutTab({
         </Alert>
       )}
       <KeyAlerts reports={[detail]} />
-<RolloutTargets rollout={rollout} />
-<ChangeUse rollout={rollout} applications={detail.applications} />
+      <RolloutTargets rollout={rollout} />
+      <ChangeUse rollout={rollout} applications={detail.applications} />
       {rollout.service && (
         <p>
           Service: <b>{rollout.service}</b>

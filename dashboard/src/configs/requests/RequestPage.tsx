@@ -90,7 +90,13 @@ function RequestView({ detail, progress }: { detail: RequestDetail; progress?: P
         </Alert>
       )}
       {progress && <CanaryStatus progress={progress} isFromGit={commitOf(request) !== undefined} />}
-      {progress?.rollout && <><KeyAlerts reports={[progress]} /><ChangeUse rollout={progress.rollout} applications={progress.applications} /><ApplicationProgress progress={progress} /></>}
+      {progress?.rollout && (
+        <>
+          <KeyAlerts reports={[progress]} />
+          <ChangeUse rollout={progress.rollout} applications={progress.applications} />
+          <ApplicationProgress progress={progress} />
+        </>
+      )}
       {plan && !hasEnded && <RolloutPlan rollout={plan} />}
       <RequestPlan detail={detail} hasEnded={hasEnded} />
       <Comments comments={detail.comments} />
