@@ -1,6 +1,5 @@
 package dev.muster.config.traffic;
 
-
 /** What a bad value does inside a process whose responses stay successful. */
 public enum HiddenHarm {
   /** A handler that always logs a few errors answers a broken route with 200. */
