@@ -183,7 +183,12 @@ class CallsIT {
     try (FakeProvider live = new FakeProvider(Behavior.ECHO)) {
       FakeProvider.DEAD.forEach(dead -> muster().register("stock", dead));
       muster().register("stock", live.instance("live"));
-      assertEquals(0, FakeProvider.failuresOfTen(() -> call.apply(URI.create("stork://stock"))));
+      assertEquals(
+          0,
+          FakeProvider.failuresOfTen(
+              () -> {
+                var unused = call.apply(URI.create("stork://stock"));
+              }));
     }
     assertThrows(RuntimeException.class, () -> call.apply(URI.create("stork://misspelt")));
     CountedSources.await(counter, "call:stock=3/14");

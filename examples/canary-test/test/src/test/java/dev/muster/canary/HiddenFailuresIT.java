@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -132,7 +133,10 @@ class HiddenFailuresIT {
       pairs.forEach(
           (scenario, pair) ->
               starts.add(
-                  threads.submit(() -> pair.deploy(withPort(GOOD.get(scenario.kind), pair)))));
+                  threads.submit(
+                      () ->
+                          pair.deploy(
+                              withPort(Objects.requireNonNull(GOOD.get(scenario.kind)), pair)))));
       assertAll(starts.stream().map(start -> start::get));
 
       List<Future<?>> runs = new ArrayList<>();
@@ -152,7 +156,11 @@ class HiddenFailuresIT {
         var unused = threads.schedule(pair.stock::restart, 1, TimeUnit.MINUTES);
       }
       String outcome =
-          pair.rollOut(withPort(GOOD.get(scenario.kind).replace(scenario.from, scenario.to), pair));
+          pair.rollOut(
+              withPort(
+                  Objects.requireNonNull(GOOD.get(scenario.kind))
+                      .replace(scenario.from, scenario.to),
+                  pair));
       assertTrue(outcome.matches(scenario.outcome), scenario.name + " was " + outcome);
     }
   }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -153,7 +154,7 @@ final class Pair implements AutoCloseable {
       String why = rollout.path("why").asText();
       log("waiting: " + why);
       if (why.contains("Restart one process")) {
-        Process old = processes.get(ports.get(0));
+        Process old = Objects.requireNonNull(processes.get(ports.get(0)));
         old.destroy();
         old.onExit().join();
         start(ports.get(0));

@@ -1,5 +1,6 @@
 package dev.muster.canary;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +15,7 @@ final class Pod implements AutoCloseable {
   /** Starts a process with the given name. */
   private final Function<String, Process> launcher;
 
-  private Process process;
+  private Optional<Process> process = Optional.empty();
   private int starts;
   private boolean isClosed;
 
@@ -26,11 +27,11 @@ final class Pod implements AutoCloseable {
   /** Ends the process if there is one, and waits until a new one serves requests. */
   void restart() {
     synchronized (this) {
-      if (process == null) {
+      if (process.isEmpty()) {
         launch();
       } else {
-        process.destroy();
-        process.onExit().join();
+        process.get().destroy();
+        process.get().onExit().join();
       }
     }
     Servers.until("a process serves port " + port, () -> send("GET", "/work").status() == 200);
@@ -39,8 +40,9 @@ final class Pod implements AutoCloseable {
   private synchronized void launch() {
     if (!isClosed) {
       starts++;
-      process = launcher.apply(processName());
-      var unused = process.onExit().thenRunAsync(this::launch, BACKOFF);
+      Process started = launcher.apply(processName());
+      process = Optional.of(started);
+      var unused = started.onExit().thenRunAsync(this::launch, BACKOFF);
     }
   }
 
@@ -59,8 +61,6 @@ final class Pod implements AutoCloseable {
   @Override
   public synchronized void close() {
     isClosed = true;
-    if (process != null) {
-      process.destroyForcibly();
-    }
+    process.ifPresent(Process::destroyForcibly);
   }
 }
