@@ -148,15 +148,13 @@ public record SourceRegression(
           past.failures(),
           past.calls());
     }
-    long errors =
-        isOwn
-            ? past.failures()
-            : (long) Math.ceil((double) past.failures() * after.millis() / past.millis());
+    long errors = (long) Math.ceil((double) past.failures() * after.millis() / past.millis());
     String time =
         past.millis() < 90_000
             ? past.millis() / 1_000 + " s"
             : Math.round(past.millis() / 60_000.0) + " minutes";
-    ReasonKind kind = isOwn ? ReasonKind.LOGGED_ERRORS : ReasonKind.LOGGED_MORE_THAN_OTHERS;
+    ReasonKind kind =
+        isOwn && errors == 0 ? ReasonKind.LOGGED_ERRORS : ReasonKind.LOGGED_MORE_THAN_OTHERS;
     return kind.of(
         subject,
         after.failures(),
