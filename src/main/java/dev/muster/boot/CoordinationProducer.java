@@ -1,5 +1,6 @@
 package dev.muster.boot;
 
+import dev.muster.coordination.SessionEpochs;
 import dev.muster.coordination.recipe.Barriers;
 import dev.muster.coordination.recipe.Counters;
 import dev.muster.coordination.recipe.DoubleBarriers;
@@ -26,6 +27,12 @@ class CoordinationProducer {
   @Singleton
   OptimisticWriter writer(ReplicatedStore store) {
     return newWriter(store);
+  }
+
+  @Produces
+  @Singleton
+  SessionEpochs epochs(OptimisticWriter writer) {
+    return new SessionEpochs(writer);
   }
 
   @Produces

@@ -124,7 +124,8 @@ class SharedRepositoryIT extends CliFixture {
     assertEquals("b: 2", content("till.yml"));
     assertHidesGate(push(1, "--wait", "gate.yml", "c: ["));
     assertContains("till.yml", push(1, "--wait", "till.yml", "b: [").err());
-    assertContains("passed", push(0, "--wait-bake", "till.yml", "b: 3").err());
+    assertContains(
+        "No process was seen to use the change", push(0, "--wait-bake", "till.yml", "b: 3").err());
     assertHidesGate(ok("source", "status", "--json"));
     as(team).post(api("/source/sync?reapply=true")).then().statusCode(403);
     as(token("app", "read:till.yml")).get(api("/source")).then().statusCode(403);

@@ -2,6 +2,7 @@ package dev.muster.service.coordination;
 
 import dev.muster.access.permission.Address;
 import dev.muster.coordination.PrimitiveKey;
+import dev.muster.coordination.SessionEpochs;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -19,7 +20,7 @@ import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.session.Sessions;
 import dev.muster.store.watch.Changes;
 import io.smallrye.mutiny.Uni;
@@ -39,12 +40,15 @@ import org.jspecify.annotations.Nullable;
 class CoordinationCalls {
   private final BlockingQueries queries;
   private final Sessions sessions;
-  private final OptimisticWriter writer;
+  private final SessionEpochs epochs;
+  private final ReplicatedStore store;
 
-  CoordinationCalls(BlockingQueries queries, Sessions sessions, OptimisticWriter writer) {
+  CoordinationCalls(
+      BlockingQueries queries, Sessions sessions, SessionEpochs epochs, ReplicatedStore store) {
     this.queries = queries;
     this.sessions = sessions;
-    this.writer = writer;
+    this.epochs = epochs;
+    this.store = store;
   }
 
   static Address address(PrimitiveKey key) {
@@ -117,13 +121,12 @@ class CoordinationCalls {
                 () ->
                     sessions
                         .keepAlive(participant.session(), participant.secret())
-                        .thenCompose(session -> participant.epoch().advance(writer)))
+                        .thenCompose(session -> epochs.advance(participant.epoch())))
             .chain(() -> Uni.createFrom().completionStage(work)));
   }
 
   Uni<State> linearizable() {
-    return Workers.resumeOnEventLoop(
-        Uni.createFrom().completionStage(writer.store()::linearizable));
+    return Workers.resumeOnEventLoop(Uni.createFrom().completionStage(store::linearizable));
   }
 
   /**

@@ -154,7 +154,7 @@ final class Pod {
 
   /** Returns whether it uses all of a file. Only Muster's own clients have startup values. */
   boolean uses(Bytes content) {
-    return style.kind == Kind.OWN && Effect.of(content).actsAtStart()
+    return (style.kind == Kind.OWN && Effect.of(content).actsAtStart())
         ? startupValues.containsValue(content)
         : contents.contains(content);
   }

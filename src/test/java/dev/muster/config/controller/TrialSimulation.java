@@ -198,7 +198,7 @@ final class TrialSimulation implements AutoCloseable {
       victim.sources.hiddenHarm =
           victim.style == Style.JOB
               ? HiddenHarm.FREQUENT_JOB
-              : HiddenHarm.values()[random.nextInt(HiddenHarm.values().length)];
+              : List.of(HiddenHarm.values()).get(random.nextInt(HiddenHarm.values().length));
     }
     pause(15 * MINUTE);
     for (Deployment victim : victims) {
