@@ -130,6 +130,7 @@ record CanaryPolicy(Trial trial) implements Policy {
 
   @Override
   public Reason describe(Rejection rejection, String items) {
-    return ReasonKind.CLIENT_MESSAGE.of(rejection.client(), items, rejection.detail());
+    return ReasonKind.CLIENT_MESSAGE.of(
+        rejection.client(), rejection.client() + items, rejection.detail());
   }
 }

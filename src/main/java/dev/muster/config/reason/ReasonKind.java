@@ -17,8 +17,8 @@ public enum ReasonKind {
   // Failures.
   REJECTED("%s failed to apply the new content."),
   REJECTED_BY("%s rejected it."),
-  /** A client, its items and its message, which may contain a secret. */
-  CLIENT_MESSAGE("%s%s: %s"),
+  /** A client, its name with any items, and its message, which may contain a secret. */
+  CLIENT_MESSAGE("%2$s: %3$s"),
   NO_LONGER_LOADS("The files of '%s' have changed, and no longer load with this change."),
   UNHEALTHY("%s turned unhealthy."),
   UNHEALTHY_TWICE("%s was unhealthy both times that it had this change, and healthy without it."),
