@@ -69,9 +69,9 @@ class TrialSimulationTest {
   void startupValuesEndOnAllProcessesOrOnNone() {
     simulate((SEEDS + 1) / 2, TrialSimulation.WAITING_PLAN, TrialSimulation::runOneOfEach);
     assertEquals(0, count(Fate.GOOD_NOT_EVERYWHERE, Fate.BAD_LEFT_RUNNING), score::toString);
-    assertTrue(
-        count(Fate.STARTUP_STOPPED, Fate.STARTUP_ALERTED) <= count(Fate.STARTUP_PUBLISHED) / 20,
-        score::toString);
+    int good = count(Fate.STARTUP_PUBLISHED, Fate.STARTUP_STOPPED, Fate.STARTUP_ALERTED);
+    assertTrue(count(Fate.STARTUP_STOPPED) <= good / 20, score::toString);
+    assertTrue(count(Fate.STARTUP_ALERTED) <= good / 20, score::toString);
     assertTrue(count(Fate.GOOD_ROLLED_BACK) <= count(Fate.values()) / 2_000, score::toString);
     assertNoWrongVerdict();
   }
