@@ -219,6 +219,8 @@ test("processes show their software version and configuration status", async () 
     await api("PUT", `fleet/reports/${name}?revision=${revision}${failed}`, undefined, client);
     return revision;
   };
+  // A namespace with a secret shows only the reported keys that are in the item.
+  await api("PUT", `fleet/configs/${item}`, `kind: h2\nmaxsize: 3\n${CART}`);
   let stable = "";
   for (const n of [1, 2, 3, 4]) {
     await api("PUT", `fleet/services/cart/instances/cart-${n}`, {

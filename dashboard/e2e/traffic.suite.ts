@@ -72,7 +72,9 @@ test("a deletion names its lost keys, takes the required canary, and leaves its 
   await page.getByRole("listitem", { name: /^Canary 10%/ }).waitFor();
   expect(await shop("GET", "/configs/gate.yml")).toContain("url: /pay");
 
-  await shop("POST", "/rollouts/gate.yml?state=halted&message=Use+--requests+ignore");
+  // A halt for failed requests, as release 0.6.0 has stored it.
+  const why = "Failed. If that is intended, run: muster rollout resume gate.yml --requests ignore";
+  await shop("POST", `/rollouts/gate.yml?state=halted&message=${encodeURIComponent(why)}`);
   await page.getByRole("button", { name: "Resume and ignore requests" }).click();
   await expect
     .poll(() => shop("GET", "/rollouts/gate.yml"))
