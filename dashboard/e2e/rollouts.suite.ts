@@ -52,7 +52,7 @@ test("a canary is started, halted by a failure and promoted", async () => {
 
   // A reported failure makes the leader halt the rollout.
   await sendReport("cart-1", name, "no pool");
-  await page.getByText("Rollout halted").waitFor();
+  await page.getByText("Danger alert:Rollout halted").waitFor();
   await page.getByRole("list", { name: "Failed clients" }).getByText("no pool").waitFor();
   await browser.checkAccessibility("item-rollout");
 
