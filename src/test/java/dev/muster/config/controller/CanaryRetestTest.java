@@ -13,6 +13,7 @@ import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutNotes;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
+import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Command;
@@ -154,6 +155,23 @@ class CanaryRetestTest {
     fleet.stop(canary);
     fleet.run(3 * MINUTE);
     assertTrue(fleet.outcome().contains("could not start"), fleet.outcome());
+  }
+
+  @Test
+  void aShorterStepDoesNotFailAStartThatHasJustSucceeded() {
+    Pod old = fleet.deploy("cart", Style.READS_ONCE, 1).get(0);
+    commit(WAITING.withHealthGate("cart"), Effect.GOOD);
+    fleet.stop(old);
+    Pod canary = fleet.create("cart", Style.READS_ONCE);
+    canary.startupMillis = 10 * SECOND;
+    fleet.start(canary);
+    fleet.run(10 * SECOND);
+    fleet.update(
+        plan ->
+            plan.withSettings(
+                plan.audience(), RolloutSteps.parse("10:1s,100"), 0, "cart", plan.checks()));
+    fleet.run(20 * SECOND);
+    assertOutcome("published");
   }
 
   @Test

@@ -347,7 +347,7 @@ public final class ProcessWatch {
     life.standing =
         life.isUp
             ? standing(life, elapsedMillis)
-            : starting(life, trial.plan(), seemsUp ? 0 : elapsedMillis);
+            : starting(life, trial.plan(), seemsUp, elapsedMillis);
     boolean staysWell = isSameContent && before == life.standing && life.as(life.standing).isWell();
     life.wellMillis = staysWell ? life.wellMillis + elapsedMillis : 0;
     life.ageMillis += life.isUp && wasSeen ? elapsedMillis : 0;
@@ -377,12 +377,12 @@ public final class ProcessWatch {
         : use == Use.APPLIED || use == Use.OVERRIDDEN || (isConfirmed && !registers);
   }
 
-  private Standing starting(Life life, RolloutPlan plan, long elapsedMillis) {
+  private Standing starting(Life life, RolloutPlan plan, boolean seemsUp, long elapsedMillis) {
     Member member = life.last;
-    life.waitedMillis += life.standing == Standing.STARTING ? elapsedMillis : 0;
+    life.waitedMillis += life.standing == Standing.STARTING && !seemsUp ? elapsedMillis : 0;
     boolean hasFailed =
         member.use() == Use.REJECTED
-            || life.waitedMillis >= startMillisMax(plan)
+            || (!seemsUp && life.waitedMillis >= startMillisMax(plan))
             || (member.isEnded()
                 && !member.readsOnce()
                 && life.waitedMillis >= RECORD_DELAY_MILLIS);
