@@ -66,8 +66,12 @@ import dev.muster.webhook.Sender;
 import dev.muster.webhook.ServiceMonitor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.Quarkus;
+import io.quarkus.vertx.http.DomainSocketServerStart;
+import io.quarkus.vertx.http.HttpServerStart;
+import io.quarkus.vertx.http.HttpsServerStart;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.ObservesAsync;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
@@ -95,6 +99,7 @@ class StoreProducer {
     final RaftStore raftStore;
     final EvictingStore store;
     final ReportingStore taskStore;
+    final SessionExpiry expiry;
     final HeartbeatRelay heartbeats;
     final LeaseMonitor leaseMonitor;
     final Dispatcher webhooks;
@@ -121,9 +126,10 @@ class StoreProducer {
       ClusterClock clock = raft.clock();
       this.leaseMonitor =
           new LeaseMonitor(taskStore, new InstanceStatusWriter(taskStore, clock::millis), clock);
-      SessionExpiry expiry =
+      this.expiry =
           new SessionExpiry(
               taskStore, leaseMonitor, ZnodeSessions.expiryGranularity(zookeeper.tick()));
+      expiry.setListening(false);
       this.heartbeats = new HeartbeatRelay(raft, raft.peers(), expiry);
       AcceptGates.INSTANCE.onBacklog(heartbeats::reportOverload);
       this.webhooks = new Dispatcher(taskStore, webhookSender);
@@ -267,6 +273,18 @@ class StoreProducer {
     LOG.info("This node was removed from the cluster and is shutting down");
     CompletableFuture.delayedExecutor(EXIT_DELAY_SECONDS, TimeUnit.SECONDS)
         .execute(() -> Quarkus.asyncExit(0));
+  }
+
+  void onHttp(@ObservesAsync HttpServerStart event, ClusterNode node) {
+    node.expiry.setListening(true);
+  }
+
+  void onHttps(@ObservesAsync HttpsServerStart event, ClusterNode node) {
+    node.expiry.setListening(true);
+  }
+
+  void onDomainSocket(@ObservesAsync DomainSocketServerStart event, ClusterNode node) {
+    node.expiry.setListening(true);
   }
 
   void close(@Disposes ClusterNode node) {

@@ -75,6 +75,7 @@ public final class SessionExpiry implements LeaderTask {
 
   private LeaderTerm leaderTerm = new LeaderTerm(0);
   private boolean leading;
+  private boolean listening = true;
   private long nowMillis;
   private SilenceClock clock = new SilenceClock();
   private final SessionCloseQueue<TrackedSession> closeQueue = new SessionCloseQueue<>();
@@ -193,6 +194,14 @@ public final class SessionExpiry implements LeaderTask {
     return leading ? leaderTerm : null;
   }
 
+  /**
+   * Sets whether this node's client ports are open. The clock stands still until they are: when all
+   * nodes restart, one is elected seconds before any of them can receive a heartbeat.
+   */
+  public synchronized void setListening(boolean listening) {
+    this.listening = listening;
+  }
+
   /** Stops the clock for a while, because a member cannot serve all of its clients. */
   synchronized void recordOverload(long waitedMillis) {
     clock.recordOverload(waitedMillis);
@@ -275,6 +284,9 @@ public final class SessionExpiry implements LeaderTask {
 
   @Override
   public synchronized void tick(long termMillis) {
+    if (!listening) {
+      clock.skipTo(termMillis);
+    }
     nowMillis = clock.advanceTo(termMillis);
     PSortedMap<Long, Session> sessions = store.local().sessions();
     scanSessions(sessions);

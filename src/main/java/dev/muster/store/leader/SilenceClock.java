@@ -36,6 +36,12 @@ final class SilenceClock {
     overloadLeftMillis = Math.max(overloadLeftMillis, stopMillis);
   }
 
+  /** Leaves out the time since the last advance, without using the budget. */
+  void skipTo(long termMillis) {
+    stoppedMillis += termMillis - lastTermMillis;
+    lastTermMillis = termMillis;
+  }
+
   /** Advances to a time of the leader's term, and returns this clock's time. */
   long advanceTo(long termMillis) {
     long elapsed = termMillis - lastTermMillis;

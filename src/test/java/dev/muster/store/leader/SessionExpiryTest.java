@@ -115,6 +115,19 @@ class SessionExpiryTest {
   }
 
   @Test
+  void aStartingLeaderGrantsFullTtlOnceItListens() {
+    store.openSession(1, TTL);
+    expiry.setListening(false);
+    begin();
+    run(3 * TTL);
+    expiry.setListening(true);
+    run(TTL);
+    assertTrue(isOpen(1));
+    run(2 * STEP);
+    assertEquals(Set.of(), log.local().sessions().keySet());
+  }
+
+  @Test
   void newLeaderGrantsFullTtl() {
     store.openSession(1, TTL);
     begin();
