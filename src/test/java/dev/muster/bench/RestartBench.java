@@ -4,7 +4,6 @@ import dev.muster.bench.FleetServer.Subject;
 import dev.muster.cluster.MusterCluster;
 import dev.muster.store.raft.tls.MemberTlsFiles;
 import io.netty.util.ResourceLeakDetector;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,7 +93,7 @@ public final class RestartBench {
   private void run(RestartFleet fleet, int size, List<Fault> faults) throws Exception {
     Thread.sleep(SETTLE_MILLIS);
     pinNodes("0");
-    List<String> instances = instanceVersions();
+    var instances = new InstanceChanges(servers.get(0));
     failures.addAll(probes.takeFailures());
     if (Boolean.getBoolean("bench.half-cpu")) {
       cpu.halve();
@@ -103,11 +102,10 @@ public final class RestartBench {
         "| Fault | Until all are ready, s | Then until all have a publish, s | Connections per lost node | Failed probes |");
     for (Fault fault : faults) {
       measure(fleet, size, fault);
+      instances.take().forEach(change -> failures.add(fault + ": " + change));
     }
     Thread.sleep(EXPIRY_MILLIS);
-    if (!instances.equals(instanceVersions())) {
-      failures.add("Some instances have expired or registered again.");
-    }
+    instances.take().forEach(change -> failures.add("After the last fault: " + change));
     failures.addAll(probes.takeFailures());
     if (!failures.isEmpty()) {
       throw new AssertionError(String.join("\n", failures));
@@ -197,15 +195,5 @@ public final class RestartBench {
     stopped.forEach(server -> cpu.add(server.node.start()));
     var ready = stopped.stream().map(server -> probes.awaitReadyAndWatch(server.node)).toList();
     ready.forEach(CompletableFuture::join);
-  }
-
-  /** A service's ETag changes if an instance turns critical, leaves or registers again. */
-  private List<String> instanceVersions() throws IOException {
-    List<String> etags = new ArrayList<>();
-    for (int i = 0; i < Fleet.APPLICATIONS; i++) {
-      String path = FleetServer.NAMESPACE + "/services/app-" + i + "/instances";
-      etags.add(servers.get(0).send("GET", path, "").expect(200).etag());
-    }
-    return etags;
   }
 }
