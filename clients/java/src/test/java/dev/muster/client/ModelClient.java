@@ -22,15 +22,20 @@ final class ModelClient {
   final long leaseMillis;
   long renewedMillis = timer.nowMillis();
   long polledMillis;
+  long handshakeCpuMillis;
   final Set<Long> readMillis = new HashSet<>();
   private final Connections connections;
   private long longestGapMillis;
+  private long busyUntilMillis = timer.nowMillis();
 
   /** Runs until a random moment of the steady state. */
   ModelClient(int seed, int size, long leaseMillis) {
     this.leaseMillis = leaseMillis;
     random = new SplittableRandom(seed);
-    nodes = IntStream.range(0, size).mapToObj(i -> new ModelNode(timer)).toList();
+    nodes =
+        IntStream.range(0, size)
+            .mapToObj(i -> new ModelNode(timer, this::computeHandshake))
+            .toList();
     connections =
         new Connections(
             IntStream.range(0, size).mapToObj(i -> URI.create("https://node:" + i)).toList(),
@@ -38,7 +43,7 @@ final class ModelClient {
             random,
             Limits.CONNECT_TIMEOUT_MILLIS_DEFAULT);
     renew();
-    poll();
+    timer.after(SharedLongPoll.GATHER_MILLIS, this::poll);
     timer.advance(random.nextLong(1_000, 40_000));
   }
 
@@ -59,6 +64,12 @@ final class ModelClient {
   void read() {
     readMillis.add(timer.nowMillis());
     call(Call.get("item"), Long.MAX_VALUE, () -> {}, () -> connections.retry(100, this::read));
+  }
+
+  /** Queues a handshake for the client's CPU, and returns how long it takes until that is done. */
+  private long computeHandshake() {
+    busyUntilMillis = Math.max(busyUntilMillis, timer.nowMillis()) + handshakeCpuMillis;
+    return busyUntilMillis - timer.nowMillis();
   }
 
   private void poll() {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * A node in simulated time, together with the JDK's pools of connections to it. A response is just
@@ -18,14 +19,16 @@ final class ModelNode {
   boolean closesConnections;
   int connections;
   private final ManualTimer timer;
+  private final LongSupplier clientHandshakeMillis;
   private final int[] idle = new int[2];
   private final List<CompletableFuture<Boolean>> open = new ArrayList<>();
   private final List<Runnable> polls = new ArrayList<>();
   private long frozenUntilMillis = Long.MIN_VALUE;
   private boolean isRunning = true;
 
-  ModelNode(ManualTimer timer) {
+  ModelNode(ManualTimer timer, LongSupplier clientHandshakeMillis) {
     this.timer = timer;
+    this.clientHandshakeMillis = clientHandshakeMillis;
   }
 
   CompletableFuture<Boolean> send(Call call, BooleanSupplier maySend) {
@@ -47,7 +50,8 @@ final class ModelNode {
       timer.after(0, onConnected);
     } else {
       connections++;
-      timer.after(handshakeMillis, () -> whenAwake(onConnected));
+      timer.after(
+          clientHandshakeMillis.getAsLong() + handshakeMillis, () -> whenAwake(onConnected));
     }
     return response;
   }

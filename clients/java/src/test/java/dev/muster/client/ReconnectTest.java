@@ -47,6 +47,20 @@ class ReconnectTest {
   }
 
   @Test
+  void aClientThatIsShortOfCpuSpendsItsFirstHandshakeOnItsLease() {
+    forEachSeed(
+        3,
+        15_000,
+        client -> {
+          client.handshakeCpuMillis = 5_000;
+          client.polledNode().kill();
+          client.timer.advance(60_000);
+          assertAtMost(11_200, client.longestGapMillis());
+          assertTrue(client.nodes.stream().anyMatch(ModelNode::hasPoll));
+        });
+  }
+
+  @Test
   void aRollingRestartCostsTwoConnectionsPerMove() {
     forEachSeed(
         3,
@@ -113,29 +127,40 @@ class ReconnectTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 3})
-  void keepsItsPlaceInALongQueueOfHandshakes(int nodes) {
+  @CsvSource({"1, 0", "3, 0", "1, 5", "3, 5"})
+  void keepsItsPlaceInALongQueueOfHandshakes(int nodes, int reads) {
     forEachSeed(
         nodes,
         15_000,
         client -> {
           long queueMillis = client.random.nextLong(15_000, 40_000);
           client.nodes.forEach(ModelNode::kill);
+          for (int i = 0; i < reads; i++) {
+            client.read();
+          }
           client.timer.advance(client.random.nextLong(1_000, 20_000));
           client.nodes.forEach(node -> node.handshakeMillis = queueMillis);
           client.nodes.forEach(ModelNode::start);
           long upMillis = client.timer.nowMillis();
 
-          client.timer.advance(6_100 + queueMillis);
+          client.timer.advance(5_100 + queueMillis);
           assertTrue(client.renewedMillis > upMillis, "the first connection carries the heartbeat");
           client.timer.advance(16_100);
           assertAtMost(5_100, client.timer.nowMillis() - client.renewedMillis);
           assertTrue(
               client.polledMillis > upMillis || client.nodes.stream().anyMatch(ModelNode::hasPoll));
+          client.timer.advance(queueMillis);
+          assertTrue(
+              client.timer.nowMillis() - client.polledMillis <= 16_100
+                  || client.nodes.stream().anyMatch(ModelNode::hasPoll),
+              "short polls stand in for a long poll that cannot connect");
           client.nodes.forEach(node -> node.handshakeMillis = 20);
-          client.timer.advance(17_000);
+          client.timer.advance(16_100);
           assertTrue(client.nodes.stream().anyMatch(ModelNode::hasPoll));
-          assertAtMost((client.timer.nowMillis() - upMillis) / 3_000, client.newConnections());
+          // Concurrent reads take the first connection in turns, and the others each try a new one.
+          int forReads = reads * (reads + 1) / 2;
+          assertAtMost(
+              (client.timer.nowMillis() - upMillis) / 3_000 + forReads, client.newConnections());
         });
   }
 

@@ -51,6 +51,10 @@ public final class Connections {
 
   private final ServerSelector selector;
   private final RetryGate gate;
+
+  /** Opens before {@link #gate}, so that a renewal gets the first connection after an outage. */
+  private final RetryGate waitingRenewals;
+
   private final Timer timer;
   private final long connectTimeoutMillis;
 
@@ -62,6 +66,7 @@ public final class Connections {
     uris.forEach(uri -> servers.put(uri, new Server()));
     this.selector = new ServerSelector(uris, timer, random);
     this.gate = new RetryGate(timer, random);
+    this.waitingRenewals = new RetryGate(timer, random);
     this.timer = timer;
     this.connectTimeoutMillis = connectTimeoutMillis;
   }
@@ -81,7 +86,7 @@ public final class Connections {
    * @param delayMillis the delay if a server is reachable, and so has failed only this request
    */
   public Timer.Task retry(long delayMillis, Runnable task) {
-    return retryWithin(delayMillis, Long.MAX_VALUE, task);
+    return retryWithin(gate, delayMillis, Long.MAX_VALUE, task);
   }
 
   /** Like {@link #retry}, but in time for a lease that ends after {@code leftMillis}. */
@@ -89,14 +94,16 @@ public final class Connections {
       long delayMillis, long leaseMillis, long leftMillis, Runnable task) {
     long leadMillis = Math.min(LAST_ATTEMPT_MILLIS, leaseMillis / 4);
     if (leftMillis > leadMillis && usesTls()) {
-      var unused = timer.after(leftMillis - leadMillis, () -> restartHandshakes(leadMillis));
+      var unused = timer.after(leftMillis - leadMillis, this::restartHandshakes);
     }
-    return retryWithin(delayMillis, Backoff.leaseMaxMillis(leaseMillis, leftMillis), task);
+    return retryWithin(
+        waitingRenewals, delayMillis, Backoff.leaseMaxMillis(leaseMillis, leftMillis), task);
   }
 
-  private synchronized Timer.Task retryWithin(long delayMillis, long maxMillis, Runnable task) {
+  private synchronized Timer.Task retryWithin(
+      RetryGate shared, long delayMillis, long maxMillis, Runnable task) {
     return areAllDown()
-        ? gate.await(maxMillis, task)
+        ? shared.await(maxMillis, task)
         : timer.after(Math.min(delayMillis, maxMillis), task);
   }
 
@@ -104,11 +111,22 @@ public final class Connections {
    * Makes room for new handshakes. The old ones may have lost their packets in an outage that is
    * over, and TCP repeats packets ever more slowly. The oldest stays, in case it is in a queue.
    */
-  private void restartHandshakes(long ageMillis) {
-    long beforeMillis = timer.nowMillis() - ageMillis;
+  private void restartHandshakes() {
+    long beforeMillis = timer.nowMillis() - Backoff.BASE_MILLIS;
     select(handshakes, each -> !each.call.waits() && each.startMillis <= beforeMillis).stream()
         .skip(1)
         .forEach(Exchange::abort);
+    waitingRenewals.open();
+  }
+
+  /**
+   * Schedules the next attempt of a call that waits for other calls' handshakes. A renewal resumes
+   * as soon as a response has freed a connection, so that no other waiting call takes it first.
+   */
+  Timer.Task recheck(Call call, long delayMillis, Runnable task) {
+    return call.isRenewal()
+        ? waitingRenewals.await(delayMillis, task)
+        : timer.after(delayMillis, task);
   }
 
   /**
@@ -167,7 +185,9 @@ public final class Connections {
   synchronized boolean isTooSoon(URI uri, Call call, long stepMillis) {
     List<Exchange<?>> pending = select(handshakes, each -> each.call.waits() == call.waits());
     List<URI> trying = pending.stream().map(each -> each.server).distinct().toList();
-    if (pending.isEmpty() || isResponsive(uri) || (trying.contains(uri) && !server(uri).isDown)) {
+    // An application's concurrent calls each need a connection, but a renewal takes the first.
+    boolean isConcurrent = trying.contains(uri) && !server(uri).isDown && !call.isRenewal();
+    if (pending.isEmpty() || isResponsive(uri) || isConcurrent) {
       return false;
     }
     boolean isMajority = trying.size() > Math.max(1, servers.size() / 2);
@@ -178,7 +198,7 @@ public final class Connections {
     URI latest = trying.get(trying.size() - 1);
     long beforeMillis = timer.nowMillis() - steps * stepMillis;
     return pending.stream()
-        .noneMatch(each -> each.server.equals(latest) && each.startMillis <= beforeMillis);
+        .noneMatch(each -> each.server.equals(latest) && each.progressMillis <= beforeMillis);
   }
 
   synchronized boolean isResponsive(URI uri) {
@@ -203,6 +223,7 @@ public final class Connections {
 
   synchronized void onConnected(Exchange<?> exchange) {
     if (exchange.call.mayOutliveCaller() && isSlow(exchange)) {
+      exchange.progressMillis = timer.nowMillis();
       return; // Its response will free the connection sooner than another handshake would end.
     }
     if (handshakes.remove(exchange) && exchange.call.waits()) {
@@ -231,6 +252,7 @@ public final class Connections {
     }
     select(handshakes, each -> each.sharesPool(exchange.server, exchange.call))
         .forEach(each -> each.isOvertaken = true);
+    waitingRenewals.open();
     gate.open();
     hasSeenKeepAlive |= !closesConnection;
     server.isClosing = closesConnection && hasSeenKeepAlive;

@@ -29,10 +29,14 @@ final class Exchange<R> {
   /** Whether a response has freed a connection of the same pool during its handshake. */
   volatile boolean isOvertaken;
 
+  /** When the exchange started, or when it connected after a slow handshake. */
+  volatile long progressMillis;
+
   Exchange(URI server, Call call, long startMillis) {
     this.server = server;
     this.call = call;
     this.startMillis = startMillis;
+    this.progressMillis = startMillis;
   }
 
   boolean sharesPool(URI otherServer, Call other) {

@@ -165,7 +165,7 @@ public abstract class Failover<R> {
       }
       URI server = nextServer();
       if (server == null) {
-        nextStep = timer.after(recheckMillis, () -> step(this::addEntrant));
+        nextStep = connections.recheck(call, recheckMillis, () -> step(this::addEntrant));
         recheckMillis = Math.min(2 * recheckMillis, stepMillis);
         return;
       }
@@ -177,6 +177,11 @@ public abstract class Failover<R> {
 
     private @Nullable URI nextServer() {
       for (URI server : untried()) {
+        if (HttpTransport.usesTls(server) && !connections.isResponsive(server)) {
+          // A long poll has a pool of its own, so its handshakes would compete with those that a
+          // lease depends on. As a read, it opens the connection that the next heartbeat uses.
+          stopWaiting();
+        }
         if (!connections.isStalled(server, call, stepMillis)
             && !connections.isTooSoon(server, call, stepMillis)) {
           return server;

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * The client's one backoff while it reaches no server. All retries wait for the same moment, so the
- * number of connection attempts does not depend on the number of watches. Thread-safe.
+ * A backoff that requests share while they reach no server. All retries wait for the same moment,
+ * so the number of connection attempts does not depend on the number of watches. Thread-safe.
  */
 final class RetryGate {
   private final Timer timer;
