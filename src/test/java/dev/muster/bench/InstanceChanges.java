@@ -1,17 +1,20 @@
 package dev.muster.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterClient.Response;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Finds the instances of a fleet that have turned critical, left or registered again. */
 final class InstanceChanges {
   private final FleetServer server;
   private final List<Response> lists = new ArrayList<>();
 
-  InstanceChanges(FleetServer server) throws IOException {
+  InstanceChanges(FleetServer server) {
     this.server = server;
     for (int app = 0; app < Fleet.APPLICATIONS; app++) {
       lists.add(get(app, "").expect(200));
@@ -19,7 +22,7 @@ final class InstanceChanges {
   }
 
   /** Describes each service whose ETag has changed since the last call. */
-  List<String> take() throws IOException {
+  List<String> take() {
     List<String> changes = new ArrayList<>();
     for (int app = 0; app < lists.size(); app++) {
       Response now = get(app, "").expect(200);
@@ -31,7 +34,7 @@ final class InstanceChanges {
     return changes;
   }
 
-  private String describe(int app, JsonNode earlierList) throws IOException {
+  private String describe(int app, JsonNode earlierList) {
     var text = new StringBuilder();
     for (JsonNode before : earlierList.path("instances")) {
       String id = before.path("id").asText();
@@ -47,8 +50,13 @@ final class InstanceChanges {
     return text.toString();
   }
 
-  private Response get(int app, String instance) throws IOException {
-    return server.send(
-        "GET", FleetServer.NAMESPACE + "/services/app-" + app + "/instances" + instance, "");
+  /** Retries, because a node that is still overloaded may not accept the connection in time. */
+  private Response get(int app, String instance) {
+    String path = FleetServer.NAMESPACE + "/services/app-" + app + "/instances" + instance;
+    return Await.that("a response for " + path)
+        .atMost(RestartFleet.TIMEOUT)
+        .pollDelay(Duration.ZERO)
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .until(() -> server.send("GET", path, ""), Objects::nonNull);
   }
 }

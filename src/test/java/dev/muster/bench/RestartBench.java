@@ -99,10 +99,9 @@ public final class RestartBench {
       cpu.halve();
     }
     System.out.println(
-        "| Fault | Until all are ready, s | Then until all have a publish, s | Connections per lost node | Failed probes |");
+        "| Fault | Until all are ready, s | Then until all have a publish, s | Connections per lost node | Failed probes | Changed services |");
     for (Fault fault : faults) {
-      measure(fleet, size, fault);
-      instances.take().forEach(change -> failures.add(fault + ": " + change));
+      measure(fleet, size, fault, instances);
     }
     Thread.sleep(EXPIRY_MILLIS);
     instances.take().forEach(change -> failures.add("After the last fault: " + change));
@@ -113,7 +112,8 @@ public final class RestartBench {
     System.out.println("No instance has changed.");
   }
 
-  private void measure(RestartFleet fleet, int size, Fault fault) throws Exception {
+  private void measure(RestartFleet fleet, int size, Fault fault, InstanceChanges instances)
+      throws Exception {
     lostNodes = 0;
     long before = TcpStatistics.accepted() - probes.connections();
     long startNanos = System.nanoTime();
@@ -126,14 +126,17 @@ public final class RestartBench {
     Thread.sleep(SETTLE_MILLIS);
     double connections =
         (TcpStatistics.accepted() - probes.connections() - before) / lostNodes / size;
+    List<String> changes = instances.take();
     List<String> failed = probes.takeFailures();
     System.out.printf(
-        "| %s | %.1f | %.1f | %.1f | %d |%n",
+        "| %s | %.1f | %.1f | %.1f | %d | %d |%n",
         fault,
         (readyNanos - startNanos) / 1e9,
         (deliveredNanos - readyNanos) / 1e9,
         connections,
-        failed.size());
+        failed.size(),
+        changes.size());
+    changes.forEach(change -> failures.add(fault + ": " + change));
     failed.forEach(probe -> failures.add(fault + ": " + probe));
   }
 
