@@ -23,8 +23,10 @@ import dev.muster.config.change.request.ScheduledRequests;
 import dev.muster.config.controller.AutomaticRollback;
 import dev.muster.config.controller.RolloutProgress;
 import dev.muster.config.controller.signal.MetricSource;
+import dev.muster.config.controller.signal.Signals;
 import dev.muster.config.history.EvictingStore;
 import dev.muster.config.history.HistoryReaper;
+import dev.muster.config.restarter.RestartProgress;
 import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.MasterKeyRotation;
 import dev.muster.config.secret.MasterKeys;
@@ -168,6 +170,11 @@ class StoreProducer {
                       metrics,
                       requests,
                       rollbacks,
+                      worker),
+                  new RestartProgress(
+                      taskStore,
+                      new RegisteredInstances(),
+                      new Signals(metrics, requests, clock),
                       worker),
                   new ProcessReaper(
                       taskStore,

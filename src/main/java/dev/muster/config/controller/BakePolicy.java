@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * Acts on the verdicts of a bake time: it retests the change on one process, rolls it back, or
  * tells a person. It is pure.
  *
- * @param overMillis the time since the planned end; negative before it
+ * @param overMillis the time since the planned end, or since Muster's own restarts if that is
+ *     shorter; negative until then
  * @param ranBefore the cohorts that had a process when the change was published
  * @param firstItems the items that the change has created
  */

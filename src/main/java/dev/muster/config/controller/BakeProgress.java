@@ -147,7 +147,7 @@ final class BakeProgress {
     } else if (releases.isEmpty()) {
       return submit(state, bake, bake.end(state, Bake.Outcome.ENDED, bake.roster().account()));
     }
-    Trial trial = Trial.of(bake, releases);
+    Trial trial = Trial.of(state, bake, releases);
     if (bake.outcome() == Bake.Outcome.UNVERIFIED) {
       // The bake time ended before any leader saw it. Without a record, that would be forgotten.
       return endWithoutEvidence(state, trial, bake, bake.outcome(), bake.why())
@@ -159,7 +159,8 @@ final class BakeProgress {
     var policy =
         new BakePolicy(
             trial,
-            ageMillis - trial.durationMillis(),
+            Math.min(
+                ageMillis - trial.durationMillis(), trial.restarts().idleMillis(clock::ageMillis)),
             watched.ranBefore,
             firstItems(state, bake, releases));
     Evidence evidence = new EvidenceReader(state, trial, policy, registry, clock::ageMillis).read();

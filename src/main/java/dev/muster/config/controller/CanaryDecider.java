@@ -5,7 +5,6 @@ import dev.muster.config.controller.Decision.Pace;
 import dev.muster.config.controller.Decision.Wait;
 import dev.muster.config.controller.evidence.CohortFindings;
 import dev.muster.config.controller.evidence.Evidence;
-import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.controller.evidence.ProcessWatch;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.evidence.Trial;
@@ -13,6 +12,7 @@ import dev.muster.config.controller.signal.Objection;
 import dev.muster.config.controller.signal.Wording;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
@@ -22,7 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -208,9 +210,12 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
   }
 
   /** Asks for what a retest needs to try the change again, if anything. */
-  private static Reason requestRepetition(Retest retest, CohortFindings cohort, boolean isOverdue) {
+  private Reason requestRepetition(Retest retest, CohortFindings cohort, boolean isOverdue) {
     String name = cohort.cohort().describe();
-    if (cohort.isQueued() || cohort.isInDoubt()) {
+    RestartRecord.Progress restarts = trial.restarts().progress(cohort.cohort());
+    if (cohort.isQueued()
+        || cohort.isInDoubt()
+        || (restarts != null && restarts.stage() == RestartRecord.Stage.RUNNING)) {
       return Reason.NONE;
     } else if (CanarySelection.repeatsStart(retest, cohort)
         || (cohort.needsStart() && retest.wasInUse() && !cohort.has(Standing.TRYING))) {
@@ -219,9 +224,20 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
     return isOverdue ? ReasonKind.CHECK_CANARIES.of(name) : Reason.NONE;
   }
 
-  private static Reason requestRestart(CohortFindings cohort) {
-    List<Observed> started = cohort.startedWithChange();
-    return started.isEmpty() ? Reason.NONE : ReasonKind.RESTART_WITHOUT.of(Wording.names(started));
+  private Reason requestRestart(CohortFindings cohort) {
+    return cohort.startedWithChange().stream()
+        .collect(
+            Collectors.groupingBy(
+                each ->
+                    trial.restarts().manages(each.member())
+                        ? ReasonKind.MUSTER_RESTARTS
+                        : ReasonKind.RESTART_WITHOUT,
+                TreeMap::new,
+                Collectors.toList()))
+        .entrySet()
+        .stream()
+        .map(each -> each.getKey().of(Wording.names(each.getValue())))
+        .reduce(Reason.NONE, Reason::and);
   }
 
   /** Returns the halt that the findings call for in any state of a rollout, or null. */

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  * The thresholds of a rollout, where a suspicion is enough. {@link CanaryDecider} acts on its
  * verdicts.
  */
-record CanaryPolicy(Trial trial) implements Policy {
+public record CanaryPolicy(Trial trial) implements Policy {
   @Override
   public boolean isDue(CohortFindings cohort) {
     return cohort.healthyMillis() >= trial.plan().stepMillis();

@@ -47,8 +47,8 @@ public record CanaryProgress(
    * @param unhealthy how many instances have received it, then turned critical and stayed so
    * @param processes how many run
    * @param using how many of them use all of the change, even if it has been taken from them
-   * @param restart the processes that need a restart to use the change or, once it has been taken
-   *     from them, to stop using it
+   * @param restart the processes that a person must restart to use the change or, once it has been
+   *     taken from them, to stop using it
    */
   public record ApplicationProgress(
       String name,
@@ -134,7 +134,8 @@ public record CanaryProgress(
                           .filter(each -> each.isCanary() && each.use().isInUse())
                           .count(),
                   running.stream()
-                      .filter(each -> needsRestart(each, rollout))
+                      .filter(
+                          each -> needsRestart(each, rollout) && !trial.restarts().manages(each))
                       .map(Member::name)
                       .sorted()
                       .toList()));

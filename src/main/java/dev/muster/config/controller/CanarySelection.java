@@ -8,6 +8,7 @@ import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.controller.evidence.ProcessWatch;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.controller.evidence.TrialRestarts;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
@@ -31,14 +32,16 @@ import java.util.stream.Collectors;
 final class CanarySelection {
   private final RolloutPlan plan;
   private final Roster before;
+  private final TrialRestarts restarts;
   private final long nowMillis;
   private final Comparator<Observed> bestFirst;
   private final SortedMap<String, Roster.Entry> canaries = new TreeMap<>();
   private final SortedMap<Cohort, Integer> seats = new TreeMap<>();
 
-  private CanarySelection(RolloutPlan plan, Roster before, long seed, long nowMillis) {
-    this.plan = plan;
-    this.before = before;
+  private CanarySelection(Trial trial, long seed, long nowMillis) {
+    this.plan = trial.plan();
+    this.before = trial.roster();
+    this.restarts = trial.restarts();
     this.nowMillis = nowMillis;
     // One that awaits a restart for an earlier change would report the same for this one.
     // A new process comes before old ones, which a deployment is about to replace.
@@ -46,6 +49,7 @@ final class CanarySelection {
         Comparator.comparing(Observed::isUnreachable)
             .thenComparing(each -> !each.isWell())
             .thenComparing(each -> !isRetested(each.member()))
+            .thenComparing(each -> !restarts.manages(each.member()))
             .thenComparing(each -> each.member().exposure().awaitsRestart())
             .thenComparing(each -> !each.isNew())
             .thenComparingInt(each -> Audience.bucket(each.member().client(), seed))
@@ -61,7 +65,7 @@ final class CanarySelection {
   static Roster next(Trial trial, Findings findings, long seed, long nowMillis) {
     RolloutPlan plan = trial.plan();
     Roster before = trial.roster();
-    var selection = new CanarySelection(plan, before, seed, nowMillis);
+    var selection = new CanarySelection(trial, seed, nowMillis);
     // A rollout that selects by a hash keeps its clients, unless its promotion lacks a canary.
     boolean isStuck = plan.promotesNext() && findings.stepMillis() >= plan.stepMillis();
     boolean selects =
@@ -86,6 +90,12 @@ final class CanarySelection {
   }
 
   private void select(CohortFindings cohort, boolean repeatsStart) {
+    if (restarts.reservesSeat(cohort.cohort(), before)) {
+      // The cohort is one process short, which must neither shrink its share nor select the spare.
+      cohort.processes().forEach(this::keepIfListed);
+      seats.compute(cohort.cohort(), (key, none) -> before.seats().get(key));
+      return;
+    }
     List<Observed> pool = new ArrayList<>();
     for (Observed process : cohort.processes()) {
       if (process.standing() == Standing.LEAVING
@@ -131,7 +141,9 @@ final class CanarySelection {
         chosen.add(process);
       }
     }
-    if (repeatsStart) {
+    boolean mayRestart =
+        cohort.needsStart() && cohort.count(each -> restarts.manages(each.member())) > 0;
+    if (repeatsStart && !mayRestart) {
       seats.compute(cohort.cohort(), (key, none) -> cohort.has(Standing.STARTING) ? null : 1);
       return;
     } else if (cohort.hasOutage() && cohort.hasCanary()) {

@@ -9,6 +9,7 @@ import dev.muster.config.controller.signal.Objection;
 import dev.muster.config.controller.signal.Wording;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.rollout.Retest.Cause;
 import java.util.List;
 import java.util.function.Predicate;
@@ -34,7 +35,9 @@ record Passing(Trial trial, Policy policy, long stepMillis, List<Verdict> verdic
                     Stream.concat(
                         Stream.ofNullable(trouble(verdict, trend)),
                         Stream.ofNullable(trend.latest().objection())));
-    return Stream.concat(ofSignals, Stream.ofNullable(lackOfUse(verdict.cohort())))
+    Objection restarts = restarts(verdict.cohort());
+    return Stream.concat(
+            ofSignals, Stream.ofNullable(restarts != null ? restarts : lackOfUse(verdict.cohort())))
         .max(Objection.BY_WEIGHT)
         .orElse(null);
   }
@@ -82,6 +85,31 @@ record Passing(Trial trial, Policy policy, long stepMillis, List<Verdict> verdic
     Predicate<Observed> isComparable = trend.comparable();
     return failing.size()
         > cohort.count(isComparable) - failing.stream().filter(isComparable).count();
+  }
+
+  /** A cohort cannot pass while Muster still has processes to restart for the change. */
+  private @Nullable Objection restarts(CohortFindings cohort) {
+    RestartRecord.Progress progress = trial.restarts().progress(cohort.cohort());
+    Reason reason =
+        ReasonKind.ABOUT
+            .of(cohort.cohort().describe())
+            .and(progress == null ? Reason.NONE : progress.reason());
+    return switch (progress == null ? RestartRecord.Stage.IDLE : progress.stage()) {
+      case RUNNING -> Objection.Kind.PENDING.because(reason);
+      case WAITING -> Objection.Kind.DOUBTFUL.because(reason);
+      case PAUSED, STOPPED -> Objection.Kind.MISSING.because(reason);
+      case IDLE, MANUAL ->
+          cohort.count(this::isAboutToRestart) == 0
+              ? null
+              : Objection.Kind.PENDING.because(reason.and(ReasonKind.RESTARTS_SOON.of()));
+    };
+  }
+
+  /** The restarter notices a need a moment after the trial does. */
+  private boolean isAboutToRestart(Observed process) {
+    return process.standing() == Standing.NEEDS_RESTART
+        && process.member().exposure().millis() < ProcessWatch.CONFIRM_MILLIS
+        && trial.restarts().manages(process.member());
   }
 
   /** Explains why no process has used the change for long enough, if one has to. */

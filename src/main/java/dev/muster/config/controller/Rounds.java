@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Runs a leader task's rounds of observation, one at a time, and measures the time that they cover.
  * A round first has a majority confirm the state, so time without a quorum is never counted.
  */
-final class Rounds {
+public final class Rounds {
   static final long INTERVAL_MILLIS = 1_000;
 
   /**
@@ -24,7 +24,7 @@ final class Rounds {
 
   /** Observes a state that stands for the elapsed time. The next round waits for the result. */
   @FunctionalInterface
-  interface Round {
+  public interface Round {
     CompletableFuture<?> run(State state, long elapsedMillis);
   }
 
@@ -35,7 +35,7 @@ final class Rounds {
   private long tickedMillis;
   private long observedMillis;
 
-  Rounds(ReplicatedStore store, Executor worker) {
+  public Rounds(ReplicatedStore store, Executor worker) {
     this.store = store;
     this.worker = worker;
   }
@@ -46,7 +46,7 @@ final class Rounds {
    * @param isUrgent whether to start it before the interval is over
    * @return whether a round was started
    */
-  boolean tick(long termMillis, boolean isUrgent, Round round) {
+  public boolean tick(long termMillis, boolean isUrgent, Round round) {
     boolean isObserving =
         running.isDone() ? running.join() : termMillis - startedMillis <= ROUND_MILLIS_MAX;
     observedMillis = isObserving ? observedMillis + termMillis - tickedMillis : 0;
@@ -70,14 +70,14 @@ final class Rounds {
   }
 
   /** Lets time pass while there is nothing to observe. */
-  void skip(long termMillis) {
+  public void skip(long termMillis) {
     tickedMillis = termMillis;
     observedMillis = 0;
   }
 
   private static boolean succeeded(@Nullable Throwable failure) {
     if (failure != null && !(failure.getCause() instanceof UnavailableException)) {
-      LOG.warn("Failed to examine the canaries; retrying", failure);
+      LOG.warn("Failed to examine the processes; retrying", failure);
     }
     return failure == null;
   }

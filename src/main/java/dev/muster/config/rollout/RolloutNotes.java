@@ -93,12 +93,7 @@ public final class RolloutNotes {
         settings != null && settings.stat().modifiedRevision() < revision
             ? DefaultRollout.setting(settings)
             : null;
-    RolloutPlan own =
-        notes(state, namespace, revision)
-            .map(note -> RolloutPlan.find(note.attributes()))
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElse(RolloutPlan.NONE);
+    RolloutPlan own = ownPlan(state, namespace, revision);
     RolloutPlan plan = own.checks().bake() != null ? own : fallback;
     if (plan == null || plan.checks().bakeMillis() == 0) {
       return null;
@@ -106,6 +101,21 @@ public final class RolloutNotes {
     return own.checks().ignoresRequests()
         ? plan.withChecks(plan.checks().ignoringRequests())
         : plan;
+  }
+
+  /** Returns whether a revision's rollout, or the namespace's default, declines that signal. */
+  public static boolean ignoresRequests(State state, String namespace, long revision) {
+    RolloutPlan fallback = DefaultRollout.setting(NamespaceNodes.find(state, namespace));
+    return ownPlan(state, namespace, revision).checks().ignoresRequests()
+        || (fallback != null && fallback.checks().ignoresRequests());
+  }
+
+  private static RolloutPlan ownPlan(State state, String namespace, long revision) {
+    return notes(state, namespace, revision)
+        .map(note -> RolloutPlan.find(note.attributes()))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(RolloutPlan.NONE);
   }
 
   /** Returns false if no release of a namespace has a {@link #bakePlan}. */

@@ -86,6 +86,24 @@ public record Roster(
     return new Roster(more, left, retests, baselines);
   }
 
+  /** Returns the roster with at least this many free seats for a cohort. */
+  public Roster withSeats(Cohort cohort, int count) {
+    SortedMap<Cohort, Integer> more = new TreeMap<>(seats);
+    more.merge(cohort, count, Math::max);
+    return new Roster(canaries, more, retests, baselines);
+  }
+
+  /**
+   * Returns whether a bake time's retest has a seat for this client to restart without the change.
+   */
+  public boolean awaitsStartWithout(Cohort cohort, String client) {
+    Retest retest = retests.get(cohort);
+    return retest != null
+        && retest.phase() == Phase.WITHDRAWN
+        && retest.clients().indexOf(client) == 0
+        && seats.containsKey(cohort);
+  }
+
   /** Returns the roster with an empty baseline for each cohort, whose name says all there is. */
   public Roster withBaseline(Set<Cohort> cohorts, String name) {
     SortedMap<BaselineKey, String> more = new TreeMap<>(baselines);

@@ -42,6 +42,8 @@ public enum ProblemKind {
   ACCESS_UNKNOWN("applications", Severity.ADVICE, Scope.APPLICATION),
   CONFIG_REJECTED("applications", Severity.CRITICAL, Scope.ITEM),
   RESTART_NEEDED("applications", Severity.NOTICE, Scope.APPLICATION),
+  RESTARTS_WAITING("applications", Severity.NOTICE, Scope.APPLICATION),
+  RESTARTS_STOPPED("applications", Severity.WARNING, Scope.APPLICATION),
   NO_HEALTHY_INSTANCE("instances", Severity.CRITICAL, Scope.SERVICE),
   INSTANCES_UNHEALTHY("instances", Severity.NOTICE, Scope.SERVICE),
   SERVICE_DRAINED("instances", Severity.NOTICE, Scope.SERVICE),

@@ -11,6 +11,10 @@ import dev.muster.config.application.process.Status;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.restart.RestartRecord;
+import dev.muster.config.restart.Restarts;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
@@ -31,7 +35,8 @@ import java.util.Set;
 
 /**
  * Names the processes that use other values than they should until they restart: those that lack a
- * published change, and those that have started with one that was then taken back.
+ * published change, and those that have started with one that was then taken back. Also reports
+ * when Muster's own restarts cannot go on.
  *
  * <p>People act on this list, so it asks for no restart that would spread a suspected change.
  *
@@ -56,6 +61,8 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
     for (String namespace : state.tree().children(NamespaceNodes.PROCESSES).keySet()) {
       Processes processes = Processes.of(state, namespace, new RegisteredInstances());
       var statuses = new ProcessStatuses(state, namespace, processes, configs);
+      var restarts = new Restarts(state, namespace);
+      restarts.records().forEach(record -> ofRecord(namespace, record).ifPresent(found::add));
 
       for (String application :
           processes.all().stream()
@@ -66,6 +73,7 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
               .toList()) {
         List<String> names =
             statuses.of(application, List.of()).stream()
+                .filter(row -> isLeftToPerson(restarts, application, row))
                 .flatMap(row -> nameIfDue(namespace, application, row).stream())
                 .sorted()
                 .toList();
@@ -75,6 +83,29 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
       }
     }
     return found;
+  }
+
+  private static Optional<Finding> ofRecord(String namespace, RestartRecord record) {
+    Reason reason = record.progress().reason();
+    ProblemKind kind =
+        switch (record.progress().stage()) {
+          case STOPPED -> ProblemKind.RESTARTS_STOPPED;
+          case WAITING, PAUSED -> ProblemKind.RESTARTS_WAITING;
+          case IDLE, MANUAL, RUNNING -> null;
+        };
+    // The failing application has the problem, and its name may be hidden from this one's team.
+    return kind == null || reason.has(ReasonKind.FAILS_ELSEWHERE)
+        ? Optional.empty()
+        : Optional.of(kind.at(namespace, record.application(), reason.text()));
+  }
+
+  /** Returns false if Muster restarts a process itself, or still needs it as a spare. */
+  private static boolean isLeftToPerson(Restarts restarts, String application, ProcessStatus row) {
+    Cohort cohort = Cohort.ofProfiles(application, row.profiles(), false);
+    RestartRecord record = restarts.find(cohort);
+    return record == null
+        || row.process() == null
+        || (record.permit() == null && !restarts.manages(cohort, row.process().client()));
   }
 
   private Optional<String> nameIfDue(String namespace, String application, ProcessStatus row) {
@@ -136,8 +167,9 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
   private static boolean isAwaited(
       Roster roster, Cohort cohort, String client, boolean isOutdated) {
     Retest retest = Objects.requireNonNull(roster.retests().get(cohort));
-    return retest.clients().indexOf(client) == 0
-        && (retest.phase() == Phase.WITHDRAWN ? roster.seats().containsKey(cohort) : isOutdated);
+    return retest.phase() == Phase.WITHDRAWN
+        ? roster.awaitsStartWithout(cohort, client)
+        : isOutdated && retest.clients().indexOf(client) == 0;
   }
 
   private boolean isSuspected(String namespace, String application, String item) {

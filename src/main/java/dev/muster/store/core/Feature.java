@@ -70,7 +70,9 @@ public enum Feature {
   /**
    * Allows trials that judge failures inside a process, and reports of unread and build-time keys.
    */
-  STARTUP_VALUES(18);
+  STARTUP_VALUES(18),
+  /** Allows the consents and permits with which Muster restarts processes. */
+  RESTARTS(19);
 
   private final int number;
 

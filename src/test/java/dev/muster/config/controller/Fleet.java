@@ -11,6 +11,7 @@ import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.ChangeRequests.Actor;
+import dev.muster.config.change.request.ChangeReviews;
 import dev.muster.config.change.request.Proposal;
 import dev.muster.config.controller.Pod.Effect;
 import dev.muster.config.controller.Pod.Style;
@@ -24,6 +25,7 @@ import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.Bake;
@@ -121,6 +123,11 @@ final class Fleet implements AutoCloseable {
 
   boolean dropsCounts;
 
+  /** Who approves the change requests, if anybody. */
+  String approver;
+
+  final OptIns optIns = new OptIns(this);
+
   private final ManualProcesses processes = new ManualProcesses(store);
   private final StartupValues startupValues = new StartupValues();
   private final CanarySeats seats = new CanarySeats(store);
@@ -205,6 +212,7 @@ final class Fleet implements AutoCloseable {
     termMillis = 0;
     processes.begin(term);
     rollouts.begin(term);
+    optIns.restarter.begin(term);
   }
 
   static RolloutPlan plan(String steps) {
@@ -261,6 +269,12 @@ final class Fleet implements AutoCloseable {
     WriteResult created = requests.create(NS, proposals, "ann", Publication.ANONYMOUS).join();
     long number =
         assertInstanceOf(WriteResult.RequestUpdated.class, created, created::toString).number();
+    if (approver != null) {
+      long requestVersion = ChangeRequest.find(store.local(), NS, number).version();
+      new ChangeReviews(requests)
+          .approve(NS, number, requestVersion, new Actor(approver, any -> {}), "")
+          .join();
+    }
     WriteResult published = requests.publish(NS, number, new Actor("ann", any -> {}), null).join();
     assertInstanceOf(WriteResult.RequestUpdated.class, published, published::toString);
     exposed.clear();
@@ -399,6 +413,7 @@ final class Fleet implements AutoCloseable {
     Node before = store.local().tree().find(pod.instance().path());
     if (pod.style != Style.JOB
         && pod.identity.isRegistrar()
+        && (before != null || health != Health.CRITICAL || !pod.registersOnceReady)
         && (before == null || InstanceStatus.health(before) != health)) {
       var status =
           InstanceStatus.none()
@@ -462,6 +477,7 @@ final class Fleet implements AutoCloseable {
     processes.reap(termMillis, watching.stream().map(Pod::client).toList());
     rollouts.tick(termMillis);
     awaitWorkers();
+    optIns.tick(termMillis);
     State state = store.local();
     long revision =
         Math.max(
@@ -514,9 +530,12 @@ final class Fleet implements AutoCloseable {
         Effect effect = Effect.of(served.data());
         Bytes value = startupValues.of(item, served.data(), served == published);
         if (!pod.isUp) {
-          pod.startupValues.put(item, value);
-        } else if (!value.equals(pod.startupValues.getOrDefault(item, Bytes.EMPTY))
+          pod.startupValues.put(item, pod.startsFromCache ? Bytes.EMPTY : value);
+          pod.startedWithCanary = hasCanary && !pod.startsFromCache;
+        }
+        if (!value.equals(pod.startupValues.getOrDefault(item, Bytes.EMPTY))
             && (served == published
+                || !pod.isUp
                 || Rollouts.find(state, NS, item) == null
                 || effect.actsAtStart())) {
           putOff.add(item); // A report on a canary covers only the keys that it changes.

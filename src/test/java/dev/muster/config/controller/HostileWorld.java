@@ -43,6 +43,9 @@ final class HostileWorld {
    */
   boolean isDetailed;
 
+  /** Whether the processes with Muster's own clients let it restart them. */
+  private boolean optsIn;
+
   private final Fleet fleet;
   private final Random random;
   private final NavigableMap<Long, List<Runnable>> agenda = new TreeMap<>();
@@ -358,7 +361,18 @@ final class HostileWorld {
     }
   }
 
+  void optIn() {
+    optsIn = true;
+    deployments.forEach(deployment -> deployment.pods.forEach(pod -> setConsent(deployment, pod)));
+  }
+
+  private void setConsent(Deployment deployment, Pod pod) {
+    pod.optsIn = optsIn && pod.style.kind == Kind.OWN;
+    pod.isSingle = deployment.size == 1;
+  }
+
   private void start(Deployment deployment, Pod pod) {
+    setConsent(deployment, pod);
     pod.startupMillis =
         isDetailed ? between(10 * SECOND, 90 * SECOND) : between(5 * SECOND, 45 * SECOND);
     pod.reportsFailedStart = isDetailed && pod.style.kind == Kind.OWN && random.nextBoolean();

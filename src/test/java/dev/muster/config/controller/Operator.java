@@ -3,6 +3,9 @@ package dev.muster.config.controller;
 import static dev.muster.config.controller.HostileWorld.MINUTE;
 
 import dev.muster.config.controller.HostileWorld.Deployment;
+import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.restart.RestartRecord;
+import dev.muster.config.restart.Restarts;
 import dev.muster.service.problem.ProblemScans;
 import java.util.Collections;
 import java.util.Comparator;
@@ -29,6 +32,11 @@ final class Operator {
   private final Map<Deployment, Long> askedMillis = new HashMap<>();
   private long lookedMillis;
 
+  /** Whether it continues restarts that have stopped for ten minutes, and how often it has. */
+  boolean continues;
+
+  int commands;
+
   Operator(Fleet fleet, HostileWorld world) {
     this.fleet = fleet;
     this.world = world;
@@ -54,7 +62,7 @@ final class Operator {
     for (Deployment deployment : world.deployments) {
       List<Pod> named = named(deployment, names);
       boolean isUp = deployment.pods.stream().allMatch(pod -> pod.isUp);
-      if (!named.isEmpty() || !isUp) {
+      if (attendsRestarts(deployment) || !named.isEmpty() || !isUp) {
         askedMillis.put(deployment, fleet.now());
       }
       if (isUp) {
@@ -63,6 +71,23 @@ final class Operator {
             .forEach(pod -> world.replace(deployment, pod));
       }
     }
+  }
+
+  /** Returns whether Muster's own restarts are unfinished. */
+  private boolean attendsRestarts(Deployment deployment) {
+    Restarts restarts = fleet.optIns.restarts();
+    for (RestartRecord record : restarts.records(deployment.name)) {
+      if (continues
+          && !deployment.isInTrouble
+          && record.progress().reason().has(ReasonKind.CONTINUE_RESTARTS, deployment.name)
+          && fleet.now() - restarts.stat(record).modifiedMillis() >= 10 * MINUTE) {
+        System.out.println("Continuing " + deployment + ": " + record.progress().account());
+        commands++;
+        fleet.optIns.writer.resume(Fleet.NS, deployment.name).join();
+      }
+    }
+    return restarts.records(deployment.name).stream()
+        .anyMatch(record -> record.progress().stage() != RestartRecord.Stage.IDLE);
   }
 
   /** If a request names only the application, the operator takes one of its canaries. */

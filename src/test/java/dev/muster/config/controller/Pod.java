@@ -81,6 +81,20 @@ final class Pod {
   /** Whether only a build could apply the keys that it puts off. */
   boolean needsBuild;
 
+  /** Whether Muster may restart it; see {@link OptIns}. The next fields are its consent. */
+  boolean optsIn;
+
+  boolean isSingle;
+  boolean holdsLocks;
+  boolean losesKeys;
+  boolean startedWithCanary;
+
+  /** Whether it has no instance until it is first ready, as with Muster's own clients. */
+  boolean registersOnceReady;
+
+  /** Whether it starts on the first values of its files, whatever it is served. */
+  boolean startsFromCache;
+
   /** Whether its code cannot start with any configuration. */
   boolean isBadBuild;
 

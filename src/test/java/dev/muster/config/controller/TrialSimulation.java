@@ -172,6 +172,27 @@ final class TrialSimulation implements AutoCloseable {
     runBadChanges();
   }
 
+  /**
+   * Makes a good and then a bad change to each application that Muster can restart.
+   *
+   * @return how many commands the operator had to run for the good ones
+   */
+  int runWithRestarts() {
+    world.optIn();
+    pause(MINUTE);
+    List<Deployment> owners =
+        world.deployments.stream()
+            .filter(each -> each.pods.get(0).optsIn && each.size <= 10)
+            .toList();
+    owners.forEach(this::startGood);
+    operator.continues = true;
+    settle();
+    operator.continues = false;
+    owners.forEach(each -> startBad(each, each, harm(random, each.style)));
+    settle();
+    return operator.commands;
+  }
+
   /** Commits a change that fails a fifth of the requests to each application that counts them. */
   void runFailingRequests() {
     List<Deployment> victims =
@@ -268,7 +289,8 @@ final class TrialSimulation implements AutoCloseable {
   }
 
   private void tick() {
-    world.tick(attempts.stream().anyMatch(each -> each.harm != null || each.isFix));
+    world.tick(
+        operator.continues || attempts.stream().anyMatch(each -> each.harm != null || each.isFix));
     if (hasStartupValues) {
       operator.work();
     }

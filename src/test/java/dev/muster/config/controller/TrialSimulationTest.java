@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +74,26 @@ class TrialSimulationTest {
     assertTrue(count(Fate.STARTUP_STOPPED) <= good / 20, score::toString);
     assertTrue(count(Fate.STARTUP_ALERTED) <= good / 20, score::toString);
     assertTrue(count(Fate.GOOD_ROLLED_BACK) <= count(Fate.values()) / 2_000, score::toString);
+    assertNoWrongVerdict();
+  }
+
+  @Test
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void musterRestartsForGoodValuesAndUndoesBadOnes() {
+    var commands = new AtomicInteger();
+    simulate(
+        (SEEDS + 1) / 2,
+        TrialSimulation.WAITING_PLAN,
+        simulation -> commands.addAndGet(simulation.runWithRestarts()));
+
+    assertEquals(
+        0,
+        count(Fate.GOOD_NOT_EVERYWHERE, Fate.BAD_LEFT_RUNNING, Fate.GOOD_ROLLED_BACK),
+        score::toString);
+    int good = count(Fate.STARTUP_PUBLISHED, Fate.STARTUP_STOPPED, Fate.STARTUP_ALERTED);
+    assertTrue(
+        commands.get() + count(Fate.STARTUP_STOPPED, Fate.STARTUP_ALERTED) <= good / 10,
+        score::toString);
     assertNoWrongVerdict();
   }
 

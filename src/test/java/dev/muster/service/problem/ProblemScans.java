@@ -22,11 +22,20 @@ public final class ProblemScans {
 
   /** Returns the details of all problems, including notices. */
   public List<String> details() {
+    return all().stream().map(Finding::detail).toList();
+  }
+
+  /** Like {@link #next}, with the problems of restarts. */
+  public List<String> withRestarts() {
+    return alerting(all());
+  }
+
+  private List<Finding> all() {
     List<Finding> found = scan();
     found.addAll(
         RestartProblems.find(
             store.local(), new EffectiveConfigs(new Secrets(MasterKeys.NONE)), found));
-    return found.stream().map(Finding::detail).toList();
+    return found;
   }
 
   private List<Finding> scan() {

@@ -13,6 +13,7 @@ import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.item.Configs;
+import dev.muster.config.restart.Consent;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
@@ -198,6 +199,15 @@ public final class EvidenceReader {
         instances.isEmpty() && owesReport
             ? Condition.UNREPORTED
             : condition(client, cohort, instances);
+    Member.Vitals vitals =
+        vitals(
+            processes.isAmbiguous(process) ? Condition.AMBIGUOUS : condition,
+            process.isEnded(),
+            instances);
+    Consent.Stored consent =
+        condition == Condition.UNREGISTERED && !process.isEnded()
+            ? trial.restarts().all().consent(application, client)
+            : null;
     return new Member(
         client,
         cohort,
@@ -222,10 +232,7 @@ public final class EvidenceReader {
                     .publicationMillis(process)
                     .map(ageMillis)
                     .reduce(Long.MAX_VALUE, Math::min)),
-        vitals(
-            processes.isAmbiguous(process) ? Condition.AMBIGUOUS : condition,
-            process.isEnded(),
-            instances));
+        consent == null ? vitals : vitals(consent, countedMillis(client, cohort)));
   }
 
   private Member.Restart restart(ClientProcess process, Cohort cohort, Use use, boolean isServed) {
@@ -260,6 +267,18 @@ public final class EvidenceReader {
       criticalMillis = Math.max(criticalMillis, since == null ? 0 : ageMillis.applyAsLong(since));
     }
     return new Member.Vitals(condition, criticalMillis, isEnded, instances);
+  }
+
+  /** The readiness in a consent stands in for the health of an instance. */
+  private Member.Vitals vitals(Consent.Stored stored, long countedMillis) {
+    if (stored.consent().ready() || (stored.consent().exiting() && stored.wasReady())) {
+      return vitals(
+          stored.consent().exiting() ? Condition.DRAINED : Condition.HEALTHY, false, List.of());
+    }
+    long millis = ageMillis.applyAsLong(stored.readinessMillis());
+    Condition condition =
+        stored.warmsUp(ageMillis) ? Condition.ALREADY_CRITICAL : criticalFor(millis, countedMillis);
+    return new Member.Vitals(condition, millis, false, List.of());
   }
 
   private boolean holdsChange(ClientProcess process) {
@@ -452,12 +471,16 @@ public final class EvidenceReader {
   }
 
   /** A failure that began before the current phase of a retest is not counted again. */
-  private Condition condition(String client, Cohort cohort, List<RegisteredInstance> instances) {
+  private long countedMillis(String client, Cohort cohort) {
     Retest retest = trial.retest(cohort);
     long phaseMillis =
         retest == null ? Long.MAX_VALUE : ageMillis.applyAsLong(retest.sinceMillis());
+    return Math.min(phaseMillis, triedMillis(client));
+  }
+
+  private Condition condition(String client, Cohort cohort, List<RegisteredInstance> instances) {
     return instances.stream()
-        .map(instance -> condition(instance, Math.min(phaseMillis, triedMillis(client))))
+        .map(instance -> condition(instance, countedMillis(client, cohort)))
         .max(Comparator.naturalOrder())
         .orElse(Condition.UNREGISTERED);
   }
@@ -469,10 +492,16 @@ public final class EvidenceReader {
     } else if (since == null) {
       return Condition.HEALTHY;
     }
-    long criticalMillis = ageMillis.applyAsLong(since);
+    Condition condition = criticalFor(ageMillis.applyAsLong(since), triedMillis);
+    // Without heartbeats it is not running at all, and so cannot try anything.
+    return condition == Condition.ALREADY_CRITICAL && instance.isLeaseExpired()
+        ? Condition.DRAINED
+        : condition;
+  }
+
+  private static Condition criticalFor(long criticalMillis, long triedMillis) {
     if (criticalMillis > triedMillis) {
-      // Without heartbeats it is not running at all, and so cannot try anything.
-      return instance.isLeaseExpired() ? Condition.DRAINED : Condition.ALREADY_CRITICAL;
+      return Condition.ALREADY_CRITICAL;
     }
     return criticalMillis < SETTLE_MILLIS ? Condition.SETTLING : Condition.CRITICAL;
   }

@@ -51,6 +51,10 @@ public final class ProcessWatch {
   private boolean hasPassed;
   private @Nullable Retest retest;
   private boolean registers;
+
+  /** Whether a process from before the trial runs without an instance. */
+  private boolean hasWorkers;
+
   private boolean needsStart;
   private boolean isExcused;
 
@@ -78,6 +82,7 @@ public final class ProcessWatch {
     boolean isGone;
     boolean isUnreachable;
     boolean hadChange;
+    boolean isAskedToExit;
 
     /** Whether its start has been counted as failed, or belongs to an earlier phase. */
     boolean isStartCounted;
@@ -194,6 +199,14 @@ public final class ProcessWatch {
     registers |=
         members.stream()
             .anyMatch(each -> each.isRegistered() || (each.readsOnce() && each.isEnded()));
+    hasWorkers |=
+        isFirst
+            && members.stream()
+                .anyMatch(
+                    each ->
+                        each.traits().ranBefore()
+                            && !each.isEnded()
+                            && each.condition() == Condition.UNREGISTERED);
     List<Life> running = new ArrayList<>();
     List<Life> ended = new ArrayList<>();
     Set<String> missing = new HashSet<>(lives.keySet());
@@ -216,7 +229,8 @@ public final class ProcessWatch {
         continue;
       }
       advance(life, member, trial, elapsedMillis);
-      if (life.isUp || member.isRegistered() || life.standing == Standing.STARTING) {
+      boolean hasReported = member.use() == Use.APPLIED && !member.isEnded();
+      if (life.isUp || member.isRegistered() || hasReported || life.standing == Standing.STARTING) {
         running.add(life);
       }
     }
@@ -311,7 +325,7 @@ public final class ProcessWatch {
       if (life.standing == Standing.FAILED
           || (life.standing != Standing.LEAVING && (leftInstance || last.isLeaseExpired()))) {
         turnover.lost(Cause.DIED, life.as(Standing.LOST));
-      } else if (last.use() == Use.NEEDS_RESTART || last.keepsChange()) {
+      } else if (last.use() == Use.NEEDS_RESTART || last.keepsChange() || life.isAskedToExit) {
         turnover.restarted();
       } else if (life.isYoung || !rules.needsProof()) {
         turnover.lost(Cause.EXITED, life.as(Standing.LOST));
@@ -328,6 +342,10 @@ public final class ProcessWatch {
     boolean isSameContent = member.isCanary() == life.last.isCanary();
     life.last = member;
     life.hadChange |= member.use() != Use.NONE;
+    // Muster also restarts a canary that is unwell, for which the change may be the cure.
+    needsStart |=
+        member.isCanary() && member.use() == Use.NEEDS_RESTART && trial.restarts().manages(member);
+    life.isAskedToExit = trial.restarts().hasAskedToExit(member);
     boolean seemsUp = !life.isUp && hasComeUp(life);
     life.registeredMillis = seemsUp && wasRegistered ? life.registeredMillis + elapsedMillis : 0;
     boolean mayStillFail =
@@ -362,7 +380,8 @@ public final class ProcessWatch {
   }
 
   /**
-   * A report shows that a process has started. Otherwise only a registration can, if one is due.
+   * A report shows that a worker has started. Any other process must register, since one that never
+   * becomes ready, as with a wrong database password, still reports.
    */
   private boolean hasComeUp(Life life) {
     Member member = life.last;
@@ -374,7 +393,8 @@ public final class ProcessWatch {
     }
     return member.isRegistered()
         ? isConfirmed && !member.isCritical() && !member.isLeaseExpired()
-        : use == Use.APPLIED || use == Use.OVERRIDDEN || (isConfirmed && !registers);
+        : (isConfirmed && !registers)
+            || (hasWorkers && (use == Use.APPLIED || use == Use.OVERRIDDEN));
   }
 
   private Standing starting(Life life, RolloutPlan plan, boolean seemsUp, long elapsedMillis) {

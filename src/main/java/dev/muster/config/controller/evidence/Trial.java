@@ -5,6 +5,7 @@ import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
+import dev.muster.config.restart.Restarts;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
@@ -47,7 +48,8 @@ public record Trial(
     Set<String> deletions,
     Roster roster,
     boolean judgesRequests,
-    @Nullable ChangeRollout rollout) {
+    @Nullable ChangeRollout rollout,
+    TrialRestarts restarts) {
 
   /** The name of the baseline that stores {@link #needsStart}. */
   public static final String NEEDS_START = "startup";
@@ -74,7 +76,8 @@ public record Trial(
         deletions,
         rollout.first().roster(),
         !declinesRequests(state, rollout),
-        rollout);
+        rollout,
+        new TrialRestarts(new Restarts(state, rollout.namespace()), revisions.values()));
   }
 
   /**
@@ -93,7 +96,7 @@ public record Trial(
   }
 
   /** Returns the trial of the releases that one revision has created, by item. */
-  public static Trial of(Bake bake, Map<String, Release> releases) {
+  public static Trial of(State state, Bake bake, Map<String, Release> releases) {
     // Everyone has the change. A start or a first metric must fit into the bake time.
     RolloutPlan own = bake.plan();
     var step = new RolloutSteps.Step(RolloutSteps.PROMOTION_PERCENT, own.checks().bakeMillis() / 2);
@@ -119,7 +122,23 @@ public record Trial(
         deletions,
         bake.roster(),
         !own.checks().ignoresRequests(),
-        null);
+        null,
+        new TrialRestarts(new Restarts(state, bake.namespace()), revisions.values()));
+  }
+
+  /** Returns a trial that only compares counts: it has neither items, steps nor retests. */
+  public static Trial withoutPlan(Restarts restarts, long sinceMillis, boolean judgesRequests) {
+    return new Trial(
+        restarts.namespace(),
+        RolloutPlan.NONE,
+        new TreeMap<>(),
+        sinceMillis,
+        Set.of(),
+        Set.of(),
+        Roster.EMPTY,
+        judgesRequests,
+        null,
+        new TrialRestarts(restarts, Set.of()));
   }
 
   public SortedSet<String> items() {

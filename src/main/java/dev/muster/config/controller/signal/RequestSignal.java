@@ -2,6 +2,7 @@ package dev.muster.config.controller.signal;
 
 import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.traffic.Interval;
 import dev.muster.config.traffic.Regression;
@@ -75,7 +76,7 @@ final class RequestSignal extends CountSignal<RequestCounts, Comparison> {
     Map<String, Reason> failures = new HashMap<>();
     for (Observed process : round.cohort().processes()) {
       Comparison own = comparisons().get(process.client());
-      if (own != null && own.regression() != null) {
+      if (own != null && own.regression() != null && !mayWaitForProviders(round, own)) {
         failures.put(
             process.client(),
             ownView(past.own(process.client()), own.regression()).reason(process.member().name()));
@@ -84,6 +85,12 @@ final class RequestSignal extends CountSignal<RequestCounts, Comparison> {
       }
     }
     return failures;
+  }
+
+  private boolean mayWaitForProviders(Round round, Comparison own) {
+    return own.regression() != null
+        && own.regression().kind() == Regression.Kind.SLOW
+        && round.trial().restarts().warmsUpOthers(round.cohort().cohort(), clock::ageMillis);
   }
 
   /** Returns a regression with the process's own numbers, if they are enough to show it. */
@@ -121,7 +128,11 @@ final class RequestSignal extends CountSignal<RequestCounts, Comparison> {
 
   @Override
   @Nullable Objection doubt(Round round) {
-    return doubts.update(round, comparisons(), each -> intervals(round, each));
+    Objection doubt = doubts.update(round, comparisons(), each -> intervals(round, each));
+    return doubt == null
+            && comparisons().values().stream().anyMatch(each -> mayWaitForProviders(round, each))
+        ? Objection.Kind.DOUBTFUL.because(ReasonKind.SLOW_DURING_RESTARTS.of(round.name()))
+        : doubt;
   }
 
   @Override

@@ -21,6 +21,11 @@ public record Signals(MetricSource metrics, RequestHistory requests, ClusterCloc
         new MetricSignal(metrics));
   }
 
+  /** Returns the signals that judge what a process counts. */
+  public List<Signal> ofCounts() {
+    return List.of(new RequestSignal(requests, clock), new SourceSignal(requests, clock));
+  }
+
   /** Returns a number that grows when a process restarts under its name, or 0 if unknown. */
   public long run(String namespace, Member member) {
     if (member.isRegistered()) {

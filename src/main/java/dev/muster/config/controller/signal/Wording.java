@@ -61,7 +61,10 @@ public record Wording(
   }
 
   public static String names(List<Observed> processes) {
-    List<String> names = processes.stream().map(each -> each.member().name()).distinct().toList();
+    return list(processes.stream().map(each -> each.member().name()).distinct().toList());
+  }
+
+  public static String list(List<String> names) {
     return String.join(", ", names.stream().limit(LISTED_MAX).toList())
         + (names.size() > LISTED_MAX ? " and %d more".formatted(names.size() - LISTED_MAX) : "");
   }

@@ -1,0 +1,84 @@
+package dev.muster.config.controller.evidence;
+
+import dev.muster.config.restart.Permit;
+import dev.muster.config.restart.RestartRecord;
+import dev.muster.config.restart.RestartRecord.Progress;
+import dev.muster.config.restart.RestartRecord.Stage;
+import dev.muster.config.restart.Restarts;
+import dev.muster.config.rollout.Cohort;
+import dev.muster.config.rollout.Roster;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What Muster's own restarts mean for a trial.
+ *
+ * @param revisions those that deliver the trial's change
+ */
+public record TrialRestarts(Restarts all, Collection<Long> revisions) {
+  /** How long a restarted application may slow its callers down. */
+  private static final long WARM_UP_MILLIS = 60_000;
+
+  /** Returns whether Muster restarts a process if it needs that. */
+  public boolean manages(Member member) {
+    return all.manages(member.cohort(), member.client());
+  }
+
+  /** Returns whether Muster has asked a process to exit, for whatever change. */
+  boolean hasAskedToExit(Member member) {
+    RestartRecord record = all.find(member.cohort());
+    return record != null
+        && record.permit() != null
+        && record.permit().holders().stream()
+            .anyMatch(each -> each.client().equals(member.client()));
+  }
+
+  /** Returns the progress of a cohort's restarts for this change, or null if it has had none. */
+  public @Nullable Progress progress(Cohort cohort) {
+    RestartRecord record = all.find(cohort);
+    return record != null && isForChange(record) ? record.progress() : null;
+  }
+
+  private boolean isForChange(RestartRecord record) {
+    return !Collections.disjoint(record.progress().revisions(), revisions);
+  }
+
+  /** Returns whether a canary has a permit, and its successor has yet to take the seat. */
+  public boolean reservesSeat(Cohort cohort, Roster roster) {
+    RestartRecord record = all.find(cohort);
+    Permit permit = record == null ? null : record.permit();
+    return permit != null
+        && roster.seats().containsKey(cohort)
+        && !Collections.disjoint(permit.target().revisions(), revisions)
+        && roster.canaries().values().stream()
+                .filter(
+                    each ->
+                        cohort.equals(each.startedIn()) && each.sinceMillis() >= permit.millis())
+                .count()
+            < permit.holders().size();
+  }
+
+  /** Returns the time since restarts for this change last went on; -1 while they do. */
+  public long idleMillis(LongUnaryOperator ageMillis) {
+    return all.records().stream()
+        .filter(this::isForChange)
+        .mapToLong(
+            each ->
+                each.progress().stage() == Stage.RUNNING
+                    ? -1
+                    : ageMillis.applyAsLong(all.stat(each).modifiedMillis()))
+        .reduce(Long.MAX_VALUE, Math::min);
+  }
+
+  /**
+   * Returns whether another application, which a cohort may call, has just restarted for the
+   * change.
+   */
+  public boolean warmsUpOthers(Cohort cohort, LongUnaryOperator ageMillis) {
+    return all.records().stream()
+        .filter(each -> isForChange(each) && !each.application().equals(cohort.application()))
+        .anyMatch(each -> ageMillis.applyAsLong(all.stat(each).modifiedMillis()) < WARM_UP_MILLIS);
+  }
+}

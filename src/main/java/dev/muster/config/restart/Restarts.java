@@ -1,0 +1,184 @@
+package dev.muster.config.restart;
+
+import dev.muster.config.JsonRecords;
+import dev.muster.config.NodeCache;
+import dev.muster.config.application.process.ProcessLimits;
+import dev.muster.config.restart.RestartRecord.Stage;
+import dev.muster.config.rollout.Cohort;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Stat;
+import dev.muster.store.core.State;
+import dev.muster.store.memory.Heap;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.Segments;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+/**
+ * A namespace's restarts in one state. Below {@code /muster/restarts/{namespace}} are its pause, a
+ * {@link Consent} for each process and a {@link RestartRecord} for each application and profile.
+ */
+public record Restarts(State state, String namespace) {
+  public static final Path ALL = Path.of("/muster/restarts");
+
+  private static final NodeCache<Consent.Stored> CONSENTS =
+      new NodeCache<>(
+          Heap.scaled(ProcessLimits.PENDING_MAX),
+          node -> JsonRecords.decode(node.data(), Consent.Stored.class));
+  private static final NodeCache<RestartRecord> RECORDS =
+      new NodeCache<>(
+          Heap.scaled(ProcessLimits.PENDING_MAX),
+          node -> JsonRecords.decode(node.data(), RestartRecord.class));
+
+  /** Why all restarts of a namespace are paused. The names are stored. */
+  public enum Pause {
+    OPERATOR,
+    RESTORE,
+    FAILOVER;
+
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public static Path path(String namespace) {
+    return ALL.child(namespace);
+  }
+
+  Path pausePath() {
+    return path(namespace).child("paused");
+  }
+
+  public Path consentsPath() {
+    return path(namespace).child("consents");
+  }
+
+  public Path consentsPath(String application) {
+    return consentsPath().child(Segments.encode(application));
+  }
+
+  /** A prefix makes any name a valid segment. */
+  public Path consentPath(String application, String client) {
+    return consentsPath(application).child("c" + Segments.encode(client));
+  }
+
+  private Path recordsPath() {
+    return path(namespace).child("applications");
+  }
+
+  private Path recordsPath(String application) {
+    return recordsPath().child(Segments.encode(application));
+  }
+
+  public Path recordPath(Cohort cohort) {
+    return recordsPath(cohort.application()).child("p" + Segments.encode(cohort.profiles()));
+  }
+
+  /** Returns null unless the restarts are paused. */
+  public @Nullable Pause paused() {
+    Node node = state.tree().find(pausePath());
+    return node == null ? null : Pause.valueOf(node.data().utf8());
+  }
+
+  /** Returns the changes that pause the restarts; none until all members support restarts. */
+  public List<Change> pause(Pause cause) {
+    return state.settings().has(Feature.RESTARTS)
+        ? put(pausePath(), Bytes.utf8(cause.name()))
+        : List.of();
+  }
+
+  public Consent.@Nullable Stored consent(String application, String client) {
+    Node node = below(consentsPath(), application).get("c" + Segments.encode(client));
+    return node == null ? null : CONSENTS.get(node);
+  }
+
+  /** Returns the applications of which a process has consented. It may have ended recently. */
+  public List<String> applications() {
+    return state.tree().children(consentsPath()).entrySet().stream()
+        .filter(each -> !each.getValue().children().isEmpty())
+        .map(each -> Segments.decode(each.getKey()))
+        .toList();
+  }
+
+  /** Returns the records, sorted by application and profiles. */
+  public List<RestartRecord> records() {
+    return state.tree().children(recordsPath()).values().stream()
+        .flatMap(application -> application.children().values().stream())
+        .map(RECORDS::get)
+        .toList();
+  }
+
+  public List<RestartRecord> records(String application) {
+    return below(recordsPath(), application).values().stream().map(RECORDS::get).toList();
+  }
+
+  /** Accepts any name, even one that no path could hold. */
+  private Map<String, Node> below(Path folder, String application) {
+    Node node = state.tree().children(folder).get(Segments.encode(application));
+    return node == null ? Map.of() : node.children();
+  }
+
+  public @Nullable RestartRecord find(Cohort cohort) {
+    return records(cohort.application()).stream()
+        .filter(each -> each.cohort().equals(cohort))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns when a record was created, which is the opt-in, and when it last changed. */
+  public Stat stat(RestartRecord record) {
+    return Objects.requireNonNull(state.tree().find(recordPath(record.cohort()))).stat();
+  }
+
+  /** Returns whether Muster restarts a process if it needs that, so that no person has to. */
+  public boolean manages(Cohort cohort, String client) {
+    RestartRecord record = find(cohort);
+    return record != null
+        && record.progress().stage() != Stage.MANUAL
+        && consent(cohort.application(), client) != null;
+  }
+
+  /** Returns whether a run of a process holds a permit, and may use it. */
+  public boolean permits(String application, String client, String run) {
+    return paused() == null
+        && records(application).stream()
+            .flatMap(each -> Stream.ofNullable(each.permit()))
+            .anyMatch(permit -> permit.covers(client, run));
+  }
+
+  /** Returns a guard that a node is the same as in this state, or still missing. */
+  public Guard unchanged(Path path) {
+    Node node = state.tree().find(path);
+    return node == null
+        ? new Guard.Absent(path)
+        : new Guard.Modified(path, node.stat().modifiedRevision());
+  }
+
+  /** Returns the changes that store a record, unless it has changed since this state. */
+  public List<Change> store(RestartRecord record) {
+    Path path = recordPath(record.cohort());
+    List<Change> changes = put(path, JsonRecords.encode(record));
+    changes.add(0, new Change.Require(unchanged(path)));
+    return changes;
+  }
+
+  List<Change> put(Path path, Bytes data) {
+    return new ArrayList<>(
+        List.of(
+            new Change.Require(new Guard.Exists(NamespaceNodes.path(namespace))),
+            new Change.Ensure(path.parent(), NodeLifetime.container()),
+            new Change.Put(path, data, TreePMap.empty())));
+  }
+}

@@ -1,0 +1,98 @@
+package dev.muster.config.restarter;
+
+import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.history.Releases.Release;
+import dev.muster.config.restart.Target;
+import dev.muster.config.restart.Target.Purpose;
+import dev.muster.config.rollout.Bake;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutNotes;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.Roster;
+import dev.muster.store.core.State;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest change of an item for some client: a canary, or else the published release.
+ *
+ * @param revision that of its canary, if it has or had one
+ * @param publishedRevision equals {@code revision} until a canary is published
+ * @param roster that of its rollout or bake time
+ * @param rollout null once it is published
+ */
+record Served(
+    String item,
+    long revision,
+    long publishedRevision,
+    long millis,
+    boolean isDeletion,
+    boolean isRollback,
+    boolean hasPassedCanary,
+    boolean judgesRequests,
+    Roster roster,
+    @Nullable ChangeRollout rollout) {
+
+  static Served ofCanary(State state, ChangeRollout rollout, Rollout part) {
+    RolloutPlan plan = rollout.plan();
+    boolean isLaterStep =
+        plan.hasSteps() && plan.audience().percent() > plan.steps().steps().get(0).percent();
+    return new Served(
+        part.item(),
+        part.revision(),
+        part.revision(),
+        part.content().stat().modifiedMillis(),
+        part.isDeletion(),
+        false,
+        isLaterStep,
+        Trial.of(state, rollout).judgesRequests(),
+        part.roster(),
+        rollout);
+  }
+
+  static Served ofRelease(State state, String namespace, String item, Release release) {
+    ChangeRecord.Canary canary =
+        record(state, namespace, release).map(ChangeRecord::canary).orElse(null);
+    Bake bake = Bake.find(state, namespace, release);
+
+    return new Served(
+        item,
+        canary == null ? release.revision() : canary.revision(),
+        release.revision(),
+        release.millis(),
+        release.isDeletion(),
+        release.isRollback(),
+        canary != null && canary.end() == ChangeRecord.End.PROMOTED,
+        !release.publication().skipsBake()
+            && !RolloutNotes.ignoresRequests(state, namespace, release.revision()),
+        bake == null ? Roster.EMPTY : bake.roster(),
+        null);
+  }
+
+  static Optional<ChangeRecord> record(State state, String namespace, Release release) {
+    return ChangeRecord.at(state, namespace, release.revision())
+        .filter(ChangeRecord::hasReleases)
+        .findFirst();
+  }
+
+  static SortedSet<Long> revisions(List<Served> changes) {
+    return changes.stream()
+        .flatMap(each -> Stream.of(each.revision, each.publishedRevision))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Returns the target that consists of some changes; at least one. */
+  static Target target(Purpose purpose, List<Served> changes) {
+    Served newest = Collections.max(changes, Comparator.comparingLong(Served::revision));
+    return new Target(purpose, newest.revision, revisions(changes), newest.millis);
+  }
+}
