@@ -277,3 +277,37 @@ test("processes show their software version and configuration status", async () 
   await browser.checkAccessibility("application-instances");
   browser.expectNoErrors();
 });
+
+test("stopped restarts say why, and can be paused and continued", async () => {
+  const send = (method: string, path: string, body?: unknown) => api(method, `depot/${path}`, body, "till-1");
+  const read = () => send("GET", "effective/till?profile=prod");
+  await api("PUT", "depot");
+  await api("PUT", "depot/configs/till.yaml", "url: db\n");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/depot/applications/till");
+  const restarts = page.getByRole("region", { name: "Restarts" });
+  const consent = { run: "1", ready: true, single: true, losesKeys: true };
+  await expect.poll(async () => {
+    await read();
+    await send("PUT", "restarts/till/consent", consent);
+    return restarts.count();
+  }).toBe(1);
+  const { revision } = (await api("PUT", "depot/configs/till.yaml", "pool: 2\n")) as { revision: number };
+  await read();
+  await send("PUT", `reports/till.yaml?revision=${revision}&restart=true`);
+  await restarts.getByText("1 process left. A restart would remove keys").waitFor();
+  await browser.checkAccessibility("application-restarts");
+
+  for (const [button, action, state] of [
+    ["Pause all restarts", "Pause", "paused"],
+    ["End the pause", "End the pause", "stopped"],
+    ["Continue restarts", "Continue", "running"],
+  ] as const) {
+    await read(); // A silent process counts as ended.
+    await restarts.getByRole("button", { name: button }).click();
+    await confirmDialog(page, action);
+    await restarts.getByText(state, { exact: true }).waitFor();
+  }
+  browser.expectNoErrors();
+});

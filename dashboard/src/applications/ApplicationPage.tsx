@@ -14,6 +14,7 @@ import "./applications.css";
 import { LatestVerdict } from "./LatestVerdict";
 import { ProcessesTab } from "./ProcessesTab";
 import { Rejection } from "./Rejection";
+import { Restarts } from "./Restarts";
 import { Rollouts } from "./Rollouts";
 import { TeamAccess } from "./TeamAccess";
 import { TimelineTab } from "./TimelineTab";
@@ -55,7 +56,8 @@ export function ApplicationPage() {
           <div className="application-page" key={`${namespace}/${name}`}>
             {application && <Rejection namespace={namespace} application={application} />}
             {application && <Rollouts namespace={namespace} application={application} />}
-            {application && <Traffic namespace={namespace} app={name} />}
+            {application && <Restarts namespace={namespace} application={application} />}
+{application && <Traffic namespace={namespace} app={name} />}
             {application && <LatestVerdict namespace={namespace} app={name} />}
             <UrlTabs
               label="Application"

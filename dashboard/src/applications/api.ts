@@ -32,7 +32,7 @@ export function useApplication(namespace: string, app: string) {
     meta: {
       watches: [
         `/services/${namespace}/${app}`,
-        ...["/config", "/muster/deliveries", "/muster/rollouts"].map(
+        ...["/config", "/muster/deliveries", "/muster/rollouts", "/muster/restarts"].map(
           (branch) => `${branch}/${namespace}`,
         ),
       ],

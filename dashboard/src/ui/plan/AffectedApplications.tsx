@@ -74,7 +74,8 @@ function Entry({
             {formatCount(instanceCount, "instance")}
           </Label>
         )}{" "}
-        {problem !== undefined && (
+        {application.mayRestart && (<Label isCompact color="yellow">may restart</Label>)}{" "}
+{problem !== undefined && (
           <Label isCompact status="danger">
             fails to load
           </Label>

@@ -304,6 +304,7 @@ ApplicationDetail:
   files: All items that it reads with any profile or label, including shared and imported ones
   absentFiles: The items that it includes or requests by name, but that do not exist. Reading its configuration needs `read` on these too
   processes: Its processes, those with the worst status first; at most 1,000
+  restarts: Its automatic restarts; absent unless a process has opted in
   revision: The revision of this result, which is also its ETag
 
 ApplicationList:

@@ -10,6 +10,7 @@ ApplicationChange:
   problem: Why the application's configuration would fail to load; absent if it loads
   instanceCount: The number of registered instances of the service with this name that the labels select, without those that are known to run other profiles
   instances: The first of these instances
+  mayRestart: Whether a process with these profiles has opted in to restarts. Muster restarts it if it cannot apply the change while it runs
 
 ValueChange:
   key: The property's key

@@ -49,6 +49,7 @@ SourcePreview:
   deleted: The items that it would delete
   unchanged: The number of items that equal their files
   opensRequest: Whether the commit would become a change request
+  mayRestart: The applications that read a changed item and have opted in to restarts
   warnings: The files that would be skipped or do not parse, and what the sync would wait for
 
 UnpublishedChange:

@@ -1,6 +1,9 @@
 package dev.muster.backup;
 
+import dev.muster.config.restart.Restarts;
+import dev.muster.store.core.Change;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.raft.DataDirectory;
 import dev.muster.store.raft.RestoredLog;
 import java.io.IOException;
@@ -62,10 +65,17 @@ public final class ClusterRestore {
                   + " Correct the clock: new revisions are derived from it.")
               .formatted(now, backup.createdAt(), backup.state().revision()));
     }
-    State restored = backup.state().restoredAt(second, revision);
+    State restored = backup.state().restoredAt(second, revision, pauses(backup.state()));
     DataDirectory.create(dataDirectory);
     RestoredLog.create(DataDirectory.raft(dataDirectory), restored);
     return revision;
+  }
+
+  /** Pauses all restarts, which would otherwise take every fleet back to the backup's content. */
+  private static Change[] pauses(State state) {
+    return state.tree().children(NamespaceNodes.ALL).keySet().stream()
+        .flatMap(namespace -> new Restarts(state, namespace).pause(Restarts.Pause.RESTORE).stream())
+        .toArray(Change[]::new);
   }
 
   /** Returns the first revision of a cluster that is restored at this time. */

@@ -56,6 +56,9 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
         }
       }
     }
+    if (detail.has("restarts")) {
+      text.append("\n\n").append(RestartText.of(detail.path("restarts")));
+    }
     text.append(new AppEvidence(connection, terminal, app).addTo((ObjectNode) detail));
     terminal.result(detail, text.toString());
     noteHalts(detail.path("rollouts"), detail.at("/verdict/why").asText());

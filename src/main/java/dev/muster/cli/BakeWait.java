@@ -1,7 +1,6 @@
 package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +10,6 @@ record BakeWait(
     Terminal terminal,
     ChangeWait waiter,
     @Nullable ProgressScreen screen) {
-  static final String OPTION =
-      "Wait for the publication and the bake time. Exits with 3 if the change is rolled back, fails or stays unverified.";
 
   /** Waits for the change that a revision has published, and returns the exit code. */
   int forRevision(long revision) {
@@ -57,27 +54,5 @@ record BakeWait(
             : Cli.EXIT_CHECK_FAILED;
       }
     }
-  }
-
-  /** Waits for the change that has published a commit. No bake time is as old as two days. */
-  int forCommit(String id) throws IOException {
-    String since = ChangesCommand.point("2d");
-    ApiClient.Entries timeline =
-        connection
-            .open()
-            .listVisible(
-                "changes",
-                () -> connection.request("GET", "changes").param("since", since).linearizable());
-    for (JsonNode change : timeline.rows()) {
-      if (change.path("commits").findValuesAsText("id").contains(id)) {
-        return forRevision(change.path("revision").asLong());
-      }
-    }
-    if (timeline.isFiltered()) {
-      throw new CliException(
-          "The commit has changed no item that you may read, so its bake time is unknown.");
-    }
-    waiter.note("The commit has changed no item recently, so it has no bake time.");
-    return 0;
   }
 }

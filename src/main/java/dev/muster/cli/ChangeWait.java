@@ -39,7 +39,7 @@ final class ChangeWait {
   private final @Nullable ProgressScreen screen;
 
   private boolean hasConnected;
-  private boolean waitsForBake;
+  private FollowUpOptions followUp = new FollowUpOptions();
   private String lastNote = "";
 
   ChangeWait(ConnectionOptions connection, Terminal terminal, @Nullable Integer timeoutSeconds)
@@ -54,10 +54,14 @@ final class ChangeWait {
     this.timeoutSeconds = timeoutSeconds == null ? Long.MAX_VALUE : timeoutSeconds;
   }
 
-  /** Sets whether the wait goes on through the bake time of a published change. */
-  ChangeWait withBake(boolean waits) {
-    waitsForBake = waits;
+  /** Sets what the wait goes on to once the change is published. */
+  ChangeWait with(FollowUpOptions options) {
+    followUp = options;
     return this;
+  }
+
+  AdoptionWait adoption() {
+    return new AdoptionWait(connection, terminal, this);
   }
 
   BakeWait bake() {
@@ -209,15 +213,15 @@ final class ChangeWait {
   private int finish(JsonNode progress) {
     String state = progress.path("state").asText();
     if (UNDER_WAY.contains(state)) {
-      note("Stopped waiting after " + timeoutSeconds + " s. The change continues.");
+      noteTimeout();
     }
     terminal.result(
         progress, screen == null ? ProgressText.of(progress) : screen.verdict(progress));
-    if (waitsForBake && progress.hasNonNull("publishedRevision")) {
-      return bake().forRevision(progress.path("publishedRevision").asLong());
+    if (followUp.isAnySet() && progress.hasNonNull("publishedRevision")) {
+      return followUp.forRevision(this, progress.path("publishedRevision").asLong());
     }
     return state.equals("published") && !progress.path("rolledBack").asBoolean()
-        ? 0
+        ? followUp.forNoChange(this)
         : Cli.EXIT_CHECK_FAILED;
   }
 
@@ -274,6 +278,10 @@ final class ChangeWait {
 
   private long remainingSeconds() {
     return timeoutSeconds - Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
+  }
+
+  void noteTimeout() {
+    note("Stopped waiting after " + timeoutSeconds + " s. The change continues.");
   }
 
   void note(String text) {

@@ -65,6 +65,7 @@ public final class Cli {
             new NamespaceCommands(connection, terminal),
             new ConfigCommands(connection, terminal),
             new AppCommands(connection, terminal),
+            new RestartCommands(connection, terminal),
             new ApplyCommand(connection, terminal),
             new ChangesCommand(connection, terminal),
             new RollbackCommand(connection, terminal),

@@ -132,8 +132,9 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
       return plan.run(connection, terminal, attribution.applyTo(request));
     }
     ApiRequest request = request("POST", "history", item).param("rollback", release);
-    ItemWrite.print(terminal, plan.send(connection.open(), attribution.applyTo(request)));
-    return 0;
+    JsonNode written = plan.send(connection.open(), attribution.applyTo(request));
+    ItemWrite.print(terminal, written);
+    return plan.wait.forRevision(connection, terminal, written.path("revision").asLong());
   }
 
   @Command(description = "Roll back everything that one revision published, in one transaction.")

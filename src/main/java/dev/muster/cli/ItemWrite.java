@@ -28,8 +28,7 @@ record ItemWrite(ConnectionOptions connection, Terminal terminal, Options option
         description = "Decline the namespace's bake time. Without --review, also its canary.")
     @Nullable String bake;
 
-    @Option(names = "--wait-bake", description = BakeWait.OPTION)
-    boolean waitsForBake;
+    @Mixin WaitOptions wait = new WaitOptions();
 
     @Mixin AttributionOptions attribution = new AttributionOptions();
   }
@@ -66,11 +65,7 @@ record ItemWrite(ConnectionOptions connection, Terminal terminal, Options option
       throw failure;
     }
     print(terminal, written);
-    return options.waitsForBake
-        ? new ChangeWait(connection, terminal, null)
-            .bake()
-            .forRevision(written.path("revision").asLong())
-        : 0;
+    return options.wait.forRevision(connection, terminal, written.path("revision").asLong());
   }
 
   static void print(Terminal terminal, JsonNode written) {
@@ -95,7 +90,7 @@ record ItemWrite(ConnectionOptions connection, Terminal terminal, Options option
       terminal.note("The change is saved as change request " + number + ".");
       throw failure;
     }
-    return await(number);
+    return options.wait.forRequest(connection, terminal, number);
   }
 
   private int propose(ObjectNode change) throws IOException {
@@ -108,13 +103,7 @@ record ItemWrite(ConnectionOptions connection, Terminal terminal, Options option
     } catch (CliException unreadable) {
       terminal.note("Its consequences were not checked: " + unreadable.getMessage());
     }
-    return await(number);
-  }
-
-  private int await(long number) throws IOException {
-    return options.waitsForBake
-        ? new ChangeWait(connection, terminal, null).withBake(true).forRequest(number)
-        : 0;
+    return options.wait.forRequest(connection, terminal, number);
   }
 
   private ApiRequest proposal(ObjectNode change) {

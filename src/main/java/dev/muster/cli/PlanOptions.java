@@ -90,22 +90,20 @@ final class PlanOptions {
     if (dryRun && exitCode == 0 && !terminal.json && !tag.isEmpty()) {
       terminal.note("To apply only this plan, add --if-revision " + tag + ".");
     }
-    boolean hasPublished =
-        !dryRun
-            && !transfer.hasNonNull("request")
-            && transfer.path("steps").size() > transfer.path("unchanged").asInt();
-    if (hasPublished && exitCode == 0) {
-      OptionalLong published = response.headers().firstValueAsLong("Muster-Revision");
-      published.ifPresent(onPublished);
-      if (wait.waitsForBake) {
-        return new ChangeWait(connection, terminal, wait.timeoutSeconds)
-            .bake()
-            .forRevision(published.orElseThrow());
-      }
+    if (transfer.hasNonNull("request")) {
+      return wait.forRequest(connection, terminal, transfer.path("request").asLong());
     }
-    return transfer.hasNonNull("request")
-        ? wait.forRequest(connection, terminal, transfer.path("request").asLong())
-        : exitCode;
+    if (dryRun || exitCode != 0) {
+      return exitCode;
+    }
+    if (transfer.path("steps").size() <= transfer.path("unchanged").asInt()) {
+      return wait.forNoChange(connection, terminal);
+    }
+    OptionalLong published = response.headers().firstValueAsLong("Muster-Revision");
+    published.ifPresent(onPublished);
+    return wait.followUp.isAnySet()
+        ? wait.forRevision(connection, terminal, published.orElseThrow())
+        : 0;
   }
 
   /** Like {@link #run}, but shows the {@link LossNotice} before anything reaches a client. */

@@ -122,10 +122,22 @@ final class PlanText {
             entries.forEach(app -> lines.addAll(details(app)));
           }
         });
+    lines.addAll(
+        mayRestart(
+            plan.path("applications")
+                .valueStream()
+                .filter(app -> app.path("mayRestart").asBoolean())
+                .map(app -> app.path("name"))));
     if (plan.path("applicationsTruncated").asBoolean()) {
       lines.add("More applications may be affected. A limit or a missing permission hides them.");
     }
     return lines;
+  }
+
+  /** Returns a line that names the applications, if there are any. */
+  static List<String> mayRestart(Stream<JsonNode> applications) {
+    String names = applications.map(JsonNode::asText).distinct().collect(Collectors.joining(", "));
+    return names.isEmpty() ? List.of() : List.of("Muster may restart processes of " + names + ".");
   }
 
   private static boolean onlyAddsKeys(JsonNode app) {

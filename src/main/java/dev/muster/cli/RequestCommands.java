@@ -186,11 +186,9 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
       @Parameters(paramLabel = "NUMBER") long number,
       @Option(names = "--timeout", paramLabel = "SECONDS", description = WaitOptions.TIMEOUT)
           @Nullable Integer timeoutSeconds,
-      @Option(names = "--wait-bake", description = BakeWait.OPTION) boolean waitsForBake)
+      @Mixin FollowUpOptions followUp)
       throws IOException {
-    return new ChangeWait(connection, terminal, timeoutSeconds)
-        .withBake(waitsForBake)
-        .forRequest(number);
+    return new ChangeWait(connection, terminal, timeoutSeconds).with(followUp).forRequest(number);
   }
 
   @Command(description = "Roll back everything that a request published, in one transaction.")

@@ -45,6 +45,8 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
     for (String action : List.of("create", "replace", "delete")) {
       preview.path(action + "d").forEach(item -> text.append(action + " " + item.asText() + "\n"));
     }
+    PlanText.mayRestart(preview.path("mayRestart").valueStream())
+        .forEach(line -> text.append(line + "\n"));
     return text
         + "Plan of commit %s, not applied. Unchanged items: %s"
             .formatted(preview.path("commit").asText(), preview.path("unchanged"));
@@ -97,9 +99,9 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
       source =
           new PushWait(connection, waiter)
               .follow(source, pushed != null ? pushed : PushWait.NEWEST);
-      if (wait.waitsForBake
+      if (wait.followUp.isAnySet()
           && isSynced(source)
-          && waiter.bake().forCommit(source.path("followed").asText()) != 0) {
+          && wait.followUp.forCommit(connection, waiter, source.path("followed").asText()) != 0) {
         return Cli.EXIT_CHECK_FAILED;
       }
       if (source.path("state").asText().equals("halted")) {

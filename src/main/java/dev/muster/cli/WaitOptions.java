@@ -2,6 +2,7 @@ package dev.muster.cli;
 
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that make a command wait for the change that it starts. */
@@ -14,31 +15,41 @@ final class WaitOptions {
           "Wait until all clients get the change. Exits with 3 if it halts, is paused or ends unpublished.")
   boolean isWaiting;
 
-  @Option(names = "--wait-bake", description = BakeWait.OPTION)
-  boolean waitsForBake;
+  @Mixin FollowUpOptions followUp = new FollowUpOptions();
 
   @Option(names = "--timeout", paramLabel = "SECONDS", description = "Implies --wait. " + TIMEOUT)
   @Nullable Integer timeoutSeconds;
 
   boolean isRequested() {
-    return isWaiting || waitsForBake || timeoutSeconds != null;
+    return isWaiting || followUp.isAnySet() || timeoutSeconds != null;
   }
 
   /** Waits for a change request if the options ask for it, and returns the exit code. */
   int forRequest(ConnectionOptions connection, Terminal terminal, long number) throws IOException {
     return isRequested()
-        ? new ChangeWait(connection, terminal, timeoutSeconds)
-            .withBake(waitsForBake)
-            .forRequest(number)
+        ? new ChangeWait(connection, terminal, timeoutSeconds).with(followUp).forRequest(number)
+        : 0;
+  }
+
+  /** Follows a direct write if the options ask for it, and returns the exit code. */
+  int forRevision(ConnectionOptions connection, Terminal terminal, long revision)
+      throws IOException {
+    return followUp.isAnySet()
+        ? followUp.forRevision(new ChangeWait(connection, terminal, timeoutSeconds), revision)
+        : 0;
+  }
+
+  /** Like {@link #forRevision}, for a write that has changed no item. */
+  int forNoChange(ConnectionOptions connection, Terminal terminal) throws IOException {
+    return followUp.isAnySet()
+        ? followUp.forNoChange(new ChangeWait(connection, terminal, timeoutSeconds))
         : 0;
   }
 
   /** Waits for an item's rollout if the options ask for it, and returns the exit code. */
   int forRollout(ConnectionOptions connection, Terminal terminal, String item) throws IOException {
     return isRequested()
-        ? new ChangeWait(connection, terminal, timeoutSeconds)
-            .withBake(waitsForBake)
-            .forRollout(item)
+        ? new ChangeWait(connection, terminal, timeoutSeconds).with(followUp).forRollout(item)
         : 0;
   }
 }

@@ -2,6 +2,7 @@ package dev.muster.gitsource;
 
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.Plan;
+import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.Planner;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
@@ -9,6 +10,7 @@ import dev.muster.config.change.request.Submission;
 import dev.muster.config.change.source.Backlog;
 import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.change.source.PendingChange.Stage;
+import dev.muster.config.restart.Restarts;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.transfer.TransferException.FileError;
@@ -42,7 +44,9 @@ public class SourceDryRun {
     this.git = git;
   }
 
-  /** What a sync would do. The lists have the names of items. */
+  /**
+   * What a sync would do. The first three lists name items, and {@code mayRestart} applications.
+   */
   public record SourcePreview(
       String commit,
       List<String> created,
@@ -50,6 +54,7 @@ public class SourceDryRun {
       List<String> deleted,
       int unchanged,
       boolean opensRequest,
+      List<String> mayRestart,
       List<String> warnings) {}
 
   /**
@@ -122,6 +127,22 @@ public class SourceDryRun {
     }
     int unchanged = plan.fileCount() - created.size() - replaced.size();
     return new SourcePreview(
-        commit.id(), created, replaced, deleted, unchanged, submission.opensRequest(), warnings);
+        commit.id(),
+        created,
+        replaced,
+        deleted,
+        unchanged,
+        submission.opensRequest(),
+        mayRestart(submission.plan()),
+        warnings);
+  }
+
+  private static List<String> mayRestart(Plan plan) {
+    List<String> optedIn = new Restarts(plan.state(), plan.namespace()).applications();
+    return optedIn.isEmpty()
+        ? optedIn
+        : PlanReaders.names(PlanReaders.of(plan).readers()).stream()
+            .filter(optedIn::contains)
+            .toList();
   }
 }

@@ -43,6 +43,9 @@ public enum Action {
   SOURCE_DELETE("source.delete", Verb.ADMIN, Audit.ALWAYS),
   SOURCE_SYNC("source.sync", Verb.PUBLISH, Audit.ALWAYS),
   DELIVERY_REPORT_PUT("report.put", Verb.READ, Audit.DENIALS),
+  RESTART_CONSENT("restart.consent", Verb.REGISTER, Audit.DENIALS),
+  RESTART_PAUSE("restart.pause", Verb.PUBLISH, Audit.ALWAYS),
+  RESTART_CONTINUE("restart.continue", Verb.PUBLISH, Audit.ALWAYS),
 
   // Change requests. Permissions are checked for each item that a request changes.
   CHANGE_REQUEST_CREATE("change-request.create", null, Audit.ALWAYS),

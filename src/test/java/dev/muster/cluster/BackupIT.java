@@ -95,6 +95,7 @@ class BackupIT {
         token = acquireLock("held");
         assertTrue(token > highest && token < 1L << 53, "token " + token);
         assertEquals("hunter2", get(items + "key.txt").text());
+        assertEquals("restore", get("/namespaces/shop/restarts").json().path("paused").asText());
         send("PUT", items + "a.txt", "stale", "If-Match", changed.etag()).expect(412);
         assertEquals("saved", poll(items + "a.txt", changed).expect(200).text());
         poll(items + "b.txt", created).expect(404);

@@ -5,14 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.config.application.process.ManualProcesses;
+import dev.muster.config.application.process.ProcessRecord;
+import dev.muster.config.application.process.Reading;
+import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.restart.Consent;
+import dev.muster.config.restart.RestartWriter;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.gitsource.git.GitClient;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -183,11 +190,28 @@ class SourceFilesTest extends SourceFixture {
             List.of("gone.txt"),
             1,
             false,
+            List.of(),
             List.of()),
         dryRun(Map.of("exclude", List.of("*.md"))));
     var failure = assertThrows(MusterException.class, () -> dryRun(Map.of("ref", "missing")));
     assertEquals(ErrorCode.SYNC_FAILED, failure.code());
     assertEquals(revision, store.local().revision());
+  }
+
+  @Test
+  void aDryRunNamesTheApplicationsThatMayRestart() {
+    var processes = new ManualProcesses(store);
+    var consent = new Consent("1", false, true, false, false, false, false);
+    for (String app : List.of("cart", "till")) {
+      processes.record(
+          NS,
+          new ProcessRecord.Identity(app, app, "10.0.0.1", "rest", ProcessRecord.Kind.OWN),
+          Reading.ofEffective(ClientSpec.of(NS, app, List.of()), new TreeMap<>()));
+      processes.flush();
+      new RestartWriter(store).consent(NS, app, app, consent).join();
+    }
+    repository.commit("First", "cart/application.yml", "a: 1", "pay/application.yml", "a: 1");
+    assertEquals(List.of("cart"), dryRun(Map.of()).mayRestart());
   }
 
   private SourceDryRun.SourcePreview dryRun(Map<String, ?> fields) {

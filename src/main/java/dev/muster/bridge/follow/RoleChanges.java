@@ -14,6 +14,7 @@ import dev.muster.config.change.source.SourceTransfer.SourceCopy;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.item.Publication;
 import dev.muster.config.label.SharedLabel;
+import dev.muster.config.restart.Restarts;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.error.ErrorCode;
@@ -146,6 +147,8 @@ public class RoleChanges {
       changes.addAll(record.putTexts(StandbyRecord.INHERITED_ROLES, record.accessMarks().roles()));
       changes.addAll(record.delete(StandbyRecord.ACCESS));
     }
+    // The processes may run newer content than this region has received.
+    changes.addAll(new Restarts(state, namespace).pause(Restarts.Pause.FAILOVER));
     changes.addAll(record.deleteFollowed());
     changes.addAll(
         record.delete(

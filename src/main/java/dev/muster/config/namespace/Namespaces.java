@@ -24,6 +24,7 @@ import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.LostHistories;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
+import dev.muster.config.restart.Restarts;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.DefaultRollout;
@@ -336,6 +337,7 @@ public class Namespaces {
                 source(name),
                 webhooks(name),
                 NamespaceNodes.processes(name),
+                Restarts.path(name),
                 NamespaceNodes.reads(name),
                 ChangeRecord.path(name),
                 LostHistories.path(name),
@@ -377,6 +379,7 @@ public class Namespaces {
     List<Path> branches =
         Stream.of(
                 NamespaceNodes.processes(name),
+                Restarts.path(name),
                 NamespaceNodes.reads(name),
                 ChangeRecord.path(name),
                 LostHistories.path(name),

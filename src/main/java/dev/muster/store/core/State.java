@@ -2,6 +2,7 @@ package dev.muster.store.core;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -93,10 +94,17 @@ public record State(
    * have been granted to others since.
    *
    * @param firstRevision higher than any revision issued so far
+   * @param changes become part of the first revision. None may be rejected
    */
-  public State restoredAt(long position, long firstRevision) {
+  public State restoredAt(long position, long firstRevision, Change... changes) {
     Draft draft = new Draft(withChanges(firstRevision - 1, timeMillis, tree, sessions, settings));
     sessions.keySet().forEach(draft::closeSession);
+    for (Change change : changes) {
+      Reply.@Nullable Rejected rejected = change.applyTo(draft);
+      if (rejected != null) {
+        throw new IllegalArgumentException(rejected.toString());
+      }
+    }
     Node root = draft.tree().root();
     Node marked =
         root.withContent(root.data(), root.attributes(), root.stat().recreated(firstRevision));

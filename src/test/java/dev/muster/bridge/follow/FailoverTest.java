@@ -20,6 +20,7 @@ import dev.muster.config.change.SchemaWriter;
 import dev.muster.config.history.Retention;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.restart.Restarts;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.DefaultRollout;
@@ -124,6 +125,14 @@ class FailoverTest {
     done(
         new MetricServerWriter(region.store, new Credentials(region.secrets))
             .put(NS, "", none -> new MetricServer(url, none, "shop", "", 10)));
+  }
+
+  @Test
+  void aPromotionPausesRestarts() {
+    west.follow(east, true, true);
+    assertNull(new Restarts(west.store.local(), NS).paused());
+    west.promote();
+    assertEquals(Restarts.Pause.FAILOVER, new Restarts(west.store.local(), NS).paused());
   }
 
   @Test

@@ -113,6 +113,9 @@ class ApiDocumentTest {
             "drainInstance",
             "raiseBarrier",
             "syncSource",
+            "pauseRestarts",
+            "continueRestarts",
+            "continueApplicationRestarts",
             "syncBridge",
             "testWebhook",
             "takeItem");

@@ -89,6 +89,9 @@ class DocumentedResponsesTest extends LongPollTestBase {
     assertDocumented("get", NS + "/effective/{app}", given().get(ns + "/effective/a"));
     assertDocumented("get", NS + "/effective/{app}", given().get(ns + "/effective/a?as=flat"));
     assertDocumented("get", NS + "/applications", given().get(ns + "/applications"));
+    assertDocumented("post", NS + "/restarts/pause", given().post(ns + "/restarts/pause"));
+    assertDocumented("get", NS + "/restarts", given().get(ns + "/restarts"));
+    assertDocumented("get", NS + "/adoption", given().get(ns + "/adoption"));
     assertDocumented("get", NS + "/keys", given().get(ns + "/keys?key=a"));
     assertDocumented("get", NS + "/keys", given().get(ns + "/keys?prefix=a"));
     given()

@@ -75,6 +75,7 @@ class EndpointPolicyTest {
       pollConfigs {"items":[{"namespace":"a","name":"b","revision":0}]}
       joinGroup {"session":"1"}
       putReport revision=1
+      consentToRestart {"run":"1"}
       postReports {"reports":[{"name":"a","revision":1}]}
       renewLease {"status":"pass"}
       putWeights {"weights":[]}

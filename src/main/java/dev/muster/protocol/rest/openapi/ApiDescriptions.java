@@ -47,6 +47,7 @@ public class ApiDescriptions implements OASFilter {
           "delivery",
           "discovery",
           "impact",
+          "restarts",
           "sources",
           "search",
           "webhooks");

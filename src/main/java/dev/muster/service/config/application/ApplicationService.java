@@ -7,6 +7,7 @@ import dev.muster.access.token.Tokens;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.restart.Restarts;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.traffic.Traffic;
 import dev.muster.error.ErrorCode;
@@ -80,6 +81,7 @@ public class ApplicationService {
       List<String> rollouts,
       boolean halted,
       List<ApplicationProcess> processes,
+      @Nullable RestartList restarts,
       boolean truncated,
       long revision,
       @Nullable Boolean filtered) {}
@@ -133,7 +135,24 @@ public class ApplicationService {
         .run(() -> queries.readOnWorker(call, options, reader));
   }
 
-  private static MusterException unknown(String namespace, String name) {
+  /**
+   * Returns whether the running processes use the change that a revision has published.
+   *
+   * @param revision null for all published items that the caller may read
+   */
+  public Uni<Versioned<Adoption>> adoption(
+      Call call, String namespace, @Nullable Long revision, ReadOptions options) {
+    Function<State, Adoption> reader =
+        state -> {
+          NamespaceChecks.requireExists(state, namespace);
+          var check = new AdoptionCheck(call, state, namespace, configs);
+          return revision == null ? check.ofAllItems() : check.ofChange(revision);
+        };
+    return call.list(Addresses.configs(NamespaceChecks.requireName(namespace)))
+        .run(() -> queries.readOnWorker(call, options, reader));
+  }
+
+  static MusterException unknown(String namespace, String name) {
     return new MusterException(
         ErrorCode.UNKNOWN_APPLICATION,
         "No application '%s' was found in namespace '%s'.".formatted(name, namespace));
@@ -158,6 +177,7 @@ public class ApplicationService {
             NamespaceNodes.processes(namespace),
             Deliveries.of(namespace),
             Rollouts.path(namespace),
+            Restarts.path(namespace),
             Roles.PATH,
             Tokens.PATH);
     StateQuery<T> query =

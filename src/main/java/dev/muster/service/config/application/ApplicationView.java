@@ -9,6 +9,8 @@ import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.Status;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.restart.RestartRecord;
+import dev.muster.config.restart.Restarts;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -43,6 +45,7 @@ final class ApplicationView {
   private final VisibleApplications applications;
   private final ProcessStatuses statuses;
   private final Denials denials;
+  private final Restarts restarts;
 
   /**
    * One visible item of each rollout, by the applications that the rollout affects. The list is
@@ -57,6 +60,7 @@ final class ApplicationView {
       Call call, State state, String namespace, EffectiveConfigs configs, long nowMillis) {
     this.denials = new Denials(state, namespace, configs, nowMillis);
     this.namespace = namespace;
+    this.restarts = new Restarts(state, namespace);
     this.items = call.visibility(Addresses.configs(namespace));
     this.services = call.visibility(Addresses.services(namespace));
     this.applications = new VisibleApplications(call, state, namespace);
@@ -123,6 +127,7 @@ final class ApplicationView {
     }
     List<ProcessStatus> rows = rows(application);
     List<ProcessStatus> visible = visible(rows);
+    List<RestartRecord> records = restarts.records(name);
     return new ApplicationDetail(
         name,
         status(application, rows),
@@ -139,6 +144,7 @@ final class ApplicationView {
             .limit(ProcessLimits.LISTED_MAX)
             .map(row -> ApplicationProcess.of(row, this::seesItem, this::seesService))
             .toList(),
+        records.isEmpty() ? null : RestartList.of(restarts, records, applications, null),
         index.isTruncated(),
         revision,
         filtered());

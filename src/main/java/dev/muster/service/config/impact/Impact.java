@@ -20,6 +20,7 @@ public record Impact(List<ApplicationChange> applications, boolean truncated) {
    * @param labels the client labels that lead to this change; empty for all other clients
    * @param keys the first of {@code keyCount} keys
    * @param instances the first of {@code instanceCount} instances of the service with this name
+   * @param mayRestart whether a process that may see the change has opted in to restarts
    */
   public record ApplicationChange(
       String name,
@@ -30,7 +31,8 @@ public record Impact(List<ApplicationChange> applications, boolean truncated) {
       List<String> secrets,
       @Nullable String problem,
       int instanceCount,
-      List<AffectedInstance> instances) {}
+      List<AffectedInstance> instances,
+      boolean mayRestart) {}
 
   public record AffectedInstance(String id, String address, int port, Health health) {}
 }

@@ -12,6 +12,7 @@ import dev.muster.config.application.process.Processes;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.restart.Restarts;
 import dev.muster.service.Addresses;
 import dev.muster.service.config.impact.Impact.AffectedInstance;
 import dev.muster.service.config.impact.Impact.ApplicationChange;
@@ -32,6 +33,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -93,7 +95,7 @@ public final class ImpactSearch {
             instances.with(clients.labelSets).stream()
                 .filter(each -> mayRun(running.get(each.id()), clients.profiles))
                 .toList();
-        entries.add(entry(app.name(), group.getKey(), clients, affected));
+        entries.add(entry(candidate, group.getKey(), clients, affected));
       }
     }
     return new Impact(entries, truncated || !analysis.isComplete());
@@ -109,20 +111,11 @@ public final class ImpactSearch {
    * Returns the compared profiles that the process of each instance has requested, by instance ID.
    */
   private Map<String, Set<String>> profilesByInstance(Candidate candidate) {
-    if (processes == null) {
-      processes = Processes.of(state, namespace, new RegisteredInstances());
-    }
     String app = candidate.application().name();
-    List<String> compared = candidate.clients().stream().map(ImpactSearch::profilesOf).toList();
     Map<String, Set<String>> byInstance = new HashMap<>();
-    for (ClientProcess process : processes.ofApplication(app)) {
-      List<String> requested =
-          process
-              .readings()
-              .flatMap(reading -> Stream.ofNullable(reading.spec(namespace)))
-              .map(ImpactSearch::profilesOf)
-              .toList();
-      if (!process.isEnded() && !requested.isEmpty() && compared.containsAll(requested)) {
+    for (ClientProcess process : running(app)) {
+      Set<String> requested = requestedProfiles(candidate, process);
+      if (requested != null) {
         process.instances().stream()
             .filter(instance -> instance.service().equals(app))
             .forEach(
@@ -135,7 +128,35 @@ public final class ImpactSearch {
     return byInstance;
   }
 
-  /** An instance whose profiles are unknown may run any of them. */
+  private boolean mayRestart(Candidate candidate, Set<String> profiles) {
+    String app = candidate.application().name();
+    var restarts = new Restarts(state, namespace);
+    return restarts.applications().contains(app)
+        && running(app).stream()
+            .filter(process -> restarts.consent(app, process.client()) != null)
+            .anyMatch(process -> mayRun(requestedProfiles(candidate, process), profiles));
+  }
+
+  private List<ClientProcess> running(String app) {
+    if (processes == null) {
+      processes = Processes.of(state, namespace, new RegisteredInstances());
+    }
+    return processes.ofApplication(app).stream().filter(process -> !process.isEnded()).toList();
+  }
+
+  /** Returns null if the process's profiles are unknown, or not among the compared ones. */
+  private @Nullable Set<String> requestedProfiles(Candidate candidate, ClientProcess process) {
+    List<String> compared = candidate.clients().stream().map(ImpactSearch::profilesOf).toList();
+    Set<String> requested =
+        process
+            .readings()
+            .flatMap(reading -> Stream.ofNullable(reading.spec(namespace)))
+            .map(ImpactSearch::profilesOf)
+            .collect(Collectors.toSet());
+    return !requested.isEmpty() && compared.containsAll(requested) ? requested : null;
+  }
+
+  /** A process whose profiles are unknown may run any of them. */
   private static boolean mayRun(@Nullable Set<String> requested, Set<String> profiles) {
     return requested == null || !Collections.disjoint(requested, profiles);
   }
@@ -177,11 +198,11 @@ public final class ImpactSearch {
   }
 
   private ApplicationChange entry(
-      String app, Outcome outcome, Clients clients, List<AffectedInstance> affected) {
+      Candidate candidate, Outcome outcome, Clients clients, List<AffectedInstance> affected) {
     Effect effect = outcome.effect;
 
     return new ApplicationChange(
-        app,
+        candidate.application().name(),
         List.copyOf(clients.profiles),
         outcome.labels,
         effect.keys().size(),
@@ -192,7 +213,8 @@ public final class ImpactSearch {
         effect.secrets(),
         effect.problem(),
         affected.size(),
-        affected.stream().limit(EffectiveLimits.IMPACT_INSTANCES_MAX).toList());
+        affected.stream().limit(EffectiveLimits.IMPACT_INSTANCES_MAX).toList(),
+        mayRestart(candidate, clients.profiles));
   }
 
   private boolean tryReserve(ValueChange change) {

@@ -1,0 +1,43 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Describes a {@code RestartList}, with a line for the pause and for each entry. */
+final class RestartText {
+  static final String END_PAUSE = "End the pause with 'muster restarts continue'.";
+
+  private RestartText() {}
+
+  static String of(JsonNode restarts) {
+    List<String> lines = new ArrayList<>();
+    if (restarts.has("paused")) {
+      String cause = restarts.path("paused").asText();
+      lines.add(
+          "The namespace's restarts were paused by %s. %s"
+              .formatted(cause.equals("operator") ? "an operator" : "a " + cause, END_PAUSE));
+    }
+    restarts.path("applications").forEach(entry -> lines.add(entry(entry)));
+    return String.join("\n", lines);
+  }
+
+  private static String entry(JsonNode entry) {
+    String profiles = join(entry.path("profiles"));
+    String restarting = join(entry.path("restarting"));
+    String state = entry.path("state").asText();
+    return "Restarts of %s%s: %s.%s %s"
+        .formatted(
+            entry.path("name").asText(),
+            profiles.isEmpty() ? "" : " (" + profiles + ")",
+            state.equals("idle") ? state : state + ", " + entry.path("left") + " left",
+            restarting.isEmpty() ? "" : " Restarting: " + restarting + ".",
+            entry.path("why").asText())
+        .strip();
+  }
+
+  private static String join(JsonNode names) {
+    return names.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,36 @@
+# Automatic restarts, and the use of a change. ApiDescriptions explains the format.
+
+RestartConsent:
+  run: 1 to 16 hexadecimal digits, chosen at random for each start of the process
+  single: Whether the process may be restarted while no other one serves
+  ready: The application's own readiness, regardless of a restart in progress
+  holdsLocks: Whether it needs a restart and holds a lock, a permit or a leadership. It then restarts last
+  startedWithCanary: Whether the configuration that it started on was a canary
+  losesKeys: Whether a key that had a value from Muster at the start would have none after a restart
+  exiting: Whether it has drained. It may exit only if the response to this request says `restart`
+
+RestartDecision:
+  restart: Whether the process should restart. If it is false, a draining process goes back into service
+
+RestartsChanged:
+  changed: False if there was nothing to pause or to continue
+  paused: Whether the namespace's restarts are now paused
+
+RestartList:
+  paused: "Why all restarts of the namespace are paused: `operator`, `restore` or `failover`; absent if they are not"
+  applications: An entry for each application and set of profiles of which a process has opted in
+
+ApplicationRestarts:
+  name: The application's name
+  profiles: The profiles that the processes request
+  state: "`idle`, `running`, `waiting` for something that may end by itself, `paused`, `stopped` until a person continues, or `manual` if a person must restart the only process"
+  restarting: The processes that are restarting, or whose successors have yet to settle
+  left: The number of processes that wait for their turn
+  why: What the restarts wait for, or why they have stopped
+
+Adoption:
+  state: "`applied` if every affected process is current and Muster's restarts have finished. Otherwise `pending`, `rejected` by a process, `stopped` if restarts have stopped or are paused, `rolled-back`, or `unused` without any process. It also covers hidden processes"
+  processes: The number of affected processes
+  using: The number of those that are current
+  pending: The first 10 of the others, worst first
+  restarts: The unfinished restarts for this change or a later one

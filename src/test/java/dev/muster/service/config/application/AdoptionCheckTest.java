@@ -1,0 +1,52 @@
+package dev.muster.service.config.application;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.config.application.process.ProcessStatuses.ProcessStatus;
+import dev.muster.config.application.process.Status;
+import dev.muster.config.restart.Permit;
+import dev.muster.config.restart.RestartRecord;
+import dev.muster.config.restart.RestartRecord.Stage;
+import dev.muster.config.restart.Target;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AdoptionCheckTest {
+  /** The only running process is current in the change of revision 5. */
+  @ParameterizedTest
+  @CsvSource({
+    "IDLE, 5, applied",
+    "RUNNING, 5, pending",
+    "WAITING, 5, pending",
+    "PAUSED, 5, stopped",
+    "STOPPED, 5, stopped",
+    "STOPPED, 6, stopped",
+    "STOPPED, 4, applied"
+  })
+  void restartsForTheChangeOrALaterOneMustFinish(Stage stage, long revision, String expected) {
+    var progress = new RestartRecord.Progress(stage, "", null, 0, new TreeSet<>(Set.of(revision)));
+    List<RestartRecord> unfinished =
+        Stream.of(RestartRecord.first("cart", "").withProgress(progress))
+            .filter(each -> AdoptionCheck.isUnfinished(each, 5))
+            .toList();
+    var process = new ProcessStatus(null, null, List.of(), List.of(), Status.CURRENT);
+    assertEquals(expected, AdoptionCheck.verdict(List.of(process), unfinished, 5));
+  }
+
+  @Test
+  void aFailingSuccessorStopsItsOwnChangeButNotTheFix() {
+    var target = new Target(Target.Purpose.PUBLICATION, 4, new TreeSet<>(Set.of(4L)), 0);
+    var permit = new Permit(List.of(), target, Permit.Ground.WELL, 4, 0, 2, true);
+    var progress =
+        new RestartRecord.Progress(Stage.STOPPED, "", null, 1, new TreeSet<>(Set.of(4L, 5L)));
+    var records =
+        List.of(RestartRecord.first("cart", "").withPermit(permit).withProgress(progress));
+    assertEquals("stopped", AdoptionCheck.verdict(List.of(), records, 4));
+    assertEquals("pending", AdoptionCheck.verdict(List.of(), records, 5));
+  }
+}
