@@ -36,7 +36,9 @@ record CachedVersions(@Nullable DiskCache cache, String path) {
 
   @Nullable Version read(Slot slot) {
     ResourceSnapshot raw = cache == null ? null : cache.read(path + slot.suffix);
-    return raw == null ? null : new Version(EffectiveConfig.decode(raw.content(), true), raw);
+    return raw == null
+        ? null
+        : new Version(EffectiveConfig.decode(raw.content(), true), raw, false);
   }
 
   /** Stores a version unless the slot has a newer one. With null, empties the slot. */

@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,5 +37,13 @@ public interface ConfigApplier {
    */
   default CompletionStage<?> started() {
     return CompletableFuture.completedStage(true);
+  }
+
+  /**
+   * Returns how long the watch waits for its first response before it offers a cached version. It
+   * does not wait once all servers have failed.
+   */
+  default Duration cacheDelay() {
+    return Duration.ofMillis(Limits.FIRST_ANSWER_MILLIS_MAX);
   }
 }

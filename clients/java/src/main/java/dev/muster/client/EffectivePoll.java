@@ -18,13 +18,23 @@ final class EffectivePoll {
   private static final byte[] EMPTY =
       Texts.utf8("{\"layers\":[],\"ignored\":[],\"properties\":[]}");
 
-  /** A decoded response, with its raw form for the cache. */
-  record Version(EffectiveConfig config, ResourceSnapshot raw) {
+  /**
+   * A decoded response, with its raw form for the cache.
+   *
+   * @param isMarked whether the response was marked as a canary. No layer shows a canary that
+   *     deletes an item
+   */
+  record Version(EffectiveConfig config, ResourceSnapshot raw, boolean isMarked) {
     static Version of(ApiResponse response, byte[] json) {
       long revision = response.revision();
       return new Version(
           EffectiveConfig.decode(json, false),
-          new ResourceSnapshot(response.cluster(), revision, revision, "application/json", json));
+          new ResourceSnapshot(response.cluster(), revision, revision, "application/json", json),
+          response.headers().firstValue("Muster-Rollout").isPresent());
+    }
+
+    boolean isCanary() {
+      return isMarked || config.layers().stream().anyMatch(EffectiveConfig.Layer::isCanary);
     }
 
     /** Compares two versions, whether they come from a server or from the cache. */
@@ -75,12 +85,11 @@ final class EffectivePoll {
   }
 
   /** Records a failure if there is no response yet, without cancelling the request. */
-  synchronized void markOverdue() {
+  synchronized void markOverdue(long waitedMillis) {
     if (state == null) {
       publish(
           new MusterException(
-              MusterException.UNAVAILABLE,
-              "No server responded within " + Limits.FIRST_ANSWER_MILLIS_MAX + " ms"));
+              MusterException.UNAVAILABLE, "No server responded within " + waitedMillis + " ms"));
     }
   }
 

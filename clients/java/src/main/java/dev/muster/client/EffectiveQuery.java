@@ -61,6 +61,10 @@ public final class EffectiveQuery {
         app, profiles, items, newExtensions.isEmpty() ? List.of("none") : newExtensions, isSpring);
   }
 
+  String app() {
+    return app;
+  }
+
   boolean hasRequiredItems() {
     return items.stream().anyMatch(item -> !item.endsWith("?"));
   }

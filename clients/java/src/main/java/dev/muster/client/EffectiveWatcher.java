@@ -43,6 +43,7 @@ final class EffectiveWatcher implements EffectiveWatch {
 
   private final Muster.ClientContext context;
   private final ConfigReports reports;
+  private final String app;
   private final String path;
   private final ConfigApplier listener;
   private final Consumer<EffectiveWatch> onClose;
@@ -68,6 +69,9 @@ final class EffectiveWatcher implements EffectiveWatch {
   /** The newest cached version, while the application starts with an older one. */
   private volatile @Nullable Version skipped;
 
+  private @Nullable Version startVersion;
+  private volatile RestartFacts restartFacts = new RestartFacts(false, false, false);
+  private @Nullable RestartConsent consent;
   private boolean isClosed;
 
   /** Why the listener is being offered the cache. The poll may recover before it asks. */
@@ -88,6 +92,7 @@ final class EffectiveWatcher implements EffectiveWatch {
       Consumer<EffectiveWatch> onClose) {
     this.context = context;
     this.reports = reports;
+    this.app = query.app();
     this.path = query.path(context.namespace(), context.labels());
     this.listener = listener;
     this.onClose = onClose;
@@ -112,8 +117,13 @@ final class EffectiveWatcher implements EffectiveWatch {
         cache.newestFirst().stream().findFirst().map(Version::raw).orElse(null);
     if (cached != null) {
       context.calls().cluster().observe(cached.cluster(), cached.asOf());
-      long waitMillis = phase == Phase.AFTER_CACHE ? 0 : Limits.FIRST_ANSWER_MILLIS_MAX;
-      var unused = context.timer().after(waitMillis, poll::markOverdue);
+      long delayMillis = listener.cacheDelay().toMillis();
+      var unused =
+          context
+              .timer()
+              .after(
+                  phase == Phase.AFTER_CACHE ? 0 : delayMillis,
+                  () -> poll.markOverdue(delayMillis));
     }
     poll.start(cached);
   }
@@ -312,6 +322,11 @@ final class EffectiveWatcher implements EffectiveWatch {
     EffectiveConfig config = version.config();
     secretKeys.addFrom(config);
     boolean isStart = !ready.isDone() && !started.isDone();
+    if (startVersion == null && listener.startsOnCanary()) {
+      // Such an application runs on its first version before the listener returns.
+      startVersion = version;
+      restartFacts = RestartFacts.of(version, config, Unused.NONE);
+    }
     try {
       Unused unused =
           config.hasValuesOf(accepted)
@@ -321,8 +336,10 @@ final class EffectiveWatcher implements EffectiveWatch {
       accepted = config;
       acceptedCluster = version.raw().cluster();
       if (isStart) {
+        startVersion = version;
         onceStarted(START_STEP, () -> record(Slot.STARTED, version));
       }
+      restartFacts = RestartFacts.of(startVersion, config, unused);
       return null;
     } catch (ConfigRejectedException e) {
       LOG.log(Level.ERROR, "Rejected configuration " + config.layers() + ": " + e.getMessage());
@@ -463,6 +480,29 @@ final class EffectiveWatcher implements EffectiveWatch {
     return ready.copy();
   }
 
+  String app() {
+    return app;
+  }
+
+  RestartFacts restartFacts() {
+    return restartFacts;
+  }
+
+  /** Starts a consent that ends with this watch. */
+  synchronized void allowRestarts(RestartConsent newConsent) {
+    if (!mayFailToStart) {
+      throw new IllegalArgumentException(
+          "Restarts need an applier whose startsOnCanary() is true, or no restart would put a canary to use");
+    }
+    if (consent != null) {
+      throw new IllegalStateException("This watch already allows restarts");
+    }
+    consent = newConsent;
+    if (!isClosed) {
+      newConsent.start();
+    }
+  }
+
   /** Returns a future that completes once no version is being delivered. */
   CompletableFuture<@Nullable Void> whenIdle() {
     return mailbox.whenIdle();
@@ -479,6 +519,9 @@ final class EffectiveWatcher implements EffectiveWatch {
   public void close() {
     synchronized (this) {
       isClosed = true;
+      if (consent != null) {
+        consent.close();
+      }
     }
     mailbox.close();
     poll.close();

@@ -6,6 +6,7 @@ import dev.muster.client.internal.cache.ResourceSnapshot;
 import dev.muster.client.internal.codec.Json;
 import dev.muster.client.internal.concurrent.Mailbox;
 import dev.muster.client.internal.concurrent.SystemTimer;
+import dev.muster.client.internal.concurrent.Threads;
 import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.ApiPaths;
 import dev.muster.client.internal.transport.ApiResponse;
@@ -245,6 +246,29 @@ public final class Muster implements AutoCloseable {
   public EffectiveWatch applyEffective(EffectiveQuery query, ConfigApplier applier) {
     requireOpen();
     return watches.watchEffective(query, applier, reports);
+  }
+
+  /**
+   * Lets Muster restart this process for the keys that an applier cannot apply, until the watch is
+   * closed. A supervisor must start the process again. Call this as soon as the application could
+   * shut down in order, even if it is not ready. Does not block.
+   *
+   * @param watch the result of this client's {@link #applyEffective}, for an applier that
+   *     {@linkplain ConfigApplier#startsOnCanary starts on a canary}
+   * @throws IllegalArgumentException if the applier would never start on a canary
+   */
+  public void allowRestarts(EffectiveWatch watch, RestartOptions options, RestartHandler handler) {
+    requireOpen();
+    if (!(watch instanceof EffectiveWatcher watcher)) {
+      throw new IllegalArgumentException("The watch must come from applyEffective");
+    }
+    watcher.allowRestarts(
+        new RestartConsent(
+            new ConsentRequests(context, watcher, sessions),
+            options,
+            handler,
+            context.timer,
+            Threads.pool("muster-client-restart", 2)));
   }
 
   /**

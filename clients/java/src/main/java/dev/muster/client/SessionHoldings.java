@@ -142,6 +142,11 @@ final class SessionHoldings {
     return holding != null && holding.token() == token;
   }
 
+  /** Returns whether the session holds a lock, a permit or leadership: the reentrant claims. */
+  synchronized boolean holdsLocks() {
+    return holdings.values().stream().anyMatch(held -> held.claim().primitive().isReentrant());
+  }
+
   synchronized boolean hasAny(Collection<String> keys) {
     return keys.stream().anyMatch(holdings::containsKey);
   }

@@ -91,6 +91,10 @@ final class SessionManager {
     return response;
   }
 
+  boolean holdsLocks() {
+    return openSessions().stream().anyMatch(session -> session.holdings().holdsLocks());
+  }
+
   private synchronized List<DefaultSession> openSessions() {
     return List.copyOf(sessions);
   }

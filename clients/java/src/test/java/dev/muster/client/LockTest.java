@@ -44,11 +44,14 @@ class LockTest extends SessionFixture {
     assertEquals(17, held.token());
     assertEquals(Map.of("orders", 17L), held.tokens());
     assertEquals("shop/locks/orders=17", held.fence().value());
+    SessionHoldings holdings = ((DefaultSession) session).holdings();
+    assertTrue(holdings.holdsLocks());
     assertTrue(held.isHeld());
 
     server.enqueue(ok());
     held.release();
     assertEquals("DELETE " + CLAIM + "?token=17", last().method() + " " + last().path());
+    assertFalse(holdings.holdsLocks());
     assertFalse(held.isHeld());
     int requestCount = server.requests().size();
     held.close();

@@ -2,6 +2,7 @@ package dev.muster.quarkus.config;
 
 import dev.muster.quarkus.Connection;
 import dev.muster.quarkus.internal.DevServicesSettings;
+import dev.muster.quarkus.internal.RestartOptIn;
 import dev.muster.quarkus.internal.counting.Counting;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -37,12 +38,15 @@ class ConfigLifecycle {
     this.events = events;
   }
 
-  void start(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent startup) {
+  void start(
+      @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent startup,
+      Event<RestartOptIn> optIns) {
     SmallRyeConfig config = ConfigProvider.getConfig().unwrap(SmallRyeConfig.class);
     for (ConfigSource source : config.getConfigSources()) {
       if (source instanceof MusterConfigSource muster) {
         sources.add(muster);
         muster.attach(config, this::fire);
+        muster.restartOptIn().ifPresent(optIns::fire);
         if (muster.settings().countsRequests()) {
           Counting.start(muster.settings().connection().client().requestCounter(), config);
         }

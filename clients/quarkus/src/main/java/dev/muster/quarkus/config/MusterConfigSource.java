@@ -5,6 +5,7 @@ import dev.muster.client.EffectiveConfig;
 import dev.muster.client.EffectiveWatch;
 import dev.muster.client.internal.framework.FrameworkApplier;
 import dev.muster.client.internal.framework.FrameworkApplier.Unused;
+import dev.muster.quarkus.internal.RestartOptIn;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.Expressions;
 import io.smallrye.config.SecretKeys;
@@ -13,6 +14,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.ref.Cleaner;
 import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +45,7 @@ final class MusterConfigSource extends ValuesConfigSource {
   private final LogLevels logLevels = new LogLevels();
   private final ClassLoader applicationLoader = Thread.currentThread().getContextClassLoader();
   private final BuildTimeSettings buildTime = new BuildTimeSettings(applicationLoader);
+  private volatile Optional<RestartOptIn> restartOptIn = Optional.empty();
   private volatile Cleaner.Cleanable subscription = () -> {};
   private volatile Consumer<ConfigChangeEvent> observer = event -> {};
   private @Nullable SmallRyeConfig application;
@@ -81,9 +84,18 @@ final class MusterConfigSource extends ValuesConfigSource {
                     started,
                     reads,
                     early.requested(),
-                    early.nextPhase(settings)));
+                    early.nextPhase(settings),
+                    settings.cacheDelay()));
     subscription = CLEANER.register(this, watch::close);
+    restartOptIn =
+        settings
+            .restarts()
+            .map(options -> new RestartOptIn(settings.connection().client(), watch, options));
     return watch;
+  }
+
+  Optional<RestartOptIn> restartOptIn() {
+    return restartOptIn;
   }
 
   /** Without CDI nothing closes a source, so the shared client must not keep it reachable. */
@@ -92,7 +104,8 @@ final class MusterConfigSource extends ValuesConfigSource {
       CompletableFuture<?> started,
       ConfigReads reads,
       RequestedNames requested,
-      Phase phase)
+      Phase phase,
+      Duration cacheDelay)
       implements FrameworkApplier {
     @Override
     public Unused use(EffectiveConfig config) {

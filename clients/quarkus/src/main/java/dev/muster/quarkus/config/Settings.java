@@ -1,6 +1,8 @@
 package dev.muster.quarkus.config;
 
 import dev.muster.client.EffectiveQuery;
+import dev.muster.client.RestartOptions;
+import dev.muster.client.internal.framework.RestartSettings;
 import dev.muster.quarkus.Connection;
 import dev.muster.quarkus.internal.DevServicesSettings;
 import io.smallrye.config.ConfigSourceContext;
@@ -26,6 +28,7 @@ record Settings(
     int ordinal,
     boolean isOptional,
     boolean countsRequests,
+    Optional<RestartOptions> restarts,
     Duration startTimeout) {
   static final String APP = "muster.app";
   static final String ITEMS = "muster.items";
@@ -50,6 +53,10 @@ record Settings(
     Function<String, Optional<String>> setting = DevServicesSettings.over(configured);
     Optional<String> app = setting.apply(APP).map(Settings::trimmed);
     List<String> items = setting.apply(ITEMS).map(Settings::list).orElse(List.of());
+    Optional<RestartOptions> restarts = RestartSettings.read(setting);
+    if (restarts.isPresent() && app.isEmpty() && !items.isEmpty()) {
+      throw new IllegalArgumentException(RestartSettings.RESTART + " requires " + APP);
+    }
     if (app.isEmpty() && items.isEmpty()) {
       return Optional.empty();
     }
@@ -73,6 +80,7 @@ record Settings(
             (int) number(setting, ORDINAL, ORDINAL_DEFAULT, Integer.MIN_VALUE, Integer.MAX_VALUE),
             flag(setting, OPTIONAL, false),
             flag(setting, COUNT_REQUESTS, true),
+            restarts,
             Duration.ofMillis(
                 number(
                     setting,
@@ -102,6 +110,10 @@ record Settings(
     return Optional.of(
         "This application loads no configuration from Muster. Set muster.app=%s to load it, or muster.app= to turn off this warning."
             .formatted(setting.apply("quarkus.application.name").orElse("NAME")));
+  }
+
+  Duration cacheDelay() {
+    return RestartSettings.cacheDelay(restarts.isPresent(), startTimeout);
   }
 
   EffectiveQuery query(List<String> profiles) {

@@ -12,6 +12,7 @@ import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -105,7 +106,9 @@ final class StaticInitValues {
     if (settings == null) {
       return List.of();
     }
-    FirstVersion first = new FirstVersion(new CompletableFuture<>(), new CompletableFuture<>());
+    FirstVersion first =
+        new FirstVersion(
+            new CompletableFuture<>(), new CompletableFuture<>(), settings.cacheDelay());
     FailedStart.reportTo(first.started);
     try (EffectiveWatch watch =
         settings
@@ -166,7 +169,7 @@ final class StaticInitValues {
   }
 
   private record FirstVersion(
-      CompletableFuture<EffectiveConfig> version, CompletableFuture<?> started)
+      CompletableFuture<EffectiveConfig> version, CompletableFuture<?> started, Duration cacheDelay)
       implements FrameworkApplier {
     @Override
     public Unused use(EffectiveConfig offered) {

@@ -90,6 +90,25 @@ public interface MusterRuntimeConfig {
   @WithDefault("true")
   Optional<Boolean> countRequests();
 
+  /**
+   * With {@code exit}, Muster may end the process with code 75 to apply a change. A supervisor must
+   * start it again.
+   */
+  @WithDefault("never")
+  Optional<String> restart();
+
+  /** Whether Muster may restart the process while no other one serves. */
+  @WithDefault("false")
+  Optional<Boolean> restartSingle();
+
+  /** How long the process keeps serving after it has failed its readiness for a restart. */
+  @WithDefault("35s")
+  Optional<String> restartDelay();
+
+  /** How long the shutdown for a restart may take. */
+  @WithDefault("30s")
+  Optional<String> restartTimeout();
+
   /** HTTPS. */
   Tls tls();
 

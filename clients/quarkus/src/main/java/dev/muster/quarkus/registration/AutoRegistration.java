@@ -23,6 +23,8 @@ final class AutoRegistration {
   private static final Logger LOG = Logger.getLogger(AutoRegistration.class);
 
   private volatile Runnable stop = () -> {};
+  private volatile Runnable withdraw = () -> {};
+  private volatile Runnable restore = () -> {};
 
   void onStartup(@Observes StartupEvent event, ValueRegistry bound) {
     Config config = ConfigProvider.getConfig();
@@ -54,6 +56,8 @@ final class AutoRegistration {
         new Thread(
             () -> monitor(instance, settings.usesReadiness(), interval), "muster-registration");
     monitor.setDaemon(true);
+    withdraw = () -> instance.withdraw(drainTimeout);
+    restore = instance::restore;
     stop =
         () -> {
           monitor.interrupt();
@@ -62,6 +66,14 @@ final class AutoRegistration {
     // JVM shutdown hooks run concurrently, so the client's own hook must wait for the drain too.
     connection.registrations().beforeExit(stop);
     monitor.start();
+  }
+
+  void withdraw() {
+    withdraw.run();
+  }
+
+  void restore() {
+    restore.run();
   }
 
   /** Quarkus fires this while the HTTP server still accepts requests, and waits for it. */

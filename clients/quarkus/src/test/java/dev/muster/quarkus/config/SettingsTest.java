@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.client.RestartOptions;
 import dev.muster.quarkus.Connection;
 import dev.muster.quarkus.DeclaredSettings;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,35 @@ class SettingsTest {
     String message =
         assertThrows(IllegalArgumentException.class, () -> parse(MINIMAL, both)).getMessage();
     assertTrue(message.contains("MUSTER_TOKEN"), message);
+  }
+
+  @Test
+  void readsTheRestartSettings() {
+    Map<String, String> optIn = new HashMap<>(MINIMAL);
+    optIn.put("muster.restart", "exit");
+    assertEquals(
+        Optional.of(RestartOptions.DEFAULT),
+        parse(DeclaredSettings.others(), optIn).orElseThrow().restarts());
+    Map<String, String> tuned =
+        Map.of(
+            "muster.restart-single",
+            "true",
+            "muster.restart-delay",
+            "0s",
+            "muster.restart-timeout",
+            "2M");
+    assertEquals(
+        Optional.of(new RestartOptions(true, Duration.ZERO, Duration.ofMinutes(2))),
+        parse(optIn, tuned).orElseThrow().restarts());
+    assertEquals(Optional.empty(), parse(MINIMAL, tuned).orElseThrow().restarts());
+    for (Map<String, String> invalid :
+        List.of(
+            Map.of("muster.restart", "true"),
+            Map.of("muster.restart-delay", "35"),
+            Map.of("muster.restart-timeout", "0s"),
+            Map.of("muster.app", "", "muster.items", "a.yml"))) {
+      assertThrows(IllegalArgumentException.class, () -> parse(optIn, invalid), invalid::toString);
+    }
   }
 
   @Test

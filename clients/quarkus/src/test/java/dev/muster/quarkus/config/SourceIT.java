@@ -114,6 +114,19 @@ class SourceIT {
   }
 
   @Test
+  void onlyTheDeploymentOptsInToRestarts() {
+    muster.put(ITEM, "{muster.restart: exit, mode: exit}");
+    config(muster.uri(), APP);
+    config(muster.uri(), APP, "muster.restart=${mode:never}");
+    config(muster.uri(), APP, "muster.restart=exit");
+    assertEquals(
+        List.of(false, false, true),
+        sources.stream()
+            .map(source -> ((MusterConfigSource) source).restartOptIn().isPresent())
+            .toList());
+  }
+
+  @Test
   void appliesLayersProfilesExpressionsAndOrdinal() {
     muster
         .put("application.yaml", "{all: 0, app: 0, prod: 0, host: db1, environment: muster}")

@@ -4,6 +4,7 @@ import dev.muster.client.Muster;
 import dev.muster.spring.config.LiveConfiguration;
 import dev.muster.spring.config.MusterImport;
 import dev.muster.spring.config.StartupException;
+import dev.muster.spring.discovery.SelfRestart;
 import dev.muster.spring.internal.Environments;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -183,7 +184,8 @@ final class MusterStartup implements ApplicationListener<ApplicationEvent>, Orde
       var unused =
           runners
               .completeOnTimeout(null, RUNNERS_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-              .thenRun(() -> live.start(started));
+              .thenRun(() -> live.start(started))
+              .thenRun(() -> live.allowRestarts(() -> new SelfRestart(started)));
     }
   }
 

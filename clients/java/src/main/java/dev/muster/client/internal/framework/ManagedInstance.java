@@ -25,6 +25,8 @@ public final class ManagedInstance {
   private @Nullable Instance described;
   private boolean announced;
   private boolean stopped;
+  private boolean withdrawn;
+  private boolean drained;
   private String lastWarning = "";
 
   /** Takes the framework's log, because the JDK's own closes when the shutdown begins. */
@@ -43,7 +45,7 @@ public final class ManagedInstance {
 
   /** Registers once ready, then reports health. After a failure, the next call tries again. */
   public synchronized void update(Optional<String> readinessFailure) {
-    if (stopped) {
+    if (stopped || (withdrawn && registration == null)) {
       return;
     }
     if (registration == null && readinessFailure.isPresent()) {
@@ -58,9 +60,9 @@ public final class ManagedInstance {
       registration.report(
           readinessFailure.isEmpty() ? Health.PASSING : Health.CRITICAL,
           readinessFailure.orElse("Ready"));
-      if (!announced && registration.state() == Registration.State.REGISTERED) {
+      if (!announced && !withdrawn && registration.state() == Registration.State.REGISTERED) {
         Instance registered = registration.instance();
-        // An earlier process killed while draining leaves this id marked as draining.
+        // A cancelled restart, or an earlier process killed while draining, leaves a drain.
         client.undrain(service, registered.id());
         announced = true;
         info.accept(
@@ -71,6 +73,24 @@ public final class ManagedInstance {
     }
   }
 
+  /** Drains the instance for a restart. It stays registered, and keeps reporting its health. */
+  public void withdraw(Duration drainTimeout) {
+    synchronized (this) {
+      withdrawn = true;
+    }
+    boolean hasDrained = drain(drainTimeout);
+    synchronized (this) {
+      drained = hasDrained;
+    }
+  }
+
+  /** Undoes {@link #withdraw} with the next update that reaches a server. */
+  public synchronized void restore() {
+    withdrawn = false;
+    drained = false;
+    announced = false;
+  }
+
   /** Drains the instance unless the timeout is zero, and deregisters it. Later calls do nothing. */
   public synchronized void stop(Duration drainTimeout) {
     if (stopped) {
@@ -78,23 +98,33 @@ public final class ManagedInstance {
     }
     stopped = true;
     try (Registration leaving = registration) {
-      // In any other state, Muster is unreachable or the id belongs to another process.
-      if (leaving == null
-          || leaving.state() != Registration.State.REGISTERED
-          || drainTimeout.isZero()) {
-        return;
+      if (leaving != null && !drained) {
+        drained = drain(drainTimeout);
       }
-      if (client.drain(service, leaving.instance().id(), drainTimeout)) {
+    }
+  }
+
+  /** Returns whether the callers have confirmed the drain, or have had the time to. */
+  private boolean drain(Duration timeout) {
+    Registration leaving = registration;
+    // In any other state, Muster is unreachable or the id belongs to another process.
+    if (leaving == null || leaving.state() != Registration.State.REGISTERED || timeout.isZero()) {
+      return false;
+    }
+    try {
+      if (client.drain(service, leaving.instance().id(), timeout)) {
         info.accept("Drained " + leaving);
-        Thread.sleep(Math.min(IN_FLIGHT_MILLIS, drainTimeout.toMillis()));
+        Thread.sleep(Math.min(IN_FLIGHT_MILLIS, timeout.toMillis()));
       } else {
         warn.accept("Not all callers confirmed the drain of " + leaving + " in time");
       }
+      return true;
     } catch (MusterException e) {
       warn.accept("Cannot drain " + service + ": " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    return false;
   }
 
   /** Returns the state of the registration, or empty before the first attempt. */

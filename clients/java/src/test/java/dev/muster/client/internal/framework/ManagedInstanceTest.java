@@ -78,6 +78,31 @@ class ManagedInstanceTest {
   }
 
   @Test
+  void aCancelledRestartEndsItsDrainAndACompletedOneDrainsOnce() {
+    instance.update(READY);
+    requests.clear();
+    instance.withdraw(Duration.ofMillis(1));
+    instance.restore();
+    rejected = "DELETE c1/drain";
+    instance.update(READY);
+    rejected = "";
+    instance.update(READY);
+    assertEquals(List.of("PUT c1/drain", "DELETE c1/drain", "DELETE c1/drain"), requests);
+    requests.clear();
+    instance.withdraw(Duration.ofMillis(1));
+    instance.update(READY);
+    instance.stop(Duration.ofSeconds(1));
+    assertEquals(List.of("PUT c1/drain", "DELETE c1"), requests);
+  }
+
+  @Test
+  void doesNotRegisterDuringARestart() {
+    instance.withdraw(Duration.ofSeconds(1));
+    instance.update(READY);
+    assertEquals(List.of(), requests);
+  }
+
+  @Test
   void retriesARejectedRegistration() {
     rejected = "PUT c1";
     instance.update(READY);

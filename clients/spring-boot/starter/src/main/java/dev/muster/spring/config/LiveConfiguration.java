@@ -6,7 +6,10 @@ import dev.muster.client.EffectiveQuery;
 import dev.muster.client.EffectiveWatch;
 import dev.muster.client.Muster;
 import dev.muster.client.MusterException;
+import dev.muster.client.RestartHandler;
+import dev.muster.client.RestartOptions;
 import dev.muster.client.internal.framework.FrameworkApplier;
+import dev.muster.client.internal.framework.RestartSettings;
 import dev.muster.spring.internal.Environments;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -18,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -43,6 +47,7 @@ public final class LiveConfiguration {
   private final RefreshScopeBeans scope = new RefreshScopeBeans();
   private final CompletableFuture<Refresher> started = new CompletableFuture<>();
   private volatile @Nullable Watch watch;
+  private volatile Optional<RestartOptions> restarts = Optional.empty();
   private volatile ConfigData imported = ConfigData.EMPTY;
   private volatile List<EffectiveConfig.Layer> layers = List.of();
   private volatile Set<String> restartKeys = Set.of();
@@ -67,6 +72,7 @@ public final class LiveConfiguration {
    */
   public void load(Duration timeout, boolean isOptional) {
     Environment local = environments.local();
+    restarts = RestartOptIn.read(local, log);
     Optional<EffectiveConfig> config = watch(local, profiles(local), timeout, isOptional);
     List<EffectiveConfig.Source> activating = sources(config);
     if (Documents.mentionProfiles(activating)) {
@@ -101,7 +107,10 @@ public final class LiveConfiguration {
   private Optional<EffectiveConfig> watch(
       Environment local, List<String> profiles, Duration timeout, boolean isOptional) {
     String name = local.getProperty("spring.application.name", "application");
-    Watch latest = new Watch(EffectiveQuery.ofSpringApp(name).withProfiles(profiles));
+    Watch latest =
+        new Watch(
+            EffectiveQuery.ofSpringApp(name).withProfiles(profiles),
+            RestartSettings.cacheDelay(restarts.isPresent(), timeout));
     watch = latest;
     Optional<EffectiveConfig> config = latest.awaitFirst(timeout);
     if (config.isEmpty()) {
@@ -173,6 +182,15 @@ public final class LiveConfiguration {
     }
   }
 
+  /** Lets Muster restart the application, if its deployment has opted in. */
+  public void allowRestarts(Supplier<RestartHandler> handler) {
+    Watch latest = watch;
+    if (latest != null) {
+      restarts.ifPresent(
+          options -> client.allowRestarts(latest.subscription, options, handler.get()));
+    }
+  }
+
   /**
    * Reports the initial version as failed unless the application had started, and waits for that.
    */
@@ -224,12 +242,14 @@ public final class LiveConfiguration {
   private final class Watch implements FrameworkApplier {
     final CompletableFuture<Optional<EffectiveConfig>> first = new CompletableFuture<>();
     final EffectiveWatch subscription;
+    final Duration cacheDelay;
     volatile CompletableFuture<@Nullable Void> applying = CompletableFuture.completedFuture(null);
 
     /** The version in use. It is offered again only to update its report. */
     private @Nullable EffectiveConfig accepted;
 
-    Watch(EffectiveQuery query) {
+    Watch(EffectiveQuery query, Duration cacheDelay) {
+      this.cacheDelay = cacheDelay;
       subscription = client.applyEffective(query, this);
     }
 
@@ -253,6 +273,11 @@ public final class LiveConfiguration {
     @Override
     public CompletionStage<?> started() {
       return started;
+    }
+
+    @Override
+    public Duration cacheDelay() {
+      return cacheDelay;
     }
 
     @Override

@@ -184,6 +184,14 @@ public final class SelfRegistration {
     checks.shutdownNow();
   }
 
+  void withdraw() {
+    Optional.ofNullable(managed).ifPresent(instance -> instance.withdraw(settings.drainTimeout()));
+  }
+
+  void restore() {
+    Optional.ofNullable(managed).ifPresent(ManagedInstance::restore);
+  }
+
   /** Returns the state of the registration, or empty before the first attempt. */
   public Optional<Registration.State> state() {
     return Optional.ofNullable(managed).flatMap(ManagedInstance::state);

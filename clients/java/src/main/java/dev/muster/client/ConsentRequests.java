@@ -1,0 +1,56 @@
+package dev.muster.client;
+
+import dev.muster.client.MusterException.Outcome;
+import dev.muster.client.internal.codec.Texts;
+import dev.muster.client.internal.transport.ApiPaths;
+import dev.muster.client.internal.transport.Call;
+import java.util.concurrent.CompletableFuture;
+
+/** Encodes and sends the requests of a {@link RestartConsent}. */
+final class ConsentRequests implements RestartConsent.Server {
+  private static final long TIMEOUT_MILLIS = 10_000;
+
+  private final Muster.ClientContext context;
+  private final EffectiveWatcher watcher;
+  private final SessionManager sessions;
+
+  /** Tells this process from an earlier one with the same name. */
+  private final String run;
+
+  ConsentRequests(Muster.ClientContext context, EffectiveWatcher watcher, SessionManager sessions) {
+    this.context = context;
+    this.watcher = watcher;
+    this.sessions = sessions;
+    this.run = Long.toHexString(context.random().nextLong());
+  }
+
+  @Override
+  public String encode(boolean single, boolean ready, boolean exiting) {
+    RestartFacts facts = watcher.restartFacts();
+    // Each changed body is a replicated write, so locks are mentioned only when they matter.
+    boolean holdsLocks = facts.isNeeded() && sessions.holdsLocks();
+    return """
+        {"run":"%s","single":%b,"ready":%b,"holdsLocks":%b,"startedWithCanary":%b,"losesKeys":%b,"exiting":%b}"""
+        .formatted(
+            run, single, ready, holdsLocks, facts.startedWithCanary(), facts.losesKeys(), exiting);
+  }
+
+  @Override
+  public CompletableFuture<Boolean> send(String body) {
+    String path = ApiPaths.named(context.namespace(), "restarts", watcher.app()) + "/consent";
+    Call call =
+        Call.write("PUT", path, Texts.utf8(body), true)
+            .withHeader("Content-Type", "application/json")
+            .withHeader("Muster-Client", context.clientName());
+    return context
+        .calls()
+        .tryEachServer(call, TIMEOUT_MILLIS)
+        .thenApply(
+            response -> {
+              if (!response.isSuccess()) {
+                throw MusterException.from(response, Outcome.NOT_DONE);
+              }
+              return JsonBody.of(response).flag("restart");
+            });
+  }
+}
