@@ -31,6 +31,9 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
   /** The type of an imported file that does not parse. It is stored and served as it is. */
   public static final String TYPE_OPAQUE = "application/vnd.muster.opaque";
 
+  /** The type of opaque content that a Nacos client has declared as JSON. */
+  public static final String TYPE_OPAQUE_JSON = TYPE_OPAQUE + "; format=json";
+
   /** The type of a Consul value that is not valid in the format that its name implies. */
   public static final String TYPE_OPAQUE_VALUE = "application/x-consul-value";
 
@@ -156,7 +159,7 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
   }
 
   public boolean isOpaque() {
-    return type.equals(TYPE_OPAQUE);
+    return type.equals(TYPE_OPAQUE) || type.equals(TYPE_OPAQUE_JSON);
   }
 
   /** Returns the repeated keys of a valid, unencrypted properties file. Other items have none. */

@@ -80,9 +80,15 @@ public final class ContentValidator {
       return null;
     }
 
+    String remedy =
+        format == Format.JSON && Syntax.isLenientJson(content.data().array())
+            ? " Muster stores a dialect of JSON, such as one with comments, only with the content type "
+                + Content.TYPE_OPAQUE
+                + "."
+            : "";
     return new Rejected(
         ErrorCode.INVALID_CONTENT,
-        "Invalid %s. %s".formatted(format, problems.get(0)),
+        "Invalid %s. %s%s".formatted(format, problems.get(0), remedy),
         Map.of("format", format.contentType(), "problems", problems));
   }
 

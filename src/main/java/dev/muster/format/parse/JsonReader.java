@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
 import dev.muster.format.NumberLiterals;
@@ -49,6 +50,16 @@ final class JsonReader {
                   .build())
           .build();
 
+  private static final JsonFactory LENIENT =
+      JSON.rebuild()
+          .enable(
+              JsonReadFeature.ALLOW_JAVA_COMMENTS,
+              JsonReadFeature.ALLOW_YAML_COMMENTS,
+              JsonReadFeature.ALLOW_SINGLE_QUOTES,
+              JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES,
+              JsonReadFeature.ALLOW_TRAILING_COMMA)
+          .build();
+
   /**
    * Matches Jackson's error for an unknown word, which it reports at the position after the word.
    */
@@ -86,6 +97,14 @@ final class JsonReader {
       throw new FormatException(problem(source, e));
     } catch (IOException e) {
       throw new UncheckedIOException(e); // Reading a string does no I/O.
+    }
+  }
+
+  static boolean parsesLeniently(byte[] content) {
+    try (JsonParser parser = LENIENT.createParser(content)) {
+      return parser.nextToken() != null && parser.skipChildren().nextToken() == null;
+    } catch (IOException malformed) {
+      return false;
     }
   }
 

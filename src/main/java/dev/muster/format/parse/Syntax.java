@@ -37,6 +37,14 @@ public final class Syntax {
     }
   }
 
+  /**
+   * Returns whether content is JSON for a loader that allows comments, single quotes, unquoted or
+   * repeated names, and trailing commas.
+   */
+  public static boolean isLenientJson(byte[] content) {
+    return JsonReader.parsesLeniently(content);
+  }
+
   private static void parse(Format format, Charset charset, byte[] content) {
     SourceText source = SourceText.decode(TextEncoding.toUtf8(content, charset));
     if (format == Format.XML && charset.equals(UTF_8)) {

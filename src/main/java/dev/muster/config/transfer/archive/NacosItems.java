@@ -5,6 +5,7 @@ import dev.muster.config.item.MetadataChange;
 import dev.muster.config.schema.ContentValidator;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.format.Format;
+import dev.muster.format.parse.Syntax;
 import dev.muster.store.core.Bytes;
 import java.util.Locale;
 import java.util.Map;
@@ -59,7 +60,7 @@ public final class NacosItems {
   /**
    * Returns the media type for a Nacos type. It is inferred from the name and content if the type
    * is unknown or {@code text}, the clients' default. Malformed {@code text} content becomes
-   * opaque.
+   * opaque, and so does a dialect of JSON that applications can load.
    */
   public static String contentType(String type, String name, byte[] content) {
     if (type.equals("text")) {
@@ -69,10 +70,15 @@ public final class NacosItems {
           : Content.TYPE_OPAQUE;
     }
     Format format = FORMATS.get(type);
-    if (format != null) {
-      return format.contentType();
-    }
-    return type.equals("html") ? HTML : ContentTypes.of(name, content);
+    String mediaType =
+        format != null
+            ? format.contentType()
+            : type.equals("html") ? HTML : ContentTypes.of(name, content);
+    boolean isDialect =
+        mediaType.equals(Format.JSON.contentType())
+            && !Syntax.check(Format.JSON, content).isEmpty()
+            && Syntax.isLenientJson(content);
+    return isDialect ? Content.TYPE_OPAQUE_JSON : mediaType;
   }
 
   /** Returns the Nacos type of an item. */
@@ -80,6 +86,8 @@ public final class NacosItems {
     String format = content.format(name).name().toLowerCase(Locale.ROOT);
     if (content.type().startsWith(HTML)) {
       return "html";
+    } else if (content.type().equals(Content.TYPE_OPAQUE_JSON)) {
+      return "json";
     }
     return FORMATS.containsKey(format) ? format : "text";
   }
