@@ -74,6 +74,7 @@ public final class Cli {
             new RequestCommands(connection, terminal),
             new RolloutCommands(connection, terminal),
             new SyncCommand(connection, terminal),
+            new RunCommand(connection, terminal),
             new ServicesCommand(connection, terminal),
             new DrainCommand(connection, terminal),
             new LockCommand(connection, terminal),

@@ -30,6 +30,10 @@ final class CliException extends RuntimeException {
     return problem.path("code").asText().equals(code);
   }
 
+  boolean hasStatus(int status) {
+    return problem.path("status").asInt() == status;
+  }
+
   /** Returns whether the server was unreachable or unavailable, so that a retry may succeed. */
   boolean isTransient() {
     int status = problem.path("status").asInt(503);

@@ -1,6 +1,7 @@
 package dev.muster.cli;
 
 import dev.muster.file.TextFiles;
+import dev.muster.format.edit.EnvText;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -93,6 +94,15 @@ final class ConnectionOptions {
   /** Returns an environment variable, even if it is empty. */
   Optional<String> variable(String name) {
     return Optional.ofNullable(environment.get(name));
+  }
+
+  /**
+   * Looks up a referenced key in the environment, as written and then in upper case. Muster's own
+   * variables are left out, because they hold credentials.
+   */
+  Optional<String> referencedVariable(String key) {
+    String name = EnvText.variable(key);
+    return name.startsWith("MUSTER_") ? Optional.empty() : variable(key).or(() -> variable(name));
   }
 
   Optional<String> setting(@Nullable String option, String variable) {

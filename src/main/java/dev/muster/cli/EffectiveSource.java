@@ -1,17 +1,13 @@
 package dev.muster.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.config.effective.merge.ReferenceResolver;
 import dev.muster.error.MusterException;
 import dev.muster.format.Property;
-import dev.muster.format.Property.ValueKind;
 import dev.muster.format.edit.PropertyForm;
 import java.io.IOException;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,26 +49,10 @@ final class EffectiveSource implements SyncSource {
 
   @Override
   public Snapshot read() throws IOException {
-    var response = api.send(request.get().linearizable());
-    JsonNode configuration = ApiClient.json(response);
-    for (JsonNode ignored : configuration.path("ignored")) {
-      if (ignored.path("withheld").asBoolean()) {
-        throw new CliException(
-            "The secret item '"
-                + ignored.path("item").asText()
-                + "' requires the reveal permission.",
-            403);
-      }
-    }
-    Map<String, Long> revisions = new TreeMap<>();
-    for (JsonNode layer : configuration.path("layers")) {
-      revisions.put(layer.path("item").asText(), layer.path("revision").asLong());
-    }
-    SortedMap<String, Property> written = new TreeMap<>();
-    for (JsonNode property : configuration.path("properties")) {
-      written.put(property.path("key").asText(), asWritten(property));
-    }
-    etag = ApiClient.etag(response);
+    var response = EffectiveResponse.of(api.send(request.get().linearizable()));
+    Map<String, Long> revisions = response.revisions();
+    SortedMap<String, Property> written = response.written();
+    etag = response.etag();
     try {
       var values =
           environment == null ? written : ReferenceResolver.resolveAll(written, environment);
@@ -80,24 +60,6 @@ final class EffectiveSource implements SyncSource {
     } catch (MusterException e) {
       return new Snapshot(Map.of(), revisions, e.detail());
     }
-  }
-
-  /** Undoes the server's resolution. A reference that gave a number or boolean stays typed. */
-  private static Property asWritten(JsonNode property) {
-    String key = property.path("key").asText();
-    var kind =
-        ValueKind.valueOf(
-            property.path("kind").asText().toUpperCase(Locale.ROOT).replace('-', '_'));
-    boolean hasReferences = property.has("raw");
-    return new Property(
-        key,
-        property.path(hasReferences ? "raw" : "value").asText(),
-        hasReferences && kind != ValueKind.STRING ? ValueKind.REFERENCE : kind,
-        0,
-        0,
-        property.has("path")
-            ? property.path("path").valueStream().map(JsonNode::asText).toList()
-            : null);
   }
 
   @Override

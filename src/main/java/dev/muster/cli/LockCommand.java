@@ -5,9 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,7 +37,7 @@ final class LockCommand implements Callable<Integer> {
 
   private final ConnectionOptions connection;
   private final Terminal terminal;
-  private @Nullable Process child;
+  private @Nullable ChildProcess child;
   private boolean finished;
 
   LockCommand(ConnectionOptions connection, Terminal terminal) {
@@ -50,9 +47,7 @@ final class LockCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (lock.contains(",")) {
-      throw new CliException("Name a single lock, without commas.");
-    }
+
     LockLease lease = new LockLease(connection, lock, Duration.ofSeconds(ttlSeconds));
     Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(lease)));
     try {
@@ -67,30 +62,24 @@ final class LockCommand implements Callable<Integer> {
   }
 
   private int run(LockLease lease) throws IOException, InterruptedException {
-    if (!lease.isValid()) {
-      throw new CliException(
-          "Cannot confirm lock '"
-              + lock
-              + "'. The token needs the lock and read permissions, and the cluster needs a quorum.");
-    }
-    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+
+    ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put("MUSTER_FENCING_TOKEN", Long.toString(lease.token()));
     builder.environment().put("MUSTER_FENCING_CLUSTER", lease.cluster());
-    Process process = start(builder);
-    while (!process.waitFor(100, TimeUnit.MILLISECONDS)) {
+    ChildProcess process = start(builder);
+    while (!process.awaitExit(Duration.ofMillis(100))) {
       if (!lease.isValid()) {
-
         throw new CliException("Lost lock '" + lock + "'. The command was stopped.");
       }
     }
-    return process.exitValue();
+    return process.exitCode();
   }
 
-  private synchronized Process start(ProcessBuilder builder) throws IOException {
+  private synchronized ChildProcess start(ProcessBuilder builder) throws IOException {
     if (finished) {
       throw new CliException("Interrupted.");
     }
-    child = builder.start();
+    child = new ChildProcess(builder);
     return child;
   }
 
@@ -100,19 +89,10 @@ final class LockCommand implements Callable<Integer> {
       return;
     }
     finished = true;
-    if (child != null && child.isAlive()) {
-      stop(Stream.concat(Stream.of(child.toHandle()), child.descendants()).toList());
+    if (child != null) {
+      // SIGKILL must come before the cluster could reassign the lock.
+      child.stop(Duration.ofSeconds(ttlSeconds).dividedBy(5));
     }
     lease.close();
-  }
-
-  /** Sends SIGTERM, then SIGKILL before the cluster could reassign the lock. */
-  private void stop(List<ProcessHandle> processes) {
-    processes.forEach(ProcessHandle::destroy);
-    CompletableFuture.allOf(
-            processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
-        .completeOnTimeout(null, ttlSeconds * 1_000L / 5, TimeUnit.MILLISECONDS)
-        .join();
-    processes.forEach(ProcessHandle::destroyForcibly);
   }
 }

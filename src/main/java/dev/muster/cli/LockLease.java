@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A session that holds one lock and renews itself in the background. */
-final class LockLease {
+final class LockLease implements AutoCloseable {
   private final ApiClient api;
   private final ConnectionOptions connection;
   private final String lock;
@@ -22,6 +22,9 @@ final class LockLease {
   private volatile boolean revoked;
 
   LockLease(ConnectionOptions connection, String lock, Duration ttl) throws IOException {
+    if (lock.contains(",")) {
+      throw new CliException("Name a single lock, without commas.");
+    }
     this.api = connection.open();
     this.connection = connection;
     this.lock = lock;
@@ -50,6 +53,7 @@ final class LockLease {
         if (claim.path("held").asBoolean()) {
           token = claim.path("token").asLong();
           renew();
+          requireConfirmed();
           return true;
         }
       } catch (CliException failure) {
@@ -63,6 +67,15 @@ final class LockLease {
       remaining = Duration.between(Instant.now(), deadline).toSeconds();
     } while (remaining > 0);
     return false;
+  }
+
+  private void requireConfirmed() {
+    if (!isValid()) {
+      throw new CliException(
+          "Cannot confirm lock '"
+              + lock
+              + "'. The token needs the lock and read permissions, and the cluster needs a quorum.");
+    }
   }
 
   /** Returns the identity of the cluster in which the token is valid. */
@@ -97,7 +110,8 @@ final class LockLease {
   }
 
   /** Releases before closing the session, which would otherwise start the lock delay. */
-  void close() {
+  @Override
+  public void close() {
     heartbeats.shutdownNow();
     for (ApiRequest request : List.of(claim("DELETE"), session("DELETE"))) {
       try {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,6 +30,8 @@ import picocli.CommandLine.Parameters;
     description = "Keep configuration in files, and run a command when they change.",
     showEndOfOptionsDelimiterInUsageHelp = true)
 final class SyncCommand implements Callable<Integer> {
+  private static final Duration LOCK_TTL = Duration.ofSeconds(15);
+
   @Parameters(index = "0", paramLabel = "DIR")
   Path directory = Path.of(".");
 
@@ -49,23 +53,13 @@ final class SyncCommand implements Callable<Integer> {
       description = "Write this application's effective configuration instead.")
   @Nullable String app;
 
-  @Option(
-      names = "--profile",
-      paramLabel = "PROFILES",
-      description = "Comma-separated profiles of the application.")
-  @Nullable String profile;
+  @Mixin final ReaderOptions reader = new ReaderOptions();
 
   @Option(
       names = "--as",
       paramLabel = "properties|yaml|flat|typed|env",
       description = "The application's file format. Default: properties.")
   @Nullable String form;
-
-  @Option(
-      names = "--env-prefix",
-      paramLabel = "PREFIX",
-      description = "The start of each variable's name with --as env, such as APP_.")
-  String envPrefix = "";
 
   @Option(
       names = "--file",
@@ -80,25 +74,28 @@ final class SyncCommand implements Callable<Integer> {
   boolean keepsReferences;
 
   @Option(
-      names = "--label",
-      paramLabel = "KEY=VALUE",
-      description = "A label for variants and rollouts. Can be repeated.")
-  List<String> labels = new ArrayList<>();
-
-  @Option(
       names = "--client-name",
       paramLabel = "NAME",
       description = "The name in rollouts and delivery reports. Default: random.")
   String clientName = "sync-" + UUID.randomUUID().toString().substring(0, 8);
 
-  @Option(names = "--mode", paramLabel = "OCTAL", description = "File permissions. Default: 640.")
-  String mode = "640";
+  @Option(
+      names = "--mode",
+      paramLabel = "OCTAL",
+      description = "File permissions. Default: 640, or less if the file has less.")
+  @Nullable String mode;
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
       description = "The time limit of the command. Default: 60.")
   int timeoutSeconds = 60;
+
+  @Option(
+      names = "--lock",
+      paramLabel = "LOCK",
+      description = "Hold this lock during each update and its command, so that hosts take turns.")
+  @Nullable String lock;
 
   @Option(names = "--once", description = "Exit after the first update.")
   boolean once;
@@ -116,6 +113,8 @@ final class SyncCommand implements Callable<Integer> {
   private Map<String, byte[]> initialFiles = Map.of();
 
   private final Set<String> unsetVariables = new HashSet<>();
+  private boolean started;
+  private String cluster = "";
 
   SyncCommand(ConnectionOptions connection, Terminal terminal) {
     this.connection = connection;
@@ -126,37 +125,27 @@ final class SyncCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     ApiClient api = connection.open();
     SyncSource source = source(api);
-    SyncDirectory files = new SyncDirectory(directory, permissions());
-    boolean started = false;
-    String cluster = "";
+    SyncDirectory files =
+        new SyncDirectory(
+            directory, permissions(Objects.requireNonNullElse(mode, "640")), mode != null);
     for (int failures = 0; ; ) {
       boolean hasRead = false;
       try {
         SyncSource.Snapshot snapshot = source.read();
         hasRead = true;
-        boolean isNewCluster = !cluster.equals(api.cluster());
-        // A cluster that is still being set up must not empty the directory.
-        if ((!started || isNewCluster) && snapshot.revisions().isEmpty()) {
-          throw new CliException(
-              (app == null ? "There are no items to write" : "No item configures '" + app + "'")
-                  + " in namespace '"
-                  + connection.namespace()
-                  + "'.");
-        }
-        if (isNewCluster) {
-          cluster = api.cluster();
-          applied.replaceAll((item, revision) -> 0L);
-        }
-        String problem = snapshot.problem();
-        if (problem != null) {
-          // The reason may name the keys of a secret item, so it is not part of the report.
-          report(
-              api, snapshot.revisions(), "The configuration cannot be written to the file.", false);
-          throw new CliException(problem, 422);
-        }
+        accept(api, snapshot);
         do {
-          String failure = install(files, snapshot.files());
-          report(api, snapshot.revisions(), failure, needsRestart(snapshot.files()));
+          String failure;
+          try (LockLease turn = lockFor(files, snapshot)) {
+            for (boolean isHeld = false; turn != null && !isHeld; ) {
+              isHeld = turn.acquire(LOCK_TTL.toSeconds());
+              // The change may have been withdrawn meanwhile, and a silent process counts as ended.
+              snapshot = source.read();
+              accept(api, snapshot);
+            }
+            failure = install(files, snapshot.files());
+            report(api, snapshot.revisions(), failure, needsRestart(snapshot.files()));
+          }
           if (once) {
             return failure == null ? 0 : Cli.EXIT_CHECK_FAILED;
           }
@@ -175,13 +164,46 @@ final class SyncCommand implements Callable<Integer> {
     }
   }
 
+  /** Follows a snapshot's cluster. Fails if the snapshot must not replace the files. */
+  private void accept(ApiClient api, SyncSource.Snapshot snapshot) {
+    boolean isNewCluster = !cluster.equals(api.cluster());
+    // A cluster that is still being set up must not empty the directory.
+    if ((!started || isNewCluster) && snapshot.revisions().isEmpty()) {
+      throw new CliException(
+          (app == null ? "There are no items to write" : "No item configures '" + app + "'")
+              + " in namespace '"
+              + connection.namespace()
+              + "'.");
+    }
+    if (isNewCluster) {
+      cluster = api.cluster();
+      applied.replaceAll((item, revision) -> 0L);
+    }
+    String problem = snapshot.problem();
+    if (problem != null) {
+      // The reason may name the keys of a secret item, so it is not part of the report.
+      report(api, snapshot.revisions(), "The configuration cannot be written to the file.", false);
+      throw new CliException(problem, 422);
+    }
+  }
+
+  /** Returns a session for the lock, or null if no lock is needed for this snapshot. */
+  private @Nullable LockLease lockFor(SyncDirectory files, SyncSource.Snapshot snapshot)
+      throws IOException {
+    Map<String, byte[]> contents = snapshot.files();
+    return lock != null
+            && (files.isReloadPending() || differ(contents, files.read(contents.keySet())))
+        ? new LockLease(connection, lock, LOCK_TTL)
+        : null;
+  }
+
   private SyncSource source(ApiClient api) {
-    if (!envPrefix.isEmpty() && !"env".equals(form)) {
+    if (!reader.envPrefix.isEmpty() && !"env".equals(form)) {
       throw new CliException("--env-prefix requires --as env.");
     }
     String name = app;
     if (name == null) {
-      if (profile != null || form != null || file != null || keepsReferences) {
+      if (reader.profile != null || form != null || file != null || keepsReferences) {
         throw new CliException("--profile, --as, --file and --keep-references require --app.");
       }
       String folder = prefix == null || prefix.isEmpty() ? "" : prefix.replaceFirst("/?$", "/");
@@ -196,27 +218,18 @@ final class SyncCommand implements Callable<Integer> {
                 () -> new CliException("--as must be properties, yaml, flat, typed or env."));
     return new EffectiveSource(
         api,
-        () ->
-            identify(connection.request("GET", "effective", name))
-                .param("profile", profile)
-                .param("labels", joinedLabels()),
+        () -> reader.effective(connection, name, clientName),
         as,
-        EnvText.requirePrefix(envPrefix, rule -> new CliException("--env-prefix " + rule + ".")),
+        reader.validEnvPrefix(),
         Objects.requireNonNullElse(file, as.fileName()),
         keepsReferences ? null : this::environment);
   }
 
-  /**
-   * Looks up a referenced key in the environment, as written and then in upper case. Muster's own
-   * variables are left out, because they hold credentials.
-   */
+  /** Looks up a referenced key, and warns once if it looks like a variable that is not set. */
   private Optional<String> environment(String key) {
-    String variable = EnvText.variable(key);
-    if (variable.startsWith("MUSTER_")) {
-      return Optional.empty();
-    }
-    Optional<String> value = connection.variable(key).or(() -> connection.variable(variable));
-    if (value.isEmpty() && key.equals(variable) && unsetVariables.add(key)) {
+    Optional<String> value = connection.referencedVariable(key);
+    boolean isVariable = key.equals(EnvText.variable(key)) && !key.startsWith("MUSTER_");
+    if (value.isEmpty() && isVariable && unsetVariables.add(key)) {
       terminal.note(
           key
               + " is not set here, so its default applies if it has one. If the application's environment sets it, use --keep-references.");
@@ -225,14 +238,10 @@ final class SyncCommand implements Callable<Integer> {
   }
 
   private ApiRequest identify(ApiRequest request) {
-    return request.header("Muster-Client", clientName).header("Muster-Labels", joinedLabels());
+    return reader.identify(request, clientName);
   }
 
-  private @Nullable String joinedLabels() {
-    return labels.isEmpty() ? null : String.join(",", labels);
-  }
-
-  private Set<PosixFilePermission> permissions() {
+  private static Set<PosixFilePermission> permissions(String mode) {
     if (!mode.matches("0?[4-7][0-7]{2}")) {
       throw new CliException(
           "--mode must be octal permissions that let the owner read, such as 640.");
@@ -275,27 +284,29 @@ final class SyncCommand implements Callable<Integer> {
 
   /** Returns whether the files have changed without a command that tells the application. */
   private boolean needsRestart(Map<String, byte[]> contents) {
-    return command.isEmpty()
-        && !(contents.keySet().equals(initialFiles.keySet())
-            && contents.keySet().stream()
-                .allMatch(name -> Arrays.equals(contents.get(name), initialFiles.get(name))));
+    return command.isEmpty() && differ(contents, initialFiles);
+  }
+
+  private static boolean differ(Map<String, byte[]> files, Map<String, byte[]> others) {
+    return !files.keySet().equals(others.keySet())
+        || files.keySet().stream()
+            .anyMatch(name -> !Arrays.equals(files.get(name), others.get(name)));
   }
 
   private @Nullable String reload() throws InterruptedException {
-    Process process;
+    ChildProcess process;
     try {
-      process = new ProcessBuilder(command).inheritIO().start();
+      process = new ChildProcess(new ProcessBuilder(command));
     } catch (IOException e) {
       return "The reload command did not start: " + e.getMessage() + ".";
     }
-    if (!process.waitFor(timeoutSeconds, TimeUnit.SECONDS)) {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
+    if (!process.awaitExit(Duration.ofSeconds(timeoutSeconds))) {
+      process.stop(Duration.ZERO);
       return "The reload command did not finish within " + timeoutSeconds + " s.";
     }
-    return process.exitValue() == 0
+    return process.exitCode() == 0
         ? null
-        : "The reload command exited with " + process.exitValue() + ".";
+        : "The reload command exited with " + process.exitCode() + ".";
   }
 
   /**

@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.text.Normalizer;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -29,11 +31,22 @@ final class SyncDirectory {
 
   private final Path root;
   private final Set<PosixFilePermission> permissions;
+  private final boolean mayWiden;
   private final Set<String> managed = new TreeSet<>();
+
+  /** What each file was last seen with, so that a rollback of its deletion restores that too. */
+  private final Map<String, PosixFileAttributes> ownerships = new HashMap<>();
+
   private boolean reloadPending;
   private boolean permissionsChecked;
 
-  SyncDirectory(Path directory, Set<PosixFilePermission> permissions) throws IOException {
+  /**
+   * Opens or creates a directory.
+   *
+   * @param mayWiden whether an existing file also gets the permissions that it lacks
+   */
+  SyncDirectory(Path directory, Set<PosixFilePermission> permissions, boolean mayWiden)
+      throws IOException {
     if (Files.exists(directory) && !Files.isDirectory(directory)) {
       throw new CliException(directory + " is not a directory.");
     }
@@ -42,6 +55,7 @@ final class SyncDirectory {
             ? directory.toRealPath()
             : Files.createDirectories(directory).toRealPath();
     this.permissions = permissions;
+    this.mayWiden = mayWiden;
     try (var leftovers = Files.newDirectoryStream(root, MANIFEST + "*.tmp")) {
       for (Path temporary : leftovers) {
         Files.delete(temporary); // A killed process may have left a secret in it.
@@ -96,15 +110,17 @@ final class SyncDirectory {
     Set<String> changed = new TreeSet<>(current.keySet());
     changed.addAll(files.keySet());
     changed.removeIf(name -> Arrays.equals(current.get(name), files.get(name)));
-    if (!permissionsChecked) {
-      for (var file : current.entrySet()) {
-        Path path = resolve(file.getKey());
-        if (!changed.contains(file.getKey()) && !Platform.hasPermissions(path, permissions)) {
-          replace(stage(file.getValue()), path); // Unlike chmod, this works for another's file.
-        }
+    for (var file : current.entrySet()) {
+      String name = file.getKey();
+      Path path = resolve(name);
+      Platform.ownership(path).ifPresent(found -> ownerships.put(name, found));
+      if (!permissionsChecked
+          && !changed.contains(name)
+          && !Platform.hasPermissions(path, permissionsOf(name))) {
+        replace(stage(name, file.getValue()), path); // Unlike chmod, this works for another's file.
       }
-      permissionsChecked = true;
     }
+    permissionsChecked = true;
     if (changed.isEmpty() && managed.equals(files.keySet())) {
       return changed;
     }
@@ -114,7 +130,7 @@ final class SyncDirectory {
         byte[] content = files.get(name);
         if (content != null) {
           requireNoFolderConflict(name, files.keySet());
-          staged.put(name, stage(content));
+          staged.put(name, stage(name, content));
         }
       }
       managed.addAll(files.keySet());
@@ -139,6 +155,7 @@ final class SyncDirectory {
 
   void markReloaded() throws IOException {
     writeManifest(false);
+    ownerships.clear();
   }
 
   private void requireDistinct(Set<String> names) throws IOException {
@@ -188,21 +205,46 @@ final class SyncDirectory {
   private void writeManifest(boolean pending) throws IOException {
     byte[] manifest =
         ApiClient.JSON.writeValueAsBytes(Map.of("files", managed, "reloadPending", pending));
-    replace(stage(manifest), root.resolve(MANIFEST));
+    replace(stage(MANIFEST, manifest), root.resolve(MANIFEST));
     reloadPending = pending;
   }
 
-  private Path stage(byte[] content) throws IOException {
+  private Path stage(String name, byte[] content) throws IOException {
     Path temporary = Files.createTempFile(root, MANIFEST, ".tmp");
     try (var out =
         Files.newOutputStream(temporary, StandardOpenOption.DSYNC, StandardOpenOption.WRITE)) {
-      Platform.setPermissions(temporary, permissions);
+      protect(temporary, name);
       out.write(content);
       return temporary;
     } catch (IOException e) {
       Files.delete(temporary);
       throw e;
     }
+  }
+
+  /** Gives a new file its permissions, and the owner and group of the one that it will replace. */
+  private void protect(Path temporary, String name) throws IOException {
+    PosixFileAttributes previous = ownerships.get(name);
+    Set<PosixFilePermission> allowed = permissionsOf(name);
+    if (previous != null
+        && !Platform.trySetGroup(temporary, previous.group())
+        && !mayWiden
+        && !previous.permissions().contains(PosixFilePermission.OTHERS_READ)) {
+      allowed.remove(PosixFilePermission.GROUP_READ); // The new group could not read it before.
+    }
+    Platform.setPermissions(temporary, allowed);
+    if (previous != null) {
+      Platform.trySetOwner(temporary, previous.owner());
+    }
+  }
+
+  private Set<PosixFilePermission> permissionsOf(String name) {
+    PosixFileAttributes previous = ownerships.get(name);
+    Set<PosixFilePermission> allowed = EnumSet.copyOf(permissions);
+    if (previous != null && !mayWiden) {
+      allowed.retainAll(previous.permissions());
+    }
+    return allowed;
   }
 
   private static void replace(Path temporary, Path file) throws IOException {

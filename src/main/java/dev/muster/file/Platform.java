@@ -5,7 +5,9 @@ import static java.nio.file.attribute.PosixFilePermission.OTHERS_READ;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.AclEntry;
@@ -14,6 +16,9 @@ import java.nio.file.attribute.AclEntryPermission;
 import java.nio.file.attribute.AclEntryType;
 import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.GroupPrincipal;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
@@ -97,6 +102,30 @@ public final class Platform {
     }
   }
 
+  /** Returns a file's owner, group and permissions, or nothing on Windows. */
+  public static Optional<PosixFileAttributes> ownership(Path file) throws IOException {
+    return IS_WINDOWS ? Optional.empty() : Optional.of(posix(file).readAttributes());
+  }
+
+  /** Changes a file's group, or returns false if this user may not. Not for Windows. */
+  public static boolean trySetGroup(Path file, GroupPrincipal group) throws IOException {
+    try {
+      posix(file).setGroup(group);
+      return true;
+    } catch (FileSystemException notPermitted) {
+      return posix(file).readAttributes().group().equals(group);
+    }
+  }
+
+  /** Changes a file's owner if this user may. Not for Windows. */
+  public static void trySetOwner(Path file, UserPrincipal owner) throws IOException {
+    try {
+      posix(file).setOwner(owner);
+    } catch (FileSystemException notPermitted) {
+      // Only root can give a file away.
+    }
+  }
+
   /** Returns whether a file is as {@link #setPermissions} leaves it. */
   public static boolean hasPermissions(Path file, Set<PosixFilePermission> permissions)
       throws IOException {
@@ -155,6 +184,11 @@ public final class Platform {
             .setFlags(flags)
             .build();
     acl(path).setAcl(List.of(fullControl));
+  }
+
+  private static PosixFileAttributeView posix(Path path) {
+    return Files.getFileAttributeView(
+        path, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
   }
 
   private static AclFileAttributeView acl(Path path) {

@@ -2,9 +2,11 @@ package dev.muster.cli;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.Await;
+import dev.muster.config.item.Content;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import java.io.ByteArrayOutputStream;
@@ -133,6 +135,54 @@ class SyncCommandTest extends CliFixture {
         exits(3, "rollout", "status", "web.properties").out());
     assertEquals("pool=1\n", read(name));
     awaitContent("reloads", "pool=1\npool=bad\npool=1\n");
+  }
+
+  @Test
+  void hostsWithALockTakeTurnsAndSkipWhatWasReplacedMeanwhile() throws IOException {
+    put("a.txt", "one");
+    Path busy = directory.resolve("busy");
+    String reload = "touch $0; while [ -e $0 ]; do sleep 0.05; done";
+    var first =
+        background(
+            new ByteArrayOutputStream(),
+            "sync",
+            out() + "1",
+            "--once",
+            "--lock=web",
+            "--",
+            "sh",
+            "-c",
+            reload,
+            busy.toString());
+    awaitContent("busy", "");
+    var second =
+        background(
+            new ByteArrayOutputStream(), "sync", out(), "--once", "--lock=web", "--", "true");
+    Await.until(
+        "the second host waits",
+        () ->
+            Set.copyOf(
+                        ApiClient.JSON
+                            .readTree(RestAssured.get(api("/locks/web")).asString())
+                            .findValues("session"))
+                    .size()
+                == 2);
+    assertNull(read("out/a.txt"));
+
+    put("a.txt", "two");
+    Files.delete(busy);
+    assertEquals(List.of(0, 0), List.of(first.join().exit(), second.join().exit()));
+    assertEquals("two", read("out/a.txt"));
+  }
+
+  @Test
+  void jsonWithCommentsIsStoredWithTheTypeThatItsErrorNames() throws IOException {
+    String content = "{\"a\": 1} // Why";
+    String upload = file("upload", content);
+    assertContains(Content.TYPE_OPAQUE, exits(1, "config", "put", "a.json", upload).err());
+    ok("config", "put", "a.json", upload, "--type", Content.TYPE_OPAQUE);
+    ok("sync", out(), "--once");
+    assertEquals(content, read("out/a.json"));
   }
 
   @Test

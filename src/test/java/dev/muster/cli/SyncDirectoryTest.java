@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +22,7 @@ class SyncDirectoryTest {
   @TempDir Path root;
 
   private SyncDirectory open(String permissions) throws IOException {
-    return new SyncDirectory(root, PosixFilePermissions.fromString(permissions));
+    return new SyncDirectory(root, PosixFilePermissions.fromString(permissions), true);
   }
 
   @Test
@@ -35,6 +36,35 @@ class SyncDirectoryTest {
     assertEquals(
         "rw-------",
         PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve("a"))));
+  }
+
+  @Test
+  void theDefaultModeNeverOpensAFileFurther() throws IOException {
+    open("rw-------").write(FILES);
+    new SyncDirectory(root, PosixFilePermissions.fromString("rw-r-----"), false)
+        .write(Map.of("a", new byte[] {2}, "b", new byte[] {3}));
+    assertEquals(
+        "rw-------",
+        PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve("a"))));
+    assertEquals(
+        "rw-r-----",
+        PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve("b"))));
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "user.name", matches = "root")
+  void keepsTheOwnerAndGroupThroughAnUpdateAndARolledBackDeletion() throws IOException {
+    Path file = Files.createFile(root.resolve("a"));
+    Files.setAttribute(file, "unix:uid", 1234);
+    Files.setAttribute(file, "unix:gid", 5678);
+    SyncDirectory files = open("rw-r-----");
+    files.write(FILES);
+    assertEquals(Map.of("uid", 1234, "gid", 5678), Files.readAttributes(file, "unix:uid,gid"));
+
+    files.markReloaded();
+    files.write(Map.of());
+    files.write(FILES);
+    assertEquals(Map.of("uid", 1234, "gid", 5678), Files.readAttributes(file, "unix:uid,gid"));
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.store.codec.Version;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -56,6 +57,28 @@ class NativeProcessIT {
   void lockPassesJvmOptionsToItsCommand() throws Exception {
     String command = "java -Dfoo=1 -Xmx1g -XX:+UseG1GC -Dname=größe";
     assertEquals(command + "\n", node.start().shell("muster lock x -- echo " + command));
+  }
+
+  @Test
+  void runPassesValuesSignalsAndTheExitCodeAndStartsFromItsCache() throws Exception {
+    Files.writeString(
+        directory.resolve("program"), "trap 'exit 7' TERM; echo $SIZE; sleep 60 & wait");
+    String output =
+        node.start()
+            .shell(
+"""
+printf 'size: groß' | muster config put web.yaml - >/dev/null
+muster run --app web --cache-dir cache --restart --port ${MUSTER_URL##*:} --health /q/health -- sh program 2>log &
+until muster app status web --healthy >/dev/null 2>&1; do sleep 0.1; done
+kill $!
+wait $! || echo $?
+grep Cannot log || true
+""");
+    assertEquals("groß\n7\n", output);
+
+    node.process.stop();
+    assertEquals(
+        "groß\n", node.shell("muster run --app web --cache-dir cache -- printenv SIZE 2>log"));
   }
 
   @Test

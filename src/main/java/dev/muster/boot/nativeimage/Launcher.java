@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -33,6 +34,10 @@ public final class Launcher {
     System.setProperty("cli.interactive", Boolean.toString(isTerminal(2)));
     System.setProperty("cli.screen", Boolean.toString(isTerminal(1)));
     SshCryptography.configure();
+    List<String> words = Arrays.stream(arguments).takeWhile(word -> !word.equals("--")).toList();
+    if (words.contains("run") && !words.contains("server")) {
+      apply("-Xmn4m"); // The wrapper allocates little, but would in time fill any young generation.
+    }
     // JAVA_OPTS may also hold options that only a JVM knows.
     Arrays.stream(System.getenv().getOrDefault("JAVA_OPTS", "").split("\\s+"))
         .filter(option -> option.matches("-(D|Xm[xsn]).+"))

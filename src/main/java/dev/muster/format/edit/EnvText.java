@@ -4,6 +4,7 @@ import dev.muster.error.MusterException;
 import dev.muster.format.Property;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
@@ -73,35 +74,48 @@ public final class EnvText {
     return prefix;
   }
 
-  /**
-   * Fails if a key is not ASCII, its variable is reserved or is that of another key, or its value
-   * contains NUL.
-   */
   static byte[] write(SortedMap<String, Property> properties, String prefix) {
+    StringBuilder out = new StringBuilder();
+    variables(properties, prefix, EnvText::refusal)
+        .forEach((name, value) -> out.append(name).append('=').append(quote(value)).append('\n'));
+    return out.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Returns the values by variable, in the order of their keys. Fails if a key is not ASCII, its
+   * variable is reserved or is that of another key, or its value contains NUL.
+   *
+   * @param error creates the exception from the reason
+   */
+  public static Map<String, String> variables(
+      SortedMap<String, Property> properties,
+      String prefix,
+      Function<String, RuntimeException> error) {
     requirePrefix(prefix, rule -> MusterException.invalidParameter("envPrefix", rule));
     Map<String, String> keysByVariable = new HashMap<>();
-    StringBuilder out = new StringBuilder();
+    Map<String, String> values = new LinkedHashMap<>();
     properties.forEach(
         (key, property) -> {
           String variable = prefix + variable(key);
           if (NON_ASCII.matcher(key).find()) {
-            throw refusal("'%s' has characters that a variable's name cannot have".formatted(key));
+            throw error.apply(
+                "'%s' has characters that a variable's name cannot have".formatted(key));
           }
           if (RESERVED.matcher(variable).matches()) {
-            throw refusal(
+            throw error.apply(
                 "'%s' would set the reserved variable %s. Rename the key, or set a prefix with envPrefix (--env-prefix)"
                     .formatted(key, variable));
           }
           String other = keysByVariable.put(variable, key);
           if (other != null) {
-            throw refusal("'%s' and '%s' would both be %s".formatted(other, key, variable));
+            throw error.apply("'%s' and '%s' would both be %s".formatted(other, key, variable));
           }
           if (property.value().indexOf(0) >= 0) {
-            throw refusal("'%s' contains a NUL character".formatted(key));
+            throw error.apply("'%s' contains a NUL character".formatted(key));
           }
-          out.append(variable).append('=').append(quote(property.value())).append('\n');
+          values.put(variable, property.value());
         });
-    return out.toString().getBytes(StandardCharsets.UTF_8);
+    return values;
   }
 
   private static MusterException refusal(String reason) {

@@ -1,0 +1,75 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.format.Property;
+import dev.muster.format.Property.ValueKind;
+import java.io.InputStream;
+import java.net.http.HttpResponse;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** An application's effective configuration, as a server has sent it. */
+record EffectiveResponse(JsonNode body, String etag, String cluster, boolean isCanary) {
+  /** Reads a response. Fails if the server has withheld a secret. */
+  static EffectiveResponse of(HttpResponse<InputStream> response) {
+    JsonNode configuration = ApiClient.json(response);
+    for (JsonNode ignored : configuration.path("ignored")) {
+      if (ignored.path("withheld").asBoolean()) {
+        throw new CliException(
+            "The secret item '"
+                + ignored.path("item").asText()
+                + "' requires the reveal permission.",
+            403);
+      }
+    }
+
+    return new EffectiveResponse(
+        configuration,
+        ApiClient.etag(response),
+        response.headers().firstValue("Muster-Cluster").orElse(""),
+        response.headers().firstValue("Muster-Rollout").isPresent());
+  }
+
+  /** Returns the revision of each item, from the lowest precedence to the highest. */
+  Map<String, Long> revisions() {
+    Map<String, Long> revisions = new LinkedHashMap<>();
+    for (JsonNode layer : body.path("layers")) {
+      revisions.put(layer.path("item").asText(), layer.path("revision").asLong());
+    }
+    return revisions;
+  }
+
+  /** Returns the properties with their references unresolved. */
+  SortedMap<String, Property> written() {
+    return byKey(EffectiveResponse::asWritten);
+  }
+
+  <T> SortedMap<String, T> byKey(Function<JsonNode, T> reader) {
+    SortedMap<String, T> values = new TreeMap<>();
+    body.path("properties")
+        .forEach(each -> values.put(each.path("key").asText(), reader.apply(each)));
+    return values;
+  }
+
+  /** Undoes the server's resolution. A reference that gave a number or boolean stays typed. */
+  private static Property asWritten(JsonNode property) {
+    String key = property.path("key").asText();
+    var kind =
+        ValueKind.valueOf(
+            property.path("kind").asText().toUpperCase(Locale.ROOT).replace('-', '_'));
+    boolean hasReferences = property.has("raw");
+    return new Property(
+        key,
+        property.path(hasReferences ? "raw" : "value").asText(),
+        hasReferences && kind != ValueKind.STRING ? ValueKind.REFERENCE : kind,
+        0,
+        0,
+        property.has("path")
+            ? property.path("path").valueStream().map(JsonNode::asText).toList()
+            : null);
+  }
+}

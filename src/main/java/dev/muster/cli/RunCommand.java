@@ -1,0 +1,137 @@
+package dev.muster.cli;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Chooses the values for each start of a program: the served ones, or else the last that ran. */
+@Command(
+    name = "run",
+    description = "Run a program with its configuration in environment variables.",
+    showEndOfOptionsDelimiterInUsageHelp = true)
+final class RunCommand implements Callable<Integer> {
+  @Mixin final RunOptions options = new RunOptions();
+
+  private final ConnectionOptions connection;
+  private final Terminal terminal;
+
+  /** The variables with which starts have failed since the last permit, and how. */
+  private final Map<Map<String, String>, String> failures = new HashMap<>();
+
+  /** The last values that ran. */
+  private @Nullable RunValues proven;
+
+  RunCommand(ConnectionOptions connection, Terminal terminal) {
+    this.connection = connection;
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    options.validate();
+    ApiClient api = connection.open();
+    RunCache cache = new RunCache(connection, options);
+    proven =
+        cache
+            .read()
+            .map(saved -> RunValues.of(saved, options.reader.envPrefix, connection))
+            .filter(values -> values.problem() == null)
+            .orElse(null);
+    OptionalInt exitCode = OptionalInt.empty();
+    for (boolean isSuccessor = false; exitCode.isEmpty(); isSuccessor = true) {
+      RunClient client = new RunClient(api, connection, options, terminal);
+      exitCode = runOnce(client, read(client, isSuccessor), cache);
+    }
+    return exitCode.getAsInt();
+  }
+
+  /**
+   * Reads the values for a start, or returns null to use the last that ran. Without those, it waits
+   * through an outage.
+   *
+   * @param isSuccessor whether the program was stopped for this start, so that no error may keep it
+   *     down
+   */
+  private @Nullable RunValues read(RunClient client, boolean isSuccessor)
+      throws InterruptedException {
+    for (int attempt = 0; ; attempt++) {
+      try {
+        // A node without a quorum can still serve its last state.
+        return client.read(attempt == 0 ? client.effective().linearizable() : client.effective());
+      } catch (CliException e) {
+        boolean isOutage = e.isTransient() || e.hasStatus(500);
+        if (proven != null && (isSuccessor || isOutage || e.hasStatus(404))) {
+          client.note("Starting with the last values that ran. " + e.getMessage());
+          return null;
+        } else if (!isOutage) {
+          throw e;
+        }
+        client.note("Waiting for the configuration: " + e.getMessage());
+        TimeUnit.SECONDS.sleep(1L << Math.min(attempt, 4));
+      }
+    }
+  }
+
+  /** Runs the program, and returns its exit code unless it is to be started again. */
+  private OptionalInt runOnce(RunClient client, @Nullable RunValues served, RunCache cache)
+      throws InterruptedException {
+    RunValues values = choose(client, served);
+    boolean hasFallback = options.restarts && proven != null && !values.hasVariablesOf(proven);
+    var watch =
+        new RunWatch(
+            client, values, served, served == null ? null : failures.get(served.variables()));
+    var outcome =
+        new RunProcess(client, watch, hasFallback, ran -> remember(client, cache, ran)).run();
+    String failure = outcome.failure();
+    if (failure != null) {
+      client.note(failure);
+      failures.put(values.variables(), failure);
+      if (values == served) {
+        reportFailure(client, values, failure);
+      }
+    } else if (outcome.isRestart()) {
+      client.note("Restarting the program.");
+      failures.clear();
+    }
+    return (failure == null ? outcome.isRestart() : hasFallback)
+        ? OptionalInt.empty()
+        : OptionalInt.of(outcome.exitCode());
+  }
+
+  private RunValues choose(RunClient client, @Nullable RunValues served) {
+    if (served == null) {
+      return Objects.requireNonNull(proven);
+    }
+    String problem = served.problem() != null ? served.problem() : failures.get(served.variables());
+    if (problem == null) {
+      return served;
+    } else if (proven == null || !options.restarts) {
+      reportFailure(client, served, RunWatch.UNUSABLE);
+      throw new CliException(problem);
+    }
+    client.note(
+        "Starting with the last values that ran. "
+            + Objects.toString(served.problem(), "The new ones have failed."));
+    return proven;
+  }
+
+  private void reportFailure(RunClient client, RunValues values, String reason) {
+    client.attempt(
+        "report", () -> client.report(values, RunReport.ofFailure(values, proven, reason)));
+  }
+
+  /** A canary stays out of the cache, where it would outlast its rollout and reach other copies. */
+  private void remember(RunClient client, RunCache cache, RunValues values) {
+    if (values != proven && !values.response().isCanary()) {
+      client.attempt("write the cache", () -> cache.write(values.response()));
+    }
+    proven = values;
+  }
+}

@@ -1,0 +1,102 @@
+package dev.muster.cli;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The arguments of {@code muster run}. */
+final class RunOptions {
+  @Parameters(arity = "1..*", paramLabel = "COMMAND")
+  List<String> command = new ArrayList<>();
+
+  @Option(
+      names = "--app",
+      required = true,
+      paramLabel = "NAME",
+      description = "The application, and the name of its service.")
+  String app = "";
+
+  @Mixin final ReaderOptions reader = new ReaderOptions();
+
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description = "Register the program with this port once it is healthy.")
+  @Nullable Integer port;
+
+  @Option(
+      names = "--address",
+      paramLabel = "HOST",
+      description = "The address to register and check. Default: the one that faces Muster.")
+  @Nullable String address;
+
+  @Option(
+      names = "--health",
+      paramLabel = "PATH|URL",
+      description = "An HTTP health check. Default: the port accepts connections.")
+  @Nullable String health;
+
+  @Option(
+      names = "--restart",
+      description = "Restart the program for a change, when Muster permits it.")
+  boolean restarts;
+
+  @Option(
+      names = "--restart-single",
+      description = "Restart it even while no other process serves.")
+  boolean restartsSingle;
+
+  @Option(
+      names = "--start-timeout",
+      paramLabel = "SECONDS",
+      description = "The time to become healthy. Default: 60.")
+  int startSeconds = 60;
+
+  @Option(
+      names = "--drain-timeout",
+      paramLabel = "SECONDS",
+      description = "The longest wait for callers before a stop. Default: 10.")
+  int drainSeconds = 10;
+
+  @Option(
+      names = "--stop-timeout",
+      paramLabel = "SECONDS",
+      description = "The time between SIGTERM and SIGKILL. Default: 30.")
+  int stopSeconds = 30;
+
+  @Option(
+      names = "--cache-dir",
+      paramLabel = "DIR",
+      description = "Keeps the last values that ran. Default: ~/.cache/muster/run.")
+  Path cacheDirectory = Path.of(System.getProperty("user.home"), ".cache", "muster", "run");
+
+  void validate() {
+    reader.validEnvPrefix();
+    require(port == null || (port > 0 && port <= 65_535), "--port must be from 1 to 65535.");
+    require(address == null || port != null, "--address requires --port.");
+    require(
+        health == null || health.matches("(/|https?://[^/])\\S*"),
+        "--health must be a path such as /healthz, or a URL.");
+    require(
+        health == null || port != null || !health.startsWith("/"),
+        "A path in --health requires --port.");
+    require(restarts || !restartsSingle, "--restart-single requires --restart.");
+    require(startSeconds > 0, "--start-timeout must be positive.");
+    require(drainSeconds >= 0 && stopSeconds >= 0, "A timeout must not be negative.");
+    ChildProcess.requireExecutable(command.get(0));
+  }
+
+  boolean hasHealthCheck() {
+    return port != null || health != null;
+  }
+
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new CliException(message);
+    }
+  }
+}
