@@ -88,7 +88,7 @@ record Safeguards(
                 each != process
                     && each.isWell()
                     && (permit == null || !each.replica().holds(permit))
-                    && (each.isServing() || !process.isServing())
+                    && (each.isServing() || !(isRetest || process.isServing()))
                     && (each.replica().isRegistered() || !process.replica().isRegistered()));
     // The previous successor has settled, but any other spare may just have started or recovered.
     long millis = isRetest ? RETEST_SPARE_MILLIS : Succession.SETTLE_MILLIS;
