@@ -586,6 +586,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/adoption": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get whether every running process uses a published change */
+        get: operations["getAdoption"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/applications": {
         parameters: {
             query?: never;
@@ -1696,6 +1713,97 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/restarts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the restarts of the applications that have opted in */
+        get: operations["listRestarts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/restarts/{app}/consent": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Agree to restarts, and ask whether to restart now
+         * @description A process sends this every 5 seconds, with the `Muster-Client` that reads its configuration. A repeated body writes nothing.
+         */
+        put: operations["consentToRestart"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/restarts/{app}/continue": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Override what has stopped or holds an application's restarts
+         * @description Needs `publish` on all of the application's own items. The namespace's pause and the need for a spare process stay.
+         */
+        post: operations["continueApplicationRestarts"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/restarts/continue": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** End the pause of a namespace's restarts */
+        post: operations["continueRestarts"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/restarts/pause": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Pause all restarts of a namespace */
+        post: operations["pauseRestarts"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/restore": {
         parameters: {
             query?: never;
@@ -2608,6 +2716,26 @@ export interface components {
              */
             add: number;
         };
+        Adoption: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
+            /** @description The first 10 of the others, worst first */
+            pending: components["schemas"]["ApplicationProcess"][];
+            /**
+             * Format: int32
+             * @description The number of affected processes
+             */
+            processes: number;
+            /** @description The unfinished restarts for this change or a later one */
+            restarts: components["schemas"]["RestartList"];
+            /** @description `applied` if every affected process is current and Muster's restarts have finished. Otherwise `pending`, `rejected` by a process, `stopped` if restarts have stopped or are paused, `rolled-back`, or `unused` without any process. It also covers hidden processes */
+            state: string;
+            /**
+             * Format: int32
+             * @description The number of those that are current
+             */
+            using: number;
+        };
         AffectedApplication: {
             /** @description The application's name */
             app: string;
@@ -2706,6 +2834,8 @@ export interface components {
             labels: {
                 [key: string]: string;
             };
+            /** @description Whether a process with these profiles has opted in to restarts. Muster restarts it if it cannot apply the change while it runs */
+            mayRestart: boolean;
             /** @description The application's name; `application` stands for any application without items of its own */
             name: string;
             /** @description Why the application's configuration would fail to load; absent if it loads */
@@ -2736,6 +2866,8 @@ export interface components {
             processes: components["schemas"]["ApplicationProcess"][];
             /** @description The profiles that its files distinguish or its processes request */
             profiles: string[];
+            /** @description Its automatic restarts; absent unless a process has opted in */
+            restarts?: components["schemas"]["RestartList"];
             /**
              * Format: int64
              * @description The revision of this result, which is also its ETag
@@ -2795,6 +2927,23 @@ export interface components {
             status: string;
             /** @description The changed keys that nothing in the process has read so far. They do not affect its status, and are limited like `restartKeys` */
             unreadKeys: components["schemas"]["UnreadKey"][];
+        };
+        ApplicationRestarts: {
+            /**
+             * Format: int32
+             * @description The number of processes that wait for their turn
+             */
+            left: number;
+            /** @description The application's name */
+            name: string;
+            /** @description The profiles that the processes request */
+            profiles: string[];
+            /** @description The processes that are restarting, or whose successors have yet to settle */
+            restarting: string[];
+            /** @description `idle`, `running`, `waiting` for something that may end by itself, `paused`, `stopped` until a person continues, or `manual` if a person must restart the only process */
+            state: string;
+            /** @description What the restarts wait for, or why they have stopped */
+            why?: string;
         };
         ApplicationTraffic: {
             /** @description Every step of the last hour, oldest first */
@@ -7152,6 +7301,40 @@ export interface components {
             /** @description The applications that a publication breaks or locks out; absent if there are none */
             warnings?: string[];
         };
+        RestartConsent: {
+            /** @description Whether it has drained. It may exit only if the response to this request says `restart` */
+            exiting?: boolean;
+            /** @description Whether it needs a restart and holds a lock, a permit or a leadership. It then restarts last */
+            holdsLocks?: boolean;
+            /** @description Whether a key that had a value from Muster at the start would have none after a restart */
+            losesKeys?: boolean;
+            /** @description The application's own readiness, regardless of a restart in progress */
+            ready?: boolean;
+            /** @description 1 to 16 hexadecimal digits, chosen at random for each start of the process */
+            run: string;
+            /** @description Whether the process may be restarted while no other one serves */
+            single?: boolean;
+            /** @description Whether the configuration that it started on was a canary */
+            startedWithCanary?: boolean;
+        };
+        RestartDecision: {
+            /** @description Whether the process should restart. If it is false, a draining process goes back into service */
+            restart: boolean;
+        };
+        RestartList: {
+            /** @description An entry for each application and set of profiles of which a process has opted in */
+            applications: components["schemas"]["ApplicationRestarts"][];
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
+            /** @description Why all restarts of the namespace are paused: `operator`, `restore` or `failover`; absent if they are not */
+            paused?: string;
+        };
+        RestartsChanged: {
+            /** @description False if there was nothing to pause or to continue */
+            changed: boolean;
+            /** @description Whether the namespace's restarts are now paused */
+            paused: boolean;
+        };
         RevisionCounts: {
             /**
              * Format: int32
@@ -8065,6 +8248,8 @@ export interface components {
             created: string[];
             /** @description The items that it would delete */
             deleted: string[];
+            /** @description The applications that read a changed item and have opted in to restarts */
+            mayRestart: string[];
             /** @description Whether the commit would become a change request */
             opensRequest: boolean;
             /** @description The items whose content or metadata it would change */
@@ -10784,6 +10969,45 @@ export interface operations {
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
             507: components["responses"]["Status507"];
+        };
+    };
+    getAdoption: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+                /** @description The revision that published the change. Without it, all items that the caller may read count */
+                revision?: number;
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Adoption"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listApplications: {
@@ -15559,6 +15783,202 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ReportRecorded"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    listRestarts: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RestartList"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    consentToRestart: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique client name, for subscriber lists, canaries and draining */
+                "Muster-Client"?: components["parameters"]["CLIENT_NAME"];
+            };
+            path: {
+                app: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RestartConsent"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RestartDecision"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    continueApplicationRestarts: {
+        parameters: {
+            query?: {
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+            };
+            header?: never;
+            path: {
+                app: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RestartsChanged"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    continueRestarts: {
+        parameters: {
+            query?: {
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+            };
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RestartsChanged"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    pauseRestarts: {
+        parameters: {
+            query?: {
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+            };
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RestartsChanged"];
                 };
             };
             400: components["responses"]["Status400"];
