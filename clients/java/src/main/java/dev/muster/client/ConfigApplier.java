@@ -40,10 +40,10 @@ public interface ConfigApplier {
   }
 
   /**
-   * Returns how long the watch waits for its first response before it offers a cached version. It
-   * does not wait once all servers have failed.
+   * Returns how long a new watch keeps trying slow or failing servers, at least, before it offers a
+   * cached version.
    */
   default Duration cacheDelay() {
-    return Duration.ofMillis(Limits.FIRST_ANSWER_MILLIS_MAX);
+    return Duration.ZERO;
   }
 }

@@ -85,11 +85,12 @@ final class EffectivePoll {
   }
 
   /** Records a failure if there is no response yet, without cancelling the request. */
-  synchronized void markOverdue(long waitedMillis) {
+  synchronized void markOverdue() {
     if (state == null) {
       publish(
           new MusterException(
-              MusterException.UNAVAILABLE, "No server responded within " + waitedMillis + " ms"));
+              MusterException.UNAVAILABLE,
+              "No server responded within " + Limits.FIRST_ANSWER_MILLIS_MAX + " ms"));
     }
   }
 

@@ -72,6 +72,7 @@ final class EffectiveWatcher implements EffectiveWatch {
   private @Nullable Version startVersion;
   private volatile RestartFacts restartFacts = new RestartFacts(false, false, false);
   private @Nullable RestartConsent consent;
+  private volatile boolean isCacheHeldBack;
   private boolean isClosed;
 
   /** Why the listener is being offered the cache. The poll may recover before it asks. */
@@ -117,15 +118,26 @@ final class EffectiveWatcher implements EffectiveWatch {
         cache.newestFirst().stream().findFirst().map(Version::raw).orElse(null);
     if (cached != null) {
       context.calls().cluster().observe(cached.cluster(), cached.asOf());
-      long delayMillis = listener.cacheDelay().toMillis();
-      var unused =
-          context
-              .timer()
-              .after(
-                  phase == Phase.AFTER_CACHE ? 0 : delayMillis,
-                  () -> poll.markOverdue(delayMillis));
+      long waitMillis = phase == Phase.AFTER_CACHE ? 0 : Limits.FIRST_ANSWER_MILLIS_MAX;
+      var unused = context.timer().after(waitMillis, poll::markOverdue);
+      holdBackCache(phase == Phase.AFTER_CACHE ? 0 : listener.cacheDelay().toMillis());
     }
     poll.start(cached);
+  }
+
+  private void holdBackCache(long millis) {
+    if (millis > 0) {
+      isCacheHeldBack = true;
+      context
+          .timer()
+          .unlessDone(
+              ready,
+              millis,
+              () -> {
+                isCacheHeldBack = false;
+                poll.repeat();
+              });
+    }
   }
 
   private @Nullable State state() {
@@ -231,6 +243,9 @@ final class EffectiveWatcher implements EffectiveWatch {
 
   /** Returns whether the cache had a version to offer in place of the one that failed to load. */
   private boolean fallBackOnCache(MusterException failure) {
+    if (isCacheHeldBack && failure.status() != INVALID_QUERY) {
+      return false;
+    }
     fallbackCause = failure;
     boolean isAttemptRunning = phase == Phase.AFTER_CACHE || isAnotherProcessStarting();
     List<Version> versions = cache.inStartOrder(isAttemptRunning);

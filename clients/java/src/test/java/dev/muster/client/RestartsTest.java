@@ -14,10 +14,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -131,18 +132,37 @@ class RestartsTest extends ClientFixture {
     assertFalse(losesKeys("url=", "", "url"));
   }
 
-  @Test
-  void aSuccessorPrefersASlowServerToItsCache(@TempDir Path directory) throws Exception {
+  private void cacheWrongPassword(Path directory) throws Exception {
     try (Muster predecessor = builder().cacheDirectory(directory).build()) {
       EffectiveWatch watch = predecessor.applyEffective(QUERY, new Application());
       serve(version(7, "password=wrong"));
       watch.ready().get();
     }
+  }
+
+  @Test
+  void aSuccessorUsesItsCacheOnlyAfterTheDelay(@TempDir Path directory) throws Exception {
+    cacheWrongPassword(directory);
+    server.always(FakeServer.hangUp());
+    try (Muster successor = builder().cacheDirectory(directory).build()) {
+      Application application = new Application();
+      EffectiveWatch watch = successor.applyEffective(QUERY, application);
+      timer.advance(7_499);
+      Await.until("a failure", () -> watch.failure().isPresent());
+      assertThrows(TimeoutException.class, () -> watch.ready().get(200, TimeUnit.MILLISECONDS));
+      timer.advance(1);
+      watch.ready().get();
+      assertTrue(application.offered.get(0).isStale());
+    }
+  }
+
+  @Test
+  void aSuccessorPrefersASlowServerToItsCache(@TempDir Path directory) throws Exception {
+    cacheWrongPassword(directory);
     try (Muster successor = builder().cacheDirectory(directory).build()) {
       Application application = new Application();
       EffectiveWatch watch = successor.applyEffective(QUERY, application);
       timer.advance(Limits.FIRST_ANSWER_MILLIS_MAX);
-      assertEquals(Optional.empty(), watch.failure());
       server.always(version(8, "password=right"));
       watch.ready().get();
       assertEquals("right", application.offered.get(0).properties().get("password").value());

@@ -1,6 +1,5 @@
 package dev.muster.client.internal.framework;
 
-import dev.muster.client.Limits;
 import dev.muster.client.RestartOptions;
 import java.time.Duration;
 import java.util.Locale;
@@ -38,13 +37,12 @@ public final class RestartSettings {
   }
 
   /**
-   * Returns how long a start waits for a slow server before it uses the cache. A process that has
+   * Returns how long a start keeps trying the servers before it uses the cache. A process that has
    * opted in may have been restarted for content that its cache lacks, so it waits for most of its
    * start timeout.
    */
   public static Duration cacheDelay(boolean hasOptedIn, Duration startTimeout) {
-    return Duration.ofMillis(
-        Math.max(Limits.FIRST_ANSWER_MILLIS_MAX, hasOptedIn ? startTimeout.toMillis() * 3 / 4 : 0));
+    return hasOptedIn ? startTimeout.multipliedBy(3).dividedBy(4) : Duration.ZERO;
   }
 
   private boolean isOn(String key, String on, String off) {
