@@ -67,7 +67,9 @@ final class RunCommand implements Callable<Integer> {
         return client.read(attempt == 0 ? client.effective().linearizable() : client.effective());
       } catch (CliException e) {
         boolean isOutage = e.isTransient() || e.hasStatus(500);
-        if (proven != null && (isSuccessor || isOutage || e.hasStatus(404))) {
+        // An election must not turn a permitted restart into one on the old values.
+        boolean triesAgain = isSuccessor && isOutage && attempt == 0;
+        if (proven != null && !triesAgain && (isSuccessor || isOutage || e.hasStatus(404))) {
           client.note("Starting with the last values that ran. " + e.getMessage());
           return null;
         } else if (!isOutage) {

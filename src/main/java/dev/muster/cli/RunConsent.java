@@ -70,8 +70,9 @@ final class RunConsent {
           .asBoolean();
     } catch (CliException e) {
       sent = Map.of();
-      wasRefused = e.hasStatus(403) || e.hasStatus(404) || e.hasStatus(405);
-      throw e;
+      boolean isTooOld = e.hasStatus(404) || e.hasStatus(405);
+      wasRefused = isTooOld || e.hasStatus(403);
+      throw isTooOld ? new CliException("The server is too old. Upgrade Muster.") : e;
     }
   }
 

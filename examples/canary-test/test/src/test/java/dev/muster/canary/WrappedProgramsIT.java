@@ -63,7 +63,7 @@ class WrappedProgramsIT {
       copies.put("/rollouts/cart.yml?steps=10:1m,100", bad);
       copies.await(
           "the rollout halts",
-          () -> copies.read("/rollouts/cart.yml", "/rollout/status").equals("halted"));
+          () -> copies.read("/rollouts/cart.yml", "/rollout/state").equals("halted"));
       copies.awaitAllServing("2");
       copies.awaitSettled();
       copies.assertStarts(bad, "2");
