@@ -65,9 +65,9 @@ export class BrowserWindow {
   }
 
   /**
-   * Runs axe on the wide layout. A test file's first check of a page also covers the narrow layout,
-   * and contrast in the dark theme. With SCREENSHOTS=1, checks every view and saves it in
-   * build/screenshots.
+   * Runs axe on the wide layout. With ALL_VIEWS=1, a test file's first check of a page also covers
+   * the narrow layout, and contrast in the dark theme. With SCREENSHOTS=1, checks every view and
+   * saves it in build/screenshots.
    */
   async checkAccessibility(name: string): Promise<void> {
     const page = await this.pageKind();
@@ -77,9 +77,10 @@ export class BrowserWindow {
       ...(process.env.SCREENSHOTS ? ([["narrow", "dark"]] as const) : []),
       ["wide", "dark"],
     ] as const;
-    const isRepeat = this.checkedPages.has(page) && !process.env.SCREENSHOTS;
+    const isOptional = !process.env.ALL_VIEWS || this.checkedPages.has(page);
+    const isWideOnly = isOptional && !process.env.SCREENSHOTS;
     this.checkedPages.add(page);
-    for (const [size, colorScheme] of isRepeat ? views.slice(0, 1) : views) {
+    for (const [size, colorScheme] of isWideOnly ? views.slice(0, 1) : views) {
       await this.page.setViewportSize(size === "wide" ? WIDE : NARROW);
       await this.page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
       await this.settle();

@@ -209,6 +209,7 @@ class OverloadIT {
   }
 
   @Test
+  @Tag("release")
   void excessNacosSubscriptionsAreRejected() {
     // The connections take turns, because the server closes an idle one and frees its memory.
     List<NacosTestClient> connections = Stream.generate(this::nacos).limit(7).toList();

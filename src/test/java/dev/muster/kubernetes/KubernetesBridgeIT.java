@@ -413,6 +413,7 @@ class KubernetesBridgeIT {
   }
 
   @Test
+  @Tag("release")
   void idleBridgeOfTenThousandEndpointsWritesNothing() throws Exception {
     for (int slice = 0; slice < 10; slice++) {
       String endpoint = "{addresses: [10.%d.%%d.%%d]}".formatted(100 + slice);

@@ -17,6 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -56,6 +57,10 @@ class EurekaBridgeIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(
+      named = "muster.soak",
+      matches = "true",
+      disabledReason = "Run .ci/release")
   void noCallFailsWhileAFleetMovesToMusterAndBack() throws IOException {
     try (var fleet = fleet()) {
       assertEquals(Set.of(), fleet.moveThereAndBack("eureka"));
@@ -64,6 +69,10 @@ class EurekaBridgeIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(
+      named = "muster.soak",
+      matches = "true",
+      disabledReason = "Run .ci/release")
   void callsFailWithoutABridge() throws IOException {
     try (var fleet = fleet()) {
       assertEquals(Set.of(FleetMigration.UNBRIDGED_FAULT), fleet.moveWithoutBridge());

@@ -40,6 +40,7 @@ import javax.naming.directory.Attribute;
 import javax.naming.directory.DirContext;
 import javax.naming.directory.InitialDirContext;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -51,6 +52,10 @@ import org.junit.jupiter.api.io.TempDir;
  * bridge must do: it reads from the API server and writes to Muster. Its stalls are subtracted, and
  * they cover both the election and an overloaded machine.
  */
+@EnabledIfSystemProperty(
+    named = "muster.soak",
+    matches = "true",
+    disabledReason = "Run .ci/release")
 class KubernetesRolloutIT {
   private static final long BOUND_MILLIS = 1_000;
 

@@ -37,9 +37,14 @@ import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Moves a Kafka cluster from ZooKeeper to Muster with the commands in docs/guides/zookeeper.md. */
+@EnabledIfSystemProperty(
+    named = "muster.soak",
+    matches = "true",
+    disabledReason = "Run .ci/release")
 class KafkaMigrationIT {
   /** Long enough that the killed brokers' sessions outlast the test. */
   private static final int TICK_MILLIS = 300_000;

@@ -19,6 +19,7 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @EnabledOnOs(OS.LINUX)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@EnabledIfSystemProperty(
+    named = "muster.soak",
+    matches = "true",
+    disabledReason = "Run .ci/release")
 class NetworksIT {
   private static final String LOOPBACK = ".*loopback.*muster.registration.address.*";
   private static final String OTHER_INTERFACE = ".*from 10.2.0.2.*preferred-networks.*";
@@ -43,38 +48,36 @@ class NetworksIT {
 
   static Stream<Network> networks() {
     return Stream.of(
-            new Network(
-                "two-interfaces-and-a-node-down",
-                "10.1.0.2/24,10.2.0.2/24",
-                "10.2.0.9 muster.test,10.2.0.2 muster.test,10.1.0.2 web-7",
-                at("10.1.0.2", OTHER_INTERFACE),
-                at("10.2.0.2")),
-            new Network(
-                "local-muster-on-debian",
-                "10.1.0.2/24",
-                "127.0.0.1 muster.test,127.0.1.1 web-7",
-                at("10.1.0.2"),
-                at("127.0.1.1", LOOPBACK)),
-            new Network(
-                "ordinary",
-                "10.1.0.2/24",
-                "10.1.0.2 muster.test,127.0.1.1 web-7",
-                at("10.1.0.2"),
-                at("10.1.0.2")),
-            new Network(
-                "unresolvable-host-name",
-                "10.1.0.2/24",
-                "127.0.0.1 muster.test",
-                at("10.1.0.2"),
-                at("10.1.0.2")),
-            new Network(
-                "ipv6-only",
-                "fd00::2/64",
-                "10.1.0.2 muster.test,fd00::2 muster.test,127.0.1.1 web-7",
-                at("127.0.1.1", LOOPBACK),
-                at("fd00:0:0:0:0:0:0:2")))
-        // Each row starts two JVMs, so the later ones are left to the checks before a release.
-        .limit(Boolean.getBoolean("muster.soak") ? Long.MAX_VALUE : 2);
+        new Network(
+            "two-interfaces-and-a-node-down",
+            "10.1.0.2/24,10.2.0.2/24",
+            "10.2.0.9 muster.test,10.2.0.2 muster.test,10.1.0.2 web-7",
+            at("10.1.0.2", OTHER_INTERFACE),
+            at("10.2.0.2")),
+        new Network(
+            "local-muster-on-debian",
+            "10.1.0.2/24",
+            "127.0.0.1 muster.test,127.0.1.1 web-7",
+            at("10.1.0.2"),
+            at("127.0.1.1", LOOPBACK)),
+        new Network(
+            "ordinary",
+            "10.1.0.2/24",
+            "10.1.0.2 muster.test,127.0.1.1 web-7",
+            at("10.1.0.2"),
+            at("10.1.0.2")),
+        new Network(
+            "unresolvable-host-name",
+            "10.1.0.2/24",
+            "127.0.0.1 muster.test",
+            at("10.1.0.2"),
+            at("10.1.0.2")),
+        new Network(
+            "ipv6-only",
+            "fd00::2/64",
+            "10.1.0.2 muster.test,fd00::2 muster.test,127.0.1.1 web-7",
+            at("127.0.1.1", LOOPBACK),
+            at("fd00:0:0:0:0:0:0:2")));
   }
 
   private static Expected at(String address, String... warnings) {
