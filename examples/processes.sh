@@ -44,7 +44,7 @@ prepare() {
     (cd .. && ./mvnw -q -ntp -f examples/pom.xml -pl "$2" -am -DskipTests package)
   else
     [ -d "$repository/dev/muster" ] ||
-      fail "The client libraries are not in $repository. Set MUSTER_REPOSITORY to the absolute path of the release's maven folder."
+      fail "The client libraries are not in $repository. Unpack the release's muster-maven archive, and set MUSTER_REPOSITORY to the absolute path of its maven folder."
     for service in ${2//,/ }; do
       (cd .. && ./mvnw -q -ntp -f "examples/$service/pom.xml" -Dmuster.repository="$repository" -DskipTests package)
     done

@@ -223,5 +223,45 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- Source and Javadoc jars of the modules that ./stage-release deploys. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.3.1</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.11.2</version>
+            <configuration>
+              <skip>${maven.deploy.skip}</skip>
+              <!-- The clients have module names, but are compiled on the class path. -->
+              <legacyMode>true</legacyMode>
+              <bottom>Licensed under Apache 2.0.</bottom>
+              <doclint>all,-missing</doclint>
+              <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+              <!-- Offline links need the project's web site, and there is none. -->
+              <detectOfflineLinks>false</detectOfflineLinks>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

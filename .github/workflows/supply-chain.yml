@@ -50,8 +50,11 @@ jobs:
           persist-credentials: false
       - name: Build the image
         run: docker build -f Dockerfile.${{ matrix.kind }} -t muster .
-      - name: Check that it becomes ready
+      - name: Check that it forms a cluster
+        env:
+          COMPOSE_FILE: examples/compose.yaml
+          MUSTER_IMAGE: muster
         run: |
-          docker run -d --name muster -p 127.0.0.1:8080:8080 -e QUARKUS_HTTP_HOST=0.0.0.0 -e MUSTER_INSECURE_PLAIN_HTTP=true muster
-          trap 'docker logs muster' EXIT
-          curl --fail --retry 60 --retry-delay 1 --retry-all-errors http://127.0.0.1:8080/q/health/ready
+          trap 'docker compose logs' EXIT
+          docker compose up --wait
+          curl --fail http://127.0.0.1:8081/q/health/ready

@@ -1,7 +1,7 @@
 # docs/operations/kubernetes.md explains these values. The defaults match k8s/base.
 
 image:
-  # There is no published image: see docs/tutorial/installation.md.
+  # A published chart names its release's image. To build your own, see docs/tutorial/installation.md.
   repository: muster
   # Defaults to the chart's appVersion.
   tag: ""

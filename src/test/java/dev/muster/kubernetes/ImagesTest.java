@@ -3,8 +3,11 @@ package dev.muster.kubernetes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.kubernetes.Dockerfile.Instruction;
 import dev.muster.kubernetes.Dockerfile.Stage;
+import dev.muster.store.codec.Version;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -12,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -19,9 +23,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.yaml.snakeyaml.Yaml;
 
 /**
- * Checks that the Dockerfiles are consistent with the project and with the Kubernetes manifests.
+ * Checks that the Dockerfiles are consistent with the project, the manifests and the Compose file.
  */
 class ImagesTest {
   private static final Pattern JAVA = Pattern.compile("(?:temurin:|:jdk-)(\\d+)");
@@ -138,6 +143,26 @@ class ImagesTest {
                     each.endsWith(" " + data)
                         && each.matches(".*" + owner + "( -g |:)0 .*0770 .*")),
         () -> data + " is not writable for " + owner + " and group 0");
+  }
+
+  @Test
+  void composeFileRunsThreeMembersOfThisVersion() throws IOException {
+    // Unlike Jackson, SnakeYAML resolves merge keys.
+    Object compose = new Yaml().load(Files.readString(Path.of("examples", "compose.yaml")));
+    JsonNode services = new ObjectMapper().valueToTree(compose).path("services");
+    String data = Dockerfile.of("Dockerfile.jvm").image().only("VOLUME");
+    List<String> names = services.properties().stream().map(Map.Entry::getKey).toList();
+    String members =
+        names.stream().map(name -> name + "@" + name + ":7800").collect(Collectors.joining(","));
+    assertEquals(3, names.size());
+    for (String name : names) {
+      JsonNode node = services.path(name);
+      assertEquals("${MUSTER_IMAGE:-muster:" + Version.CURRENT + "}", node.path("image").asText());
+      assertEquals(name, node.at("/environment/MUSTER_NODE_NAME").asText());
+      assertEquals(members, node.at("/environment/MUSTER_CLUSTER_MEMBERS").asText());
+      assertEquals(name + ":" + data, node.at("/volumes/0").asText());
+      node.path("ports").forEach(port -> assertTrue(port.asText().startsWith("127.0.0.1:"), name));
+    }
   }
 
   private static Set<Integer> versions(Dockerfile dockerfile, Pattern pattern) {

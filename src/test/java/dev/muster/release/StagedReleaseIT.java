@@ -41,11 +41,12 @@ class StagedReleaseIT {
     shell = new Shell(directory, new HashMap<>(Map.of("staged", STAGED.toString(), "name", NAME)));
   }
 
+  /** A folder would fail this test too: only files can be attached to a release. */
   @Test
   void checksumsCoverEveryFile() throws Exception {
     long verified = shell.run("cd \"$staged\"; sha256sum --strict -c SHA256SUMS").lines().count();
-    try (Stream<Path> files = Files.walk(STAGED)) {
-      assertEquals(files.filter(Files::isRegularFile).count() - 1, verified);
+    try (Stream<Path> files = Files.list(STAGED)) {
+      assertEquals(files.count() - 1, verified);
     }
   }
 
@@ -59,6 +60,17 @@ class StagedReleaseIT {
       assertTrue(
           sbom.path("components").findValuesAsText("name").contains(part.getValue()),
           file::toString);
+    }
+  }
+
+  @Test
+  void clientsHaveSourcesAndJavadoc() throws Exception {
+    shell.run("tar -xzf \"$staged\"/muster-maven-*.tar.gz");
+    for (String client :
+        List.of("client", "quarkus", "quarkus-deployment", "spring-boot-starter")) {
+      String list = "jar -tf maven/dev/muster/muster-" + client + "/" + Version.CURRENT;
+      assertTrue(shell.run(list + "/*-sources.jar").contains(".java"), client);
+      assertTrue(shell.run(list + "/*-javadoc.jar").contains("package-summary.html"), client);
     }
   }
 
@@ -130,7 +142,8 @@ class StagedReleaseIT {
   @Test
   void chartRendersThisVersion() throws Exception {
     String rendered = shell.run("helm template demo \"$staged\"/muster-chart-*.tgz");
-    assertTrue(rendered.contains("muster:" + Version.CURRENT), rendered);
+    String image = System.getenv().getOrDefault("IMAGE_REPOSITORY", "muster");
+    assertTrue(rendered.contains("image: \"" + image + ":" + Version.CURRENT + "\""), rendered);
   }
 
   @Test
@@ -140,7 +153,7 @@ class StagedReleaseIT {
     String output =
         shell.run(
             """
-            tar -xzf "$staged/$name.tar.gz" && ln -s "$staged/maven" .
+            tar -xzf "$staged/$name.tar.gz" && tar -xzf "$staged"/muster-maven-*.tar.gz
             export MAVEN_OPTS="${MAVEN_OPTS:-} -Dmaven.repo.local=$PWD/repository -Dmaven.repo.local.tail=$HOME/.m2/repository"
             cd "$name"
             examples/fleet > fleet.log 2>&1 &
@@ -158,7 +171,8 @@ class StagedReleaseIT {
     shell.run(
         """
         tar -xzf "$staged/$name.tar.gz" --strip-components=3 "$name/examples/storefront"
-        sed -i "s|<build>|<repositories><repository><id>muster</id><url>file://$staged/maven</url></repository></repositories>&|" pom.xml
+        tar -xzf "$staged"/muster-maven-*.tar.gz
+        sed -i "s|<build>|<repositories><repository><id>muster</id><url>file://$PWD/maven</url></repository></repositories>&|" pom.xml
         export MAVEN_OPTS="${MAVEN_OPTS:-} -Dmaven.repo.local=$PWD/repository -Dmaven.repo.local.tail=$HOME/.m2/repository"
         "$mvn" -B -ntp package
         """);
@@ -175,13 +189,14 @@ class StagedReleaseIT {
     Files.writeString(
         directory.resolve("pom.xml"),
         Files.readString(Path.of("src/test/resources/staged/pom.xml"))
-            .replace("STAGED", STAGED.toString())
+            .replace("STAGED", directory.toString())
             .replace("VERSION", Version.CURRENT));
     shell.variables().put("mvn", Path.of("mvnw").toAbsolutePath().toString());
     String output =
         shell.run(
             """
             tar -xzf "$staged/$name.tar.gz" --strip-components=3 "$name/examples/hello/src"
+            tar -xzf "$staged"/muster-maven-*.tar.gz
             export MAVEN_OPTS="${MAVEN_OPTS:-} -Dmaven.repo.local=$PWD/repository -Dmaven.repo.local.tail=$HOME/.m2/repository"
             "$mvn" -B -ntp test
             """);
