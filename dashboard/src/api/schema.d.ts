@@ -2339,7 +2339,7 @@ export interface paths {
         };
         /**
          * Get an application's requests, errors and latency in the last hour
-         * @description The counts are in the node's memory, so a restart leaves a gap. See docs/reference/request-counts.md.
+         * @description The counts are in the node's memory, so a restart leaves a gap. See docs/reference/api.md#request-counts.
          */
         get: operations["getTraffic"];
         put?: never;
@@ -9202,7 +9202,7 @@ export interface components {
         MIN_REVISION: number;
         /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
         PREFER: string;
-        /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md */
+        /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/api.md#request-counts */
         REQUEST_COUNTS: string;
         /** @description A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention` */
         SESSION_EPOCH: string;
@@ -9212,7 +9212,7 @@ export interface components {
         SESSION_SECRET_IF_BOUND: string;
         /** @description The session's secret; not needed with `force` */
         SESSION_SECRET_UNLESS_FORCED: string;
-        /** @description The errors that this process has logged, and its outgoing calls. See docs/reference/request-counts.md */
+        /** @description The errors that this process has logged, and its outgoing calls. See docs/reference/api.md#request-counts */
         SOURCE_COUNTS: string;
     };
     requestBodies: never;
@@ -13071,9 +13071,9 @@ export interface operations {
                 "Muster-Labels"?: components["parameters"]["CLIENT_LABELS"];
                 /** @description Delays the response until this node has applied the revision */
                 "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
-                /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md */
+                /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/api.md#request-counts */
                 "Muster-Requests"?: components["parameters"]["REQUEST_COUNTS"];
-                /** @description The errors that this process has logged, and its outgoing calls. See docs/reference/request-counts.md */
+                /** @description The errors that this process has logged, and its outgoing calls. See docs/reference/api.md#request-counts */
                 "Muster-Sources"?: components["parameters"]["SOURCE_COUNTS"];
                 /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
                 Prefer?: components["parameters"]["PREFER"];
@@ -17739,9 +17739,9 @@ export interface operations {
             header?: {
                 /** @description Reports that the client named in `Muster-Client` has applied an item, as in `default application.yaml 42`. See docs/reference/api.md */
                 "Muster-Applied"?: components["parameters"]["APPLIED"];
-                /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md */
+                /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/api.md#request-counts */
                 "Muster-Requests"?: components["parameters"]["REQUEST_COUNTS"];
-                /** @description The errors that this process has logged, and its outgoing calls. See docs/reference/request-counts.md */
+                /** @description The errors that this process has logged, and its outgoing calls. See docs/reference/api.md#request-counts */
                 "Muster-Sources"?: components["parameters"]["SOURCE_COUNTS"];
             };
             path: {
@@ -18685,9 +18685,9 @@ export interface operations {
                 "Muster-Labels"?: components["parameters"]["CLIENT_LABELS"];
                 /** @description Delays the response until this node has applied the revision */
                 "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
-                /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md */
+                /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/api.md#request-counts */
                 "Muster-Requests"?: components["parameters"]["REQUEST_COUNTS"];
-                /** @description The errors that this process has logged, and its outgoing calls. See docs/reference/request-counts.md */
+                /** @description The errors that this process has logged, and its outgoing calls. See docs/reference/api.md#request-counts */
                 "Muster-Sources"?: components["parameters"]["SOURCE_COUNTS"];
                 /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
                 Prefer?: components["parameters"]["PREFER"];

@@ -52,13 +52,13 @@ public class DocumentationLinksTest {
     assertEquals(List.of(), broken);
   }
 
-  /** Messages, the OpenAPI document and the chart of version 0.2.0 name these pages. */
+  /** Messages, the OpenAPI document and the chart of earlier versions name these pages. */
   @ParameterizedTest
   @ValueSource(
       strings = {
         "access", "audit", "backup", "configuration", "effective-configuration", "errors",
         "git-sources", "health-checks", "kubernetes", "migrate-zookeeper", "operations", "raft",
-        "secrets"
+        "request-counts", "secrets"
       })
   void theIndexSaysWhereReleasedPagesAreNow(String page) throws IOException {
     assertTrue(Files.readString(Path.of("docs", "README.md")).contains("`" + page + ".md`"));

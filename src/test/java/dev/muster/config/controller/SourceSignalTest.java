@@ -97,7 +97,7 @@ class SourceSignalTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"60, published", "999, halted: .*without the change stayed well"})
+  @CsvSource({"60, published", "999, halted: .*without the change stayed healthy"})
   void aNewProcessIsComparedWithItsPeersAfterItsWarmUp(int seconds, String outcome) {
     deployAndCommit(2, Effect.RESTART);
     run(20 * SECOND);

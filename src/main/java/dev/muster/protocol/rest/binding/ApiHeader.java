@@ -23,10 +23,10 @@ public enum ApiHeader {
       ClientHeaders.LABELS, "The client's labels for canaries, for example `zone=a,tier=gold`"),
   REQUEST_COUNTS(
       CountsHeader.NAME,
-      "The requests that the process named in `Muster-Client` has served. See docs/reference/request-counts.md"),
+      "The requests that the process named in `Muster-Client` has served. See docs/reference/api.md#request-counts"),
   SOURCE_COUNTS(
       CountsHeader.SOURCES,
-      "The errors that this process has logged, and its outgoing calls. See docs/reference/request-counts.md"),
+      "The errors that this process has logged, and its outgoing calls. See docs/reference/api.md#request-counts"),
   APPLIED(
       AppliedHeader.NAME,
       "Reports that the client named in `Muster-Client` has applied an item, as in `default application.yaml 42`. See docs/reference/api.md"),

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** Three instances of the application {@code till}, in a namespace that follows a repository. */
 final class Application {
-  /** The query of docs/guides/rollouts.md. */
+  /** The query of docs/reference/changes.md. */
   private static final String ERROR_RATE =
       """
       (sum(rate(http_server_requests_seconds_count{instance=~"{{instances}}",uri!~"/actuator.*|/q/.*",outcome="SERVER_ERROR"}[{{window}}])) or vector(0))

@@ -163,7 +163,7 @@ class StartupValuesIT {
 
   private static void assertHaltsForAFailedStart(Shop shop) {
     String why = assertHalts(shop, "could not start");
-    assertTrue(why.contains("ran well"), why);
+    assertTrue(why.contains("then stayed healthy"), why);
     assertEquals(List.of("orders", "orders"), tablesInUse(shop));
     awaitNoRestartNeeded(shop);
   }

@@ -29,7 +29,7 @@ public class TrafficResource {
       operationId = "getTraffic",
       summary = "Get an application's requests, errors and latency in the last hour",
       description =
-          "The counts are in the node's memory, so a restart leaves a gap. See docs/reference/request-counts.md.")
+          "The counts are in the node's memory, so a restart leaves a gap. See docs/reference/api.md#request-counts.")
   public Uni<Versioned<ApplicationTraffic>> get(
       @RestPath String namespace, @RestPath String app, @BeanParam ReadParams read) {
     return applications.traffic(call(), namespace, app, read.options());
