@@ -52,8 +52,8 @@ record Candidate(Seen process, Need need, Ground ground) {
    * Returns whether the process fails, and the content may end that. It then has nothing to lose.
    */
   boolean isCure() {
-    return ground != Ground.WELL
-        && !(ground == Ground.BROKEN_SUCCESSOR && need.target().is(Purpose.RETEST));
+    return ground == Ground.FAILING
+        || (ground == Ground.BROKEN_SUCCESSOR && !need.target().is(Purpose.RETEST));
   }
 
   boolean needsSpare() {

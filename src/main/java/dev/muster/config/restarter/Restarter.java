@@ -168,17 +168,17 @@ record Restarter(
     List<Candidate> broken = new ArrayList<>();
     boolean isUndone = false;
     for (Seen successor : group.successors(permit)) {
-      Need need = successor.isHealthy() ? successor.need() : needOfBroken(group, successor);
+      boolean isBroken = !successor.isHealthy() || successor.replica().uptake().isRejected();
+      Need need = isBroken ? needOfBroken(group, successor) : successor.need();
       if (need == null || need.target().matches(permit.target())) {
         continue;
       }
       isUndone |= need.target().is(Purpose.UNDO);
-      if (!successor.isHealthy()
-          || (!isRestored && permit.needsInstance() && !successor.replica().isRegistered())
-          || group.doubt() != null) {
+      boolean cannotSettle =
+          group.doubt() != null || (permit.needsInstance() && !successor.replica().isRegistered());
+      if (isBroken || cannotSettle) {
         broken.add(
-            new Candidate(
-                successor, need, successor.isHealthy() ? Ground.WELL : Ground.BROKEN_SUCCESSOR));
+            new Candidate(successor, need, isBroken ? Ground.BROKEN_SUCCESSOR : Ground.WELL));
       }
     }
     // A well successor need not settle on content that it is about to lose.

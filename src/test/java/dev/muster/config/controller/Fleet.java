@@ -567,6 +567,10 @@ final class Fleet implements AutoCloseable {
 
   private void react(Pod pod, Map<String, Long> news, Set<String> putOff) {
     boolean reports = pod.style.kind == Kind.OWN;
+    Set<String> rejected =
+        pod.effects.contains(Effect.WRONG_TYPE)
+            ? news.keySet()
+            : pod.rejectsAtStart && !pod.isUp ? putOff : Set.of();
     boolean isPutOff =
         !putOff.isEmpty() && pod.isUp && pod.effects.stream().anyMatch(Effect::actsAtStart);
     if (pod.hasCanary && !isPutOff) {
@@ -598,10 +602,10 @@ final class Fleet implements AutoCloseable {
       tried.add(pod.contents);
     }
     if (reports) {
-      String failure = pod.effects.contains(Effect.WRONG_TYPE) ? "not a number" : null;
+
       news.forEach(
           (item, revision) ->
-              (failure == null
+              (!rejected.contains(item)
                       ? deliveries.recordValid(
                           NS,
                           item,
@@ -612,7 +616,7 @@ final class Fleet implements AutoCloseable {
                               ? UnusedKeys.of(List.of("effect"), null, false)
                                   .withBuild(List.of("effect"), true)
                               : UnusedKeys.of(null, null, pod.overrides))
-                      : deliveries.recordReport(NS, item, pod.client(), revision, failure))
+                      : deliveries.recordReport(NS, item, pod.client(), revision, "not a number"))
                   .join());
     }
     setUnready(pod, pod.isUnready);

@@ -95,6 +95,12 @@ final class Pod {
   /** Whether it starts on the first values of its files, whatever it is served. */
   boolean startsFromCache;
 
+  /**
+   * Whether it rejects the files that it is served at its start, as a wrapper does after a
+   * fallback.
+   */
+  boolean rejectsAtStart;
+
   /** Whether its code cannot start with any configuration. */
   boolean isBadBuild;
 

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.config.controller.Pod.Effect;
 import dev.muster.config.controller.Pod.Style;
 import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.restart.RestartRecord.Stage;
 import dev.muster.config.rollout.Bake;
 import dev.muster.service.problem.ProblemScans;
 import java.util.Map;
@@ -170,6 +171,20 @@ class RestartedChangeTest extends SupervisedFleet {
     awaitAll(15, fix);
 
     assertRestarts(3);
+  }
+
+  @Test
+  void aSuccessorThatFallsBackStopsTheRestartsButNotTheirCorrection() {
+    deploy(5, "cart");
+    template = pod -> pod.rejectsAtStart = pod.startsFromCache = true;
+    write("cart.yml");
+    run(8 * MINUTE);
+    assertRestarts(1);
+    assertProgress("cart", Stage.STOPPED, ReasonKind.REJECTED);
+
+    template = pod -> {};
+    awaitAll(20, commit("cart.yml"));
+    assertEquals(1, downMax);
   }
 
   @Test
