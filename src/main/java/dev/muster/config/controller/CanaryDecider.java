@@ -12,7 +12,6 @@ import dev.muster.config.controller.signal.Objection;
 import dev.muster.config.controller.signal.Wording;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
-import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
@@ -204,7 +203,9 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
     if (!cohort.startedWithChange().isEmpty() && (isFailing || lacksStart)) {
       return requestRestart(cohort);
     }
-    return lacksStart && cohort.count(each -> each.standing() == Standing.STARTING) == 0
+    return lacksStart
+            && !trial.restarts().areRunning(cohort.cohort())
+            && cohort.count(each -> each.standing() == Standing.STARTING) == 0
         ? ReasonKind.START_WITHOUT.of(cohort.cohort().describe())
         : Reason.NONE;
   }
@@ -212,10 +213,8 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
   /** Asks for what a retest needs to try the change again, if anything. */
   private Reason requestRepetition(Retest retest, CohortFindings cohort, boolean isOverdue) {
     String name = cohort.cohort().describe();
-    RestartRecord.Progress restarts = trial.restarts().progress(cohort.cohort());
-    if (cohort.isQueued()
-        || cohort.isInDoubt()
-        || (restarts != null && restarts.stage() == RestartRecord.Stage.RUNNING)) {
+
+    if (cohort.isQueued() || cohort.isInDoubt() || trial.restarts().areRunning(cohort.cohort())) {
       return Reason.NONE;
     } else if (CanarySelection.repeatsStart(retest, cohort)
         || (cohort.needsStart() && retest.wasInUse() && !cohort.has(Standing.TRYING))) {

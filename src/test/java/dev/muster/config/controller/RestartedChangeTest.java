@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Each way of making a change, for applications that Muster restarts, with nobody at the keyboard.
@@ -53,6 +54,23 @@ class RestartedChangeTest extends SupervisedFleet {
     assertEquals(1, downMax);
     assertNull(fleet.rollout());
     assertFalse(fleet.events().toString().contains("rollout.waiting"), fleet.events()::toString);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aStartMayTakeLongerThanAStep(boolean isBad) {
+    deploy(2, "cart");
+    template = pod -> pod.startupMillis = 150 * SECOND;
+    Predicate<Pod> change = commit("cart.yml");
+    isUnready = change.and(pod -> isBad || fleet.now() - pod.readyMillis < 90 * SECOND);
+
+    await(15, () -> restarted().size() == 2);
+    awaitAll(8, isBad ? change.negate() : change);
+
+    assertRestarts(2);
+    assertTrue(fleet.outcome().startsWith(isBad ? "halted" : "published"), describe());
+    assertFalse(
+        fleet.events().toString().contains("restart one process"), fleet.events()::toString);
   }
 
   @Test

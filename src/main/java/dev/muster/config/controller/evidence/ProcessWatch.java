@@ -363,9 +363,7 @@ public final class ProcessWatch {
       }
     }
     life.standing =
-        life.isUp
-            ? standing(life, elapsedMillis)
-            : starting(life, trial.plan(), seemsUp, elapsedMillis);
+        life.isUp ? standing(life, elapsedMillis) : starting(life, trial, seemsUp, elapsedMillis);
     boolean staysWell = isSameContent && before == life.standing && life.as(life.standing).isWell();
     life.wellMillis = staysWell ? life.wellMillis + elapsedMillis : 0;
     life.ageMillis += life.isUp && wasSeen ? elapsedMillis : 0;
@@ -397,12 +395,12 @@ public final class ProcessWatch {
             || (hasWorkers && (use == Use.APPLIED || use == Use.OVERRIDDEN));
   }
 
-  private Standing starting(Life life, RolloutPlan plan, boolean seemsUp, long elapsedMillis) {
+  private Standing starting(Life life, Trial trial, boolean seemsUp, long elapsedMillis) {
     Member member = life.last;
     life.waitedMillis += life.standing == Standing.STARTING && !seemsUp ? elapsedMillis : 0;
     boolean hasFailed =
         member.use() == Use.REJECTED
-            || (!seemsUp && life.waitedMillis >= startMillisMax(plan))
+            || (!seemsUp && isOverdue(life, trial))
             || (member.isEnded()
                 && !member.readsOnce()
                 && life.waitedMillis >= RECORD_DELAY_MILLIS);
@@ -416,6 +414,16 @@ public final class ProcessWatch {
       }
     }
     return life.isStartCounted ? Standing.UNWELL : Standing.STARTING;
+  }
+
+  /**
+   * A step waits for Muster's own restarts, so its duration does not limit their starts, unless the
+   * process is already known to be critical.
+   */
+  private boolean isOverdue(Life life, Trial trial) {
+    boolean mayBeSlow =
+        trial.restarts().progress(cohort) != null && life.last.condition() != Condition.CRITICAL;
+    return life.waitedMillis >= (mayBeSlow ? START_MILLIS_MAX : startMillisMax(trial.plan()));
   }
 
   private static Standing standing(Life life, long elapsedMillis) {

@@ -26,6 +26,12 @@ public record TrialRestarts(Restarts all, Collection<Long> revisions) {
     return all.manages(member.cohort(), member.client());
   }
 
+  /** Returns whether Muster is restarting a cohort for this change, so that no person has to. */
+  public boolean areRunning(Cohort cohort) {
+    Progress progress = progress(cohort);
+    return progress != null && progress.stage() == Stage.RUNNING;
+  }
+
   /** Returns whether Muster has asked a process to exit, for whatever change. */
   boolean hasAskedToExit(Member member) {
     RestartRecord record = all.find(member.cohort());

@@ -1,6 +1,7 @@
 package dev.muster.config.controller.signal;
 
 import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Member;
 import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.evidence.Turnover;
@@ -36,7 +37,7 @@ final class StartSignal implements Signal {
   }
 
   private static Reason failure(List<Observed> lost) {
-    return lost.get(0).member().isCritical()
+    return lost.get(0).member().isCritical() && lost.get(0).member().use() != Member.Use.REJECTED
         ? ReasonKind.STARTED_UNHEALTHY.of(Wording.names(lost)).and(Wording.checkOutput(lost))
         : ReasonKind.NOT_STARTED.of(Wording.names(lost));
   }
