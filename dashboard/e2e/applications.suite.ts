@@ -279,7 +279,8 @@ test("processes show their software version and configuration status", async () 
 });
 
 test("stopped restarts say why, and can be paused and continued", async () => {
-  const send = (method: string, path: string, body?: unknown) => api(method, `depot/${path}`, body, "till-1");
+  const send = (method: string, path: string, body?: unknown) =>
+    api(method, `depot/${path}`, body, "till-1");
   const read = () => send("GET", "effective/till?profile=prod");
   await api("PUT", "depot");
   await api("PUT", "depot/configs/till.yaml", "url: db\n");
@@ -288,12 +289,16 @@ test("stopped restarts say why, and can be paused and continued", async () => {
   await browser.go("/ns/depot/applications/till");
   const restarts = page.getByRole("region", { name: "Restarts" });
   const consent = { run: "1", ready: true, single: true, losesKeys: true };
-  await expect.poll(async () => {
-    await read();
-    await send("PUT", "restarts/till/consent", consent);
-    return restarts.count();
-  }).toBe(1);
-  const { revision } = (await api("PUT", "depot/configs/till.yaml", "pool: 2\n")) as { revision: number };
+  await expect
+    .poll(async () => {
+      await read();
+      await send("PUT", "restarts/till/consent", consent);
+      return restarts.count();
+    })
+    .toBe(1);
+  const { revision } = (await api("PUT", "depot/configs/till.yaml", "pool: 2\n")) as {
+    revision: number;
+  };
   await read();
   await send("PUT", `reports/till.yaml?revision=${revision}&restart=true`);
   await restarts.getByText("1 process left. A restart would remove keys").waitFor();

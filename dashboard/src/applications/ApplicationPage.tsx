@@ -57,7 +57,7 @@ export function ApplicationPage() {
             {application && <Rejection namespace={namespace} application={application} />}
             {application && <Rollouts namespace={namespace} application={application} />}
             {application && <Restarts namespace={namespace} application={application} />}
-{application && <Traffic namespace={namespace} app={name} />}
+            {application && <Traffic namespace={namespace} app={name} />}
             {application && <LatestVerdict namespace={namespace} app={name} />}
             <UrlTabs
               label="Application"

@@ -8,7 +8,12 @@ import { AUTHOR } from "../ui/stored";
 export type RestartCommand = "pause" | "unpause" | "continue";
 
 /** Confirms a command, and takes the reason for the audit log. */
-export function RestartDialog({ namespace, app, command, onClose }: {
+export function RestartDialog({
+  namespace,
+  app,
+  command,
+  onClose,
+}: {
   readonly namespace: string;
   readonly app: string;
   readonly command: RestartCommand;
@@ -21,21 +26,30 @@ export function RestartDialog({ namespace, app, command, onClose }: {
   const { send, ...texts } = {
     pause: {
       title: `Pause all restarts in ${namespace}?`,
-      description: "Muster then restarts no process of any application in this namespace, not even for a rollback.",
+      description:
+        "Muster then restarts no process of any application in this namespace, not even for a rollback.",
       action: "Pause",
-      send: () => call("POST", "namespaces/{namespace}/restarts/pause", { path: { namespace }, query }),
+      send: () =>
+        call("POST", "namespaces/{namespace}/restarts/pause", { path: { namespace }, query }),
     },
     unpause: {
       title: `End the pause in ${namespace}?`,
-      description: "Muster then restarts the processes of all applications that have opted in and need a restart.",
+      description:
+        "Muster then restarts the processes of all applications that have opted in and need a restart.",
       action: "End the pause",
-      send: () => call("POST", "namespaces/{namespace}/restarts/continue", { path: { namespace }, query }),
+      send: () =>
+        call("POST", "namespaces/{namespace}/restarts/continue", { path: { namespace }, query }),
     },
     continue: {
       title: `Continue the restarts of ${app}?`,
-      description: "This overrides what holds them, except for a pause and the need for a spare. If the change is at fault, roll it back instead.",
+      description:
+        "This overrides what holds them, except for a pause and the need for a spare. If the change is at fault, roll it back instead.",
       action: "Continue",
-      send: () => call("POST", "namespaces/{namespace}/restarts/{app}/continue", { path: { namespace, app }, query }),
+      send: () =>
+        call("POST", "namespaces/{namespace}/restarts/{app}/continue", {
+          path: { namespace, app },
+          query,
+        }),
     },
   }[command];
   const mutation = useMutation({
@@ -43,7 +57,13 @@ export function RestartDialog({ namespace, app, command, onClose }: {
     onSuccess: () => client.invalidateQueries({ queryKey: ["applications", "detail", namespace] }),
   });
   return (
-    <FormDialog {...texts} isDanger={command === "continue"} mutation={mutation} onSubmit={() => mutation.mutate(undefined, { onSuccess: onClose })} onClose={onClose}>
+    <FormDialog
+      {...texts}
+      isDanger={command === "continue"}
+      mutation={mutation}
+      onSubmit={() => mutation.mutate(undefined, { onSuccess: onClose })}
+      onClose={onClose}
+    >
       <FormGroup label="Reason" fieldId={id}>
         <TextInput id={id} value={message} onChange={(_, value) => setMessage(value)} />
       </FormGroup>

@@ -7,11 +7,21 @@ import { Restarts } from "./Restarts";
 function show(grant: string, state: string, pause: { paused?: string } = {}) {
   const client = new QueryClient({ defaultOptions: { queries: { staleTime: Infinity } } });
   client.setQueryData([ME], { grants: [{ verbs: ["publish"], on: `/namespaces/shop/${grant}` }] });
-  const entry = { name: "cart", profiles: ["prod"], state, restarting: ["cart-1"], left: 2, why: "Its successor fails." };
+  const entry = {
+    name: "cart",
+    profiles: ["prod"],
+    state,
+    restarting: ["cart-1"],
+    left: 2,
+    why: "Its successor fails.",
+  };
   const restarts = { ...pause, applications: [entry] };
   render(
     <QueryClientProvider client={client}>
-      <Restarts namespace="shop" application={{ name: "cart", items: ["cart.yml", "cart-prod.yml"], restarts }} />
+      <Restarts
+        namespace="shop"
+        application={{ name: "cart", items: ["cart.yml", "cart-prod.yml"], restarts }}
+      />
     </QueryClientProvider>,
   );
 }
@@ -20,7 +30,10 @@ const texts = (role: string) => screen.queryAllByRole(role).map((each) => each.t
 
 test("the pause, the restarting process, the number left and the reason are shown", () => {
   show("configs", "paused", { paused: "restore" });
-  expect(texts("status")).toEqual(["Paused in all of shop by a restore.", "Restarting cart-1. 2 processes left. Its successor fails."]);
+  expect(texts("status")).toEqual([
+    "Paused in all of shop by a restore.",
+    "Restarting cart-1. 2 processes left. Its successor fails.",
+  ]);
   expect(texts("button")).toEqual(["End the pause"]);
 });
 

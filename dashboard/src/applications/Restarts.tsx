@@ -11,7 +11,10 @@ import { RestartDialog, type RestartCommand } from "./RestartDialog";
 const ACCENTS = ["stopped", "paused", "waiting", "running"];
 
 /** Who is restarting, how many are left and what is awaited, if a process has opted in. */
-export function Restarts({ namespace, application: { name, items, restarts } }: {
+export function Restarts({
+  namespace,
+  application: { name, items, restarts },
+}: {
   readonly namespace: string;
   readonly application: Pick<Application, "name" | "items" | "restarts">;
 }) {
@@ -21,23 +24,39 @@ export function Restarts({ namespace, application: { name, items, restarts } }: 
   const { paused, applications: entries } = restarts;
   const states = [...entries.map(({ state }) => state), ...(paused ? ["paused"] : [])];
   const accent = ACCENTS.find((state) => states.includes(state)) ?? "idle";
-  const mayPublish = (...item: string[]) => can("publish", resourceIn(namespace, "configs", ...item));
+  const mayPublish = (...item: string[]) =>
+    can("publish", resourceIn(namespace, "configs", ...item));
   const isOwner = mayPublish() || (items.length > 0 && items.every((item) => mayPublish(item)));
   const button = (label: string, opens: RestartCommand) => (
-    <Button size="sm" variant="secondary" onClick={() => setCommand(opens)}>{label}</Button>
+    <Button size="sm" variant="secondary" onClick={() => setCommand(opens)}>
+      {label}
+    </Button>
   );
   return (
     <section className={`application-rollout application-${accent}`} aria-label="Restarts">
       <div className="application-heading">
         <h2>Restarts</h2>
         <p role="status">
-          {paused && `Paused in all of ${namespace} by ${paused === "operator" ? "an" : "a"} ${paused}.`}
+          {paused &&
+            `Paused in all of ${namespace} by ${paused === "operator" ? "an" : "a"} ${paused}.`}
         </p>
-        {isOwner && (states.includes("stopped") || states.includes("waiting")) && button("Continue restarts", "continue")}
-        {mayPublish() && (paused ? button("End the pause", "unpause") : button("Pause all restarts", "pause"))}
+        {isOwner &&
+          (states.includes("stopped") || states.includes("waiting")) &&
+          button("Continue restarts", "continue")}
+        {mayPublish() &&
+          (paused ? button("End the pause", "unpause") : button("Pause all restarts", "pause"))}
       </div>
-      {entries.map((entry) => <Entry key={entry.profiles.join()} entry={entry} />)}
-      {command && <RestartDialog namespace={namespace} app={name} command={command} onClose={() => setCommand(undefined)} />}
+      {entries.map((entry) => (
+        <Entry key={entry.profiles.join()} entry={entry} />
+      ))}
+      {command && (
+        <RestartDialog
+          namespace={namespace}
+          app={name}
+          command={command}
+          onClose={() => setCommand(undefined)}
+        />
+      )}
     </section>
   );
 }
@@ -50,7 +69,9 @@ function Entry({ entry }: { readonly entry: Schemas["ApplicationRestarts"] }) {
       {profiles.length > 0 && <b>{profiles.join(", ")}</b>}
       <p role="status" className="muster-message">
         {restarting.length > 0 && `Restarting ${formatList(restarting)}. `}
-        {state === "idle" ? "No process that has opted in needs a restart." : `${formatCount(left, "process", "processes")} left.`}{" "}
+        {state === "idle"
+          ? "No process that has opted in needs a restart."
+          : `${formatCount(left, "process", "processes")} left.`}{" "}
         {why}
       </p>
     </div>

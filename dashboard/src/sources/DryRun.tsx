@@ -40,8 +40,10 @@ export function DryRun({ namespace, body }: { namespace: string; body: SourceBod
                 </p>
               ))}
             {plan.opensRequest && <p>The commit would become a change request.</p>}
-            {plan.mayRestart.length > 0 && <p>Muster may restart processes of {plan.mayRestart.join(", ")}.</p>}
-{plan.warnings.map((warning) => (
+            {plan.mayRestart.length > 0 && (
+              <p>Muster may restart processes of {plan.mayRestart.join(", ")}.</p>
+            )}
+            {plan.warnings.map((warning) => (
               <p key={warning}>{warning}</p>
             ))}
           </Alert>

@@ -74,8 +74,12 @@ function Entry({
             {formatCount(instanceCount, "instance")}
           </Label>
         )}{" "}
-        {application.mayRestart && (<Label isCompact color="yellow">may restart</Label>)}{" "}
-{problem !== undefined && (
+        {application.mayRestart && (
+          <Label isCompact color="yellow">
+            may restart
+          </Label>
+        )}{" "}
+        {problem !== undefined && (
           <Label isCompact status="danger">
             fails to load
           </Label>

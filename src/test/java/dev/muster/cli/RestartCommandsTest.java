@@ -3,16 +3,29 @@ package dev.muster.cli;
 import static io.restassured.RestAssured.given;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.cluster.Await;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.restart.Permit;
+import dev.muster.config.restart.RestartRecord;
+import dev.muster.config.restart.RestartRecord.Stage;
+import dev.muster.config.restart.Restarts;
+import dev.muster.config.restart.Target;
+import dev.muster.store.core.Command;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.specification.RequestSpecification;
+import jakarta.inject.Inject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,6 +33,8 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 class RestartCommandsTest extends CliFixture {
   private static final String MAY_RESTART = "Muster may restart processes of cart.";
+
+  @Inject ReplicatedStore store;
 
   @Test
   void pausesAndContinuesANamespace() throws IOException {
@@ -107,25 +122,34 @@ class RestartCommandsTest extends CliFixture {
     put("cart.yaml", "url: db");
     load("prod", "");
     consent("");
-    Await.until("the leader knows", () -> ok("restarts", "status").out().contains("(prod): idle."));
     var wait = pending("config", "put", "cart.yaml", file("next", "pool: 2"));
-    String losesKeys = ",\"losesKeys\":true";
-    consent(losesKeys);
-    load("prod", "&restart=true");
-    assertEnds(3, "muster restarts continue cart", wait);
-    assertContains("stopped, 1 left.", exits(3, "restarts", "status").out());
+load("prod", "&restart=true");
+decide(Stage.STOPPED, ReasonKind.CONTINUE_RESTARTS.of("cart"), null);
+assertEnds(3, "muster restarts continue cart", wait);
+assertContains("stopped, 1 left.", exits(3, "restarts", "status").out());
 
     assertContains("Continued", ok("restarts", "continue", "cart").out());
-    Await.until(
-        "the process may restart",
-        () -> {
-          as("prod").get(api("/effective/cart?profile=prod")); // A silent process counts as ended.
-          return consent(losesKeys);
-        });
+    assertContains("running, 1 left.", ok("restarts", "status").out());
+    var holders = List.of(new Permit.Holder("cart@prod", "1", "cart@prod"));
+    var target = new Target(Target.Purpose.PUBLICATION, 1, new TreeSet<>(Set.of(1L)), 0);
+    decide(
+        Stage.RUNNING,
+        Reason.NONE,
+        new Permit(holders, target, Permit.Ground.WELL, 1, 0, 1, false));
+    assertTrue(consent(""));
     assertContains(
         "running, 0 left. Restarting: cart@prod.", exits(3, "app", "status", "cart").out());
     ok("restarts", "pause");
-    assertFalse(consent(losesKeys + ",\"exiting\":true"));
+    assertFalse(consent(",\"exiting\":true"));
+  }
+
+  /** Stores a record as the leader would. The test server has no leader tasks. */
+  private void decide(Stage stage, Reason why, Permit permit) {
+    RestartRecord record = RestartRecord.first("cart", "prod").withPermit(permit);
+    var revisions = new TreeSet<>(Set.of(store.local().revision()));
+    var progress = record.progress().then(stage, why, permit == null ? 1 : 0, revisions);
+    var changes = new Restarts(store.local(), namespace).store(record.withProgress(progress));
+    store.submit(new Command.Transact(List.of(), changes)).join();
   }
 
   /** Starts a command with {@code --wait-applied}, and returns once it waits for a process. */

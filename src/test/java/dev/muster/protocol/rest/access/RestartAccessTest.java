@@ -9,10 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.muster.cluster.Await;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.restart.Consent;
+import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.Restarts;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
+import dev.muster.store.core.Command;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -20,6 +24,7 @@ import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,9 +81,14 @@ class RestartAccessTest extends AccessFixture {
 
   @Test
   void aTeamSeesOnlyItsOwnRestarts() {
-    optIn("till");
-    optIn("vault");
-    Await.until("the leader knows both", () -> restarts().records().size() == 2);
+    Reason why = ReasonKind.FAILS_ELSEWHERE.of("vault");
+    for (String app : List.of("till", "vault")) {
+      RestartRecord record = RestartRecord.first(app, "");
+      var stopped = record.progress().then(RestartRecord.Stage.STOPPED, why, 1, new TreeSet<>());
+      store
+          .submit(new Command.Transact(List.of(), restarts().store(record.withProgress(stopped))))
+          .join();
+    }
     as(admin).get(base + "/restarts").then().body("applications.name", contains("till", "vault"));
     as(tokenWithGrant("read", address + "/configs/till*"))
         .get(base + "/restarts")
