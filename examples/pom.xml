@@ -122,6 +122,8 @@
         <module>canary-test/quarkus</module>
         <module>canary-test/gateway</module>
         <module>canary-test/prices</module>
+        <module>canary-test/ledger-starter</module>
+        <module>canary-test/ledger-quarkus</module>
         <module>canary-test/test</module>
       </modules>
     </profile>

@@ -1,5 +1,7 @@
 package dev.muster.canary;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -16,6 +18,7 @@ final class Pod implements AutoCloseable {
   private final Function<String, Process> launcher;
 
   private Optional<Process> process = Optional.empty();
+  private final List<Integer> exitCodes = new ArrayList<>();
   private int starts;
   private boolean isClosed;
 
@@ -30,11 +33,17 @@ final class Pod implements AutoCloseable {
       if (process.isEmpty()) {
         launch();
       } else {
-        process.get().destroy();
-        process.get().onExit().join();
+        terminate();
       }
     }
     Servers.until("a process serves port " + port, () -> send("GET", "/work").status() == 200);
+  }
+
+  /** Sends the process SIGTERM, and waits for its exit. */
+  synchronized void terminate() {
+    Process running = process.orElseThrow();
+    running.destroy();
+    running.onExit().join();
   }
 
   private synchronized void launch() {
@@ -42,8 +51,27 @@ final class Pod implements AutoCloseable {
       starts++;
       Process started = launcher.apply(processName());
       process = Optional.of(started);
-      var unused = started.onExit().thenRunAsync(this::launch, BACKOFF);
+      var unused =
+          started.onExit().thenAcceptAsync(this::onExit).thenRunAsync(this::launch, BACKOFF);
     }
+  }
+
+  private synchronized void onExit(Process ended) {
+    if (!isClosed) {
+      exitCodes.add(ended.exitValue());
+      System.out.printf(
+          "%tT supervisor: %s exited with %d%n",
+          System.currentTimeMillis(), processName(), ended.exitValue());
+    }
+  }
+
+  /** Returns the exit codes of the processes since the last reset. */
+  synchronized List<Integer> exitCodes() {
+    return List.copyOf(exitCodes);
+  }
+
+  synchronized void resetExitCodes() {
+    exitCodes.clear();
   }
 
   synchronized String processName() {

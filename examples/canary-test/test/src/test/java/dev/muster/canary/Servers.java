@@ -1,6 +1,7 @@
 package dev.muster.canary;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -174,6 +175,14 @@ final class Servers implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Runs a command to its end. It must succeed. */
+  void run(String name, List<String> command) {
+    assertEquals(
+        0,
+        launch(name, command).onExit().join().exitValue(),
+        () -> command + " failed; see " + directory.resolve(name + ".log"));
   }
 
   static Response get(String url) {
