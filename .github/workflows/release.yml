@@ -118,7 +118,7 @@ jobs:
           GH_TOKEN: ${{ github.token }}
         run: |
           tree=$SOURCE/blob/$GITHUB_REF_NAME
-          gh release create "$GITHUB_REF_NAME" target/staged/* --verify-tag --title "Muster $VERSION" --notes-file - <<NOTES
+          gh release create "$GITHUB_REF_NAME" target/staged/{muster-*,SHA256SUMS} --verify-tag --title "Muster $VERSION" --notes-file - <<NOTES
           See the [changelog]($tree/CHANGELOG.md#${VERSION//./}), and how to [install]($tree/docs/tutorial/installation.md) or [upgrade]($tree/docs/operations/upgrading.md).
 
           - Images: \`$IMAGE:$VERSION\` and \`$IMAGE:$VERSION-native\`

@@ -1,5 +1,6 @@
 package dev.muster.config.controller;
 
+import org.junit.jupiter.api.Tag;
 import static dev.muster.config.controller.HostileWorld.MINUTE;
 import static dev.muster.config.controller.HostileWorld.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each rule of the restarter prevents its harm, and the restarts still finish afterwards. */
+@Tag("extended")
 class RestartRuleTest extends SupervisedFleet {
 
   @Test
