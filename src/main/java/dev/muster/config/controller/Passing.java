@@ -90,19 +90,20 @@ record Passing(Trial trial, Policy policy, long stepMillis, List<Verdict> verdic
   /** A cohort cannot pass while Muster still has processes to restart for the change. */
   private @Nullable Objection restarts(CohortFindings cohort) {
     RestartRecord.Progress progress = trial.restarts().progress(cohort.cohort());
-    Reason reason =
-        ReasonKind.ABOUT
-            .of(cohort.cohort().describe())
-            .and(progress == null ? Reason.NONE : progress.reason());
-    return switch (progress == null ? RestartRecord.Stage.IDLE : progress.stage()) {
-      case RUNNING -> Objection.Kind.PENDING.because(reason);
-      case WAITING -> Objection.Kind.DOUBTFUL.because(reason);
-      case PAUSED, STOPPED -> Objection.Kind.MISSING.because(reason);
-      case IDLE, MANUAL ->
-          cohort.count(this::isAboutToRestart) == 0
-              ? null
-              : Objection.Kind.PENDING.because(reason.and(ReasonKind.RESTARTS_SOON.of()));
-    };
+    Objection.Kind kind =
+        switch (progress == null ? RestartRecord.Stage.IDLE : progress.stage()) {
+          case RUNNING -> Objection.Kind.PENDING;
+          case WAITING -> Objection.Kind.DOUBTFUL;
+          case PAUSED, STOPPED -> Objection.Kind.MISSING;
+          case IDLE, MANUAL ->
+              cohort.count(this::isAboutToRestart) == 0 ? null : Objection.Kind.PENDING;
+        };
+    return kind == null
+        ? null
+        : kind.because(
+            ReasonKind.ABOUT
+                .of(cohort.cohort().describe())
+                .and(progress == null ? ReasonKind.RESTARTS_SOON.of() : progress.reason()));
   }
 
   /** The restarter notices a need a moment after the trial does. */

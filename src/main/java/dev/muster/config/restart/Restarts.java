@@ -33,6 +33,9 @@ import org.pcollections.TreePMap;
 public record Restarts(State state, String namespace) {
   public static final Path ALL = Path.of("/muster/restarts");
 
+  private static final String CONSENTS_FOLDER = "consents";
+  private static final String RECORDS_FOLDER = "applications";
+
   private static final NodeCache<Consent.Stored> CONSENTS =
       new NodeCache<>(
           Heap.scaled(ProcessLimits.PENDING_MAX),
@@ -62,7 +65,7 @@ public record Restarts(State state, String namespace) {
   }
 
   public Path consentsPath() {
-    return path(namespace).child("consents");
+    return path(namespace).child(CONSENTS_FOLDER);
   }
 
   public Path consentsPath(String application) {
@@ -75,7 +78,7 @@ public record Restarts(State state, String namespace) {
   }
 
   private Path recordsPath() {
-    return path(namespace).child("applications");
+    return path(namespace).child(RECORDS_FOLDER);
   }
 
   private Path recordsPath(String application) {
@@ -100,7 +103,7 @@ public record Restarts(State state, String namespace) {
   }
 
   public Consent.@Nullable Stored consent(String application, String client) {
-    Node node = below(consentsPath(), application).get("c" + Segments.encode(client));
+    Node node = below(CONSENTS_FOLDER, application).get("c" + Segments.encode(client));
     return node == null ? null : CONSENTS.get(node);
   }
 
@@ -121,20 +124,25 @@ public record Restarts(State state, String namespace) {
   }
 
   public List<RestartRecord> records(String application) {
-    return below(recordsPath(), application).values().stream().map(RECORDS::get).toList();
+    return below(RECORDS_FOLDER, application).values().stream().map(RECORDS::get).toList();
   }
 
-  /** Accepts any name, even one that no path could hold. */
-  private Map<String, Node> below(Path folder, String application) {
-    Node node = state.tree().children(folder).get(Segments.encode(application));
+  /** Builds no path: trials ask for every process in every round, and about any name. */
+  private Map<String, Node> below(String folder, String application) {
+    Node own = state.tree().children(ALL).get(namespace);
+    Node parent = own == null ? null : own.child(folder);
+    Node node = parent == null ? null : parent.child(Segments.encode(application));
     return node == null ? Map.of() : node.children();
   }
 
   public @Nullable RestartRecord find(Cohort cohort) {
-    return records(cohort.application()).stream()
-        .filter(each -> each.cohort().equals(cohort))
-        .findFirst()
-        .orElse(null);
+    for (Node node : below(RECORDS_FOLDER, cohort.application()).values()) {
+      RestartRecord record = RECORDS.get(node);
+      if (record.cohort().equals(cohort)) {
+        return record;
+      }
+    }
+    return null;
   }
 
   /** Returns when a record was created, which is the opt-in, and when it last changed. */
