@@ -90,11 +90,15 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.logging.Logger;
 
 /** Creates the replicated store, the leader tasks and the heartbeat relay. */
+@Singleton
 class StoreProducer {
   private static final Logger LOG = Logger.getLogger("muster");
 
   /** Lets a node respond to the request for its own removal before it exits. */
   private static final long EXIT_DELAY_SECONDS = 2;
+
+  /** Completes when a port for clients opens. Observing that must not create the node. */
+  private final CompletableFuture<Boolean> listening = new CompletableFuture<>();
 
   /** This node's store and leader tasks, which start and stop together. */
   static final class ClusterNode {
@@ -263,6 +267,7 @@ class StoreProducer {
               new Prometheus(http),
               auditLog::get,
               (namespace, application, client) -> traffic.get().of(namespace, application, client));
+      var unusedStart = listening.thenAccept(node.expiry::setListening);
       ProtectionMetrics.registerGauges(registry, node.leaseMonitor);
       CapacityMetrics.register(registry, node.store, node.taskStore);
       BridgeMetrics.register(registry, node.store, node.regionLag);
@@ -282,16 +287,16 @@ class StoreProducer {
         .execute(() -> Quarkus.asyncExit(0));
   }
 
-  void onHttp(@ObservesAsync HttpServerStart event, ClusterNode node) {
-    node.expiry.setListening(true);
+  void onHttp(@ObservesAsync HttpServerStart event) {
+    listening.complete(true);
   }
 
-  void onHttps(@ObservesAsync HttpsServerStart event, ClusterNode node) {
-    node.expiry.setListening(true);
+  void onHttps(@ObservesAsync HttpsServerStart event) {
+    listening.complete(true);
   }
 
-  void onDomainSocket(@ObservesAsync DomainSocketServerStart event, ClusterNode node) {
-    node.expiry.setListening(true);
+  void onDomainSocket(@ObservesAsync DomainSocketServerStart event) {
+    listening.complete(true);
   }
 
   void close(@Disposes ClusterNode node) {
