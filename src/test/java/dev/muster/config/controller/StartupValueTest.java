@@ -151,6 +151,26 @@ class StartupValueTest {
   }
 
   @Test
+  void aCanaryThatComesUpAfterItsWithdrawalIsNotItsOwnControl() {
+    commit(PLAN, Effect.RESTART, 2);
+    fleet.stop(fleet.canaries().get(0));
+    Pod slow = fleet.create("cart", Style.OWN);
+    slow.startupMillis = 150 * SECOND;
+    // Like the real clients, it reports only on the latest revision once it has started.
+    fleet.start(slow).startup =
+        () -> {
+          slow.isUp = true;
+          slow.meter = new Meter(slow, fleet.now());
+        };
+    run(140 * SECOND);
+    assertRollout(RolloutStatus.RUNNING, ReasonKind.NOT_STARTED);
+
+    run(8 * MINUTE);
+
+    assertEquals("published", fleet.outcome());
+  }
+
+  @Test
   void aSingleProcessHaltsOnceItsReplacementIsWell() {
     failsRequests = StartupValueTest::hasChange;
     commit(PLAN, Effect.RESTART, 1);

@@ -164,6 +164,12 @@ public final class EvidenceReader {
       use = useOfDeletions(process, items, spec != null);
     } else if (use == Use.APPLIED && deliveries.isOverridden(client)) {
       use = Use.OVERRIDDEN;
+    } else if (use == Use.UNCONFIRMED
+        && !isTargeted
+        && process.createdRevision() > trial.firstRevision()
+        && deliveries.awaitsRestartWithoutChange(process)) {
+      // The change was withdrawn during its start, so its first report was on the other content.
+      use = Use.APPLIED;
     }
     // The recorded address and labels may differ from those of the request that got the canary.
     boolean mayBeTargeted =
