@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.config.reason.ReasonKind;
 import dev.muster.cluster.Await;
 import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.restart.Permit;
 import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.RestartRecord.Stage;
@@ -123,10 +123,10 @@ class RestartCommandsTest extends CliFixture {
     load("prod", "");
     consent("");
     var wait = pending("config", "put", "cart.yaml", file("next", "pool: 2"));
-load("prod", "&restart=true");
-decide(Stage.STOPPED, ReasonKind.CONTINUE_RESTARTS.of("cart"), null);
-assertEnds(3, "muster restarts continue cart", wait);
-assertContains("stopped, 1 left.", exits(3, "restarts", "status").out());
+    load("prod", "&restart=true");
+    decide(Stage.STOPPED, ReasonKind.CONTINUE_RESTARTS.of("cart"), null);
+    assertEnds(3, "muster restarts continue cart", wait);
+    assertContains("stopped, 1 left.", exits(3, "restarts", "status").out());
 
     assertContains("Continued", ok("restarts", "continue", "cart").out());
     assertContains("running, 1 left.", ok("restarts", "status").out());

@@ -1,6 +1,5 @@
 package dev.muster.config.controller;
 
-import org.junit.jupiter.api.Tag;
 import static dev.muster.config.controller.HostileWorld.MINUTE;
 import static dev.muster.config.controller.HostileWorld.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -22,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -18,6 +18,7 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Feature;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -58,7 +59,9 @@ final class TeamsSimulation implements AutoCloseable {
 
   private final Random random;
   private final long planMillis;
-  private final Fleet fleet = new Fleet(5 * SECOND);
+
+  // Canaries are drawn by revision, so enabling an unused feature would change the whole run.
+  private final Fleet fleet = new Fleet(5 * SECOND, Feature.RESTARTS);
   private final HostileWorld world;
   private final SimulatedSource source;
   private final Map<String, File> files = new TreeMap<>();
