@@ -1,11 +1,14 @@
 package dev.muster.boot;
 
 import dev.muster.protocol.http.AcceptGates;
+import io.quarkus.tls.BaseTlsConfiguration;
 import io.quarkus.tls.CertificateUpdatedEvent;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.SSLOptions;
 import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.security.InvalidKeyException;
@@ -16,6 +19,7 @@ import java.security.Signature;
 import java.security.SignatureException;
 import java.util.Collections;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import javax.net.ssl.X509KeyManager;
 import org.jboss.logging.Logger;
@@ -34,20 +38,55 @@ final class CertificateReload {
   private static final Map<String, String> SIGNATURES =
       Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA");
 
-  /** Throws to keep the event from the listeners. Quarkus tries again after its reload period. */
-  void before(@Observes @Priority(0) CertificateUpdatedEvent reload, Vertx vertx) throws Exception {
-    if (reload.tlsConfiguration().getKeyStoreOptions() instanceof PemKeyCertOptions pem) {
+  /** One reading of the files. Quarkus' own configuration changes with the next reload. */
+  private static final class Snapshot extends BaseTlsConfiguration {
+    private final SSLOptions options;
+
+    Snapshot(SSLOptions options) {
+      this.options = options;
+    }
+
+    @Override
+    public SSLOptions getSSLOptions() {
+      return options;
+    }
+  }
+
+  /**
+   * Replaces Quarkus' event with one that carries a checked snapshot. Quarkus' reloads can overlap,
+   * so the listeners could otherwise get another pair than the checked one.
+   *
+   * @throws CancellationException to keep the original event from the listeners. Quarkus ignores it
+   */
+  synchronized void intercept(
+      @Observes @Priority(0) CertificateUpdatedEvent reload,
+      Vertx vertx,
+      Event<CertificateUpdatedEvent> listeners)
+      throws Exception {
+    if (reload.tlsConfiguration() instanceof Snapshot) {
+      return;
+    }
+    SSLOptions options = reload.tlsConfiguration().getSSLOptions();
+    if (hasMatchingKeys(options, vertx)) {
+      AcceptGates.INSTANCE.whilePaused(
+          vertx,
+          () -> listeners.fire(new CertificateUpdatedEvent(reload.name(), new Snapshot(options))));
+    } else {
+      LOG.warn("The TLS key does not match its certificate, so the previous pair stays in use");
+    }
+    throw new CancellationException("Muster has handled this reload");
+  }
+
+  private static boolean hasMatchingKeys(SSLOptions options, Vertx vertx) throws Exception {
+    if (options.getKeyCertOptions() instanceof PemKeyCertOptions pem) {
       var keys = (X509KeyManager) pem.getKeyManagerFactory(vertx).getKeyManagers()[0];
       for (String alias : Collections.list(pem.loadKeyStore(vertx).aliases())) {
         if (!isPair(keys.getPrivateKey(alias), keys.getCertificateChain(alias)[0].getPublicKey())) {
-          String message =
-              "The TLS key does not match its certificate, so the previous pair stays in use";
-          LOG.warn(message);
-          throw new InvalidKeyException(message);
+          return false;
         }
       }
     }
-    AcceptGates.INSTANCE.pause(reload, vertx);
+    return true;
   }
 
   private static boolean isPair(PrivateKey key, PublicKey certified)
@@ -62,10 +101,6 @@ final class CertificateReload {
     } catch (InvalidKeyException | SignatureException otherTypeOrSize) {
       return false;
     }
-  }
-
-  void after(@Observes @Priority(Integer.MAX_VALUE) CertificateUpdatedEvent reload) {
-    AcceptGates.INSTANCE.resume(reload);
   }
 
   /** Blocks a listener's observer of the event until its update has ended, and logs a failure. */

@@ -22,8 +22,7 @@ import java.util.function.Consumer;
 public final class AcceptGates {
   public static final AcceptGates INSTANCE = new AcceptGates();
 
-  /** Ends a pause whose owner has failed before it could resume. */
-  private static final long PAUSE_MILLIS_MAX = 10_000;
+  private static final long SETUP_MILLIS_MAX = 10_000;
 
   /** Covers the startup, readiness and liveness probes, which may arrive together. */
   static final int PASSES_PER_PROBE = 3;
@@ -35,31 +34,38 @@ public final class AcceptGates {
 
   private final Queue<Channel> listeners = new ConcurrentLinkedQueue<>();
   private volatile boolean isStopping;
-  private final Queue<Object> pauses = new ConcurrentLinkedQueue<>();
+  private volatile boolean isPaused;
   private volatile Consumer<Duration> backlogListener = longestWait -> {};
 
   AcceptGates() {}
 
-  /** Holds back new connections, and blocks until those that have passed a gate are set up. */
-  public void pause(Object owner, Vertx vertx) {
-    pauses.add(owner);
-    vertx.setTimer(PAUSE_MILLIS_MAX, fired -> resume(owner));
+  /**
+   * Runs an action while new connections are held back, once those that have passed a gate are set
+   * up.
+   */
+  public synchronized void whilePaused(Vertx vertx, Runnable action) {
+    isPaused = true;
+    try {
+      awaitSetups(vertx);
+      action.run();
+    } finally {
+      isPaused = false;
+    }
+  }
+
+  private static void awaitSetups(Vertx vertx) {
     // A connection goes from the acceptor's thread to an event loop, so this order misses none.
     var threads = (VertxInternal) vertx;
     for (EventExecutorGroup group :
         List.of(threads.getAcceptorEventLoopGroup(), threads.getEventLoopGroup())) {
       for (EventExecutor thread : group) {
-        thread.submit(() -> {}).awaitUninterruptibly(PAUSE_MILLIS_MAX);
+        thread.submit(() -> {}).awaitUninterruptibly(SETUP_MILLIS_MAX);
       }
     }
   }
 
-  public void resume(Object owner) {
-    pauses.removeIf(each -> each == owner);
-  }
-
   boolean isPaused() {
-    return !pauses.isEmpty();
+    return isPaused;
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.muster.protocol.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.store.memory.SocketBudget;
@@ -118,22 +119,25 @@ class AcceptGateTest {
   }
 
   @Test
-  void connectionsWaitUntilEveryPauseHasEnded() {
+  void connectionsWaitUntilAPauseHasEndedEvenInAFailure() {
     Vertx vertx = Vertx.vertx();
     try {
       List<Duration> reports = new ArrayList<>();
       gates.onBacklog(reports::add);
-      List<Object> owners = List.of("first", "second");
-      owners.forEach(owner -> gates.pause(owner, vertx));
-      EmbeddedChannel connection = accept(1).get(0);
-      nowNanos += AcceptGate.PLAIN_BACKLOG_NANOS;
-      for (Object owner : owners) {
-        assertNull(listener.readInbound());
-        gates.resume(owner);
-        listener.advanceTimeBy(1, TimeUnit.SECONDS);
-        listener.runPendingTasks();
-      }
-      assertSame(connection, serveNext());
+      List<EmbeddedChannel> held = new ArrayList<>();
+      Runnable failingReload =
+          () -> {
+            held.addAll(accept(1));
+            nowNanos += AcceptGate.PLAIN_BACKLOG_NANOS;
+            listener.advanceTimeBy(1, TimeUnit.SECONDS);
+            listener.runPendingTasks();
+            assertNull(listener.readInbound());
+            throw new IllegalStateException();
+          };
+      assertThrows(IllegalStateException.class, () -> gates.whilePaused(vertx, failingReload));
+      listener.advanceTimeBy(1, TimeUnit.SECONDS);
+      listener.runPendingTasks();
+      assertSame(held.get(0), serveNext());
       assertEquals(List.of(), reports, "a pause is no overload");
     } finally {
       vertx.close();
