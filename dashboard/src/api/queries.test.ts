@@ -7,6 +7,7 @@ import {
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { ApiProblem } from "./http";
 import type { LiveStream, TreeEvent } from "./live";
+import { ME } from "./me";
 import { affectsQuery, createQueryClient, pollEvery, refetchOnChanges } from "./queries";
 
 beforeEach(() => void vi.useFakeTimers());
@@ -103,4 +104,21 @@ test.each<[string, TreeEvent, boolean]>([
 test("an empty watch path matches every event, and no watch matches none", () => {
   expect(affectsQuery([event("/x")], watching(""))).toBe(true);
   expect(affectsQuery([event("/x")], { meta: undefined })).toBe(false);
+});
+
+test("a 401 shows the sign-in page, and a later one leaves it alone", async () => {
+  const client = createQueryClient();
+  const deny = () => Promise.reject(new ApiProblem(401, "", ""));
+  const readMe = vi.fn<() => Promise<string>>(deny).mockResolvedValueOnce("jane");
+  const me = new QueryObserver(client, { queryKey: [ME], queryFn: readMe });
+  const unsubscribe = me.subscribe(() => undefined);
+  await vi.advanceTimersByTimeAsync(0);
+
+  for (const page of ["first", "late"]) {
+    await client.prefetchQuery({ queryKey: [page], queryFn: deny });
+    await vi.advanceTimersByTimeAsync(0);
+    expect(me.getCurrentResult().error?.status).toBe(401);
+    expect(readMe).toHaveBeenCalledTimes(2);
+  }
+  unsubscribe();
 });

@@ -26,8 +26,10 @@ export function createQueryClient(): QueryClient {
   const client = new QueryClient({
     queryCache: new QueryCache({
       // The credentials have expired. Refetching the current user shows the sign-in page.
+      // Once that is shown, another refetch would unmount it and lose what the user has typed.
       onError: (problem, { queryKey }) => {
-        if (problem.status === 401 && queryKey[0] !== ME) {
+        const isSignedOut = client.getQueryState([ME])?.error?.status === 401;
+        if (problem.status === 401 && queryKey[0] !== ME && !isSignedOut) {
           void client.invalidateQueries({ queryKey: [ME] });
         }
       },
