@@ -131,7 +131,7 @@ report() {
   sort -u "$SKIPPED_TESTS" | sed 's/^/SKIPPED: /'
   awk '$2 == "FAILED" { print $1 }' "$summary" | while read -r name; do
     echo "FAILED: see $logs/$name.log"
-    grep -aE -m6 '^(\[ERROR\]| FAIL) +[A-Za-z]' "$logs/$name.log" | cut -c1-600 || true
+    grep -aE -m6 -A3 '^(\[ERROR\]| FAIL) +[A-Za-z]' "$logs/$name.log" | cut -c1-600 || true
   done
 }
 
