@@ -45,6 +45,9 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
   /** How long the end waits for missing evidence or a recovery, at most. */
   private static final long GRACE_MILLIS = 120_000;
 
+  /** For how many further bake times the end waits for a metric query that fails. */
+  private static final int QUERY_GRACE_FACTOR = 3;
+
   /** A process must use a startup value for the whole bake time, but no longer than this. */
   private static final long STARTED_MILLIS_MAX = 300_000;
 
@@ -233,8 +236,12 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
     return switch (objection.kind()) {
       case UNUSED, UNTRIED, INCONCLUSIVE -> false;
       case PENDING, DOUBTFUL, UNSTABLE -> true;
+      // An outage of Prometheus harms no user, so nobody needs to hear of it early.
       case MISSING, SOME_FAILING, MOST_FAILING ->
-          overMillis < Math.min(GRACE_MILLIS, trial.durationMillis());
+          overMillis
+              < (objection.reason().has(ReasonKind.METRIC_FAILS)
+                  ? QUERY_GRACE_FACTOR * trial.durationMillis()
+                  : Math.min(GRACE_MILLIS, trial.durationMillis()));
     };
   }
 

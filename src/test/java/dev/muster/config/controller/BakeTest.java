@@ -18,6 +18,7 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Withdrawals;
 import dev.muster.discovery.instance.Health;
 import dev.muster.store.core.Feature;
+import java.io.IOException;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -379,5 +380,19 @@ class BakeTest {
   private void assertOnlyEvent(String type) {
     assertEquals(
         List.of(type), fleet.events().stream().map(event -> event.split(" ", 2)[0]).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"18,PASSED", "30,UNVERIFIED"})
+  void theEndWaitsForPrometheusToReturn(int downMinutes, Bake.Outcome outcome) {
+    bakeDirectWrites(Style.OWN);
+    var working = fleet.prometheus;
+    fleet.publish("cart.yml", fleet.content(Effect.GOOD));
+    fleet.prometheus =
+        (namespace, check, query) -> CompletableFuture.failedFuture(new IOException("refused"));
+    fleet.run(downMinutes * MINUTE);
+    fleet.prometheus = working;
+    fleet.run(MINUTE);
+    assertEquals(outcome, fleet.bake("cart.yml").outcome());
   }
 }
