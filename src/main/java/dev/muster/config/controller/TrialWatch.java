@@ -170,7 +170,8 @@ final class TrialWatch {
                 cohort,
                 registers,
                 wasDue && !identifies,
-                member -> signals.run(namespace, member)));
+                member -> signals.run(namespace, member),
+                member -> signals.failsMost(namespace, cohort.application(), member.client())));
       }
     }
   }

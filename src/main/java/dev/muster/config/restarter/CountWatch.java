@@ -17,8 +17,6 @@ import dev.muster.config.restart.Permit;
 import dev.muster.config.restart.RestartRecord.Past;
 import dev.muster.config.restart.Restarts;
 import dev.muster.config.rollout.Cohort;
-import dev.muster.config.traffic.RequestCounts;
-import dev.muster.config.traffic.Stretch;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -34,10 +32,6 @@ import org.jspecify.annotations.Nullable;
  * change, and those that need no restart for it use it. Not thread-safe.
  */
 final class CountWatch {
-  /** The latest time whose requests show whether a process serves. */
-  private static final long RECENT_MILLIS = 30_000;
-
-  private static final int FAILURES_MIN = 5;
 
   private final Signals sources;
   private final List<Signal> signals;
@@ -137,17 +131,8 @@ final class CountWatch {
   }
 
   private boolean failsMost(Restarts restarts, Replica replica) {
-    RequestCounts recent =
-        Stretch.sum(
-            sources
-                .requests()
-                .of(restarts.namespace(), cohort.application(), replica.client())
-                .stream()
-                .filter(each -> sources.clock().ageMillis(each.toMillis()) <= RECENT_MILLIS)
-                .toList());
     return judgesRequests
-        && recent.serverErrors() >= FAILURES_MIN
-        && 2 * recent.serverErrors() > recent.all();
+        && sources.failsMost(restarts.namespace(), cohort.application(), replica.client());
   }
 
   private Observed observe(Seen process, @Nullable Permit permit) {

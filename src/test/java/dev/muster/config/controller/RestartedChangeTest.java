@@ -73,6 +73,24 @@ class RestartedChangeTest extends SupervisedFleet {
         fleet.events().toString().contains("restart one process"), fleet.events()::toString);
   }
 
+  /** Spring Boot's default probe ignores the database, so such a canary gets traffic. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anUnreadyCanaryThatFailsItsRequestsGetsLittleTimeToWarmUp(boolean isBad) {
+    deploy(2, "cart");
+    Predicate<Pod> change = commit("cart.yml");
+    isUnready = change.and(pod -> isBad || fleet.now() - pod.readyMillis < 10 * SECOND);
+    failsRequests = isUnready;
+    await(3, () -> slots.stream().anyMatch(change.and(pod -> pod.isUp)));
+
+    run(80 * SECOND);
+    assertTrue(fleet.pods.stream().noneMatch(failsRequests), this::describe);
+    awaitAll(10, isBad ? change.negate() : change);
+
+    assertRestarts(2);
+    await(5, () -> fleet.outcome().startsWith(isBad ? "halted" : "published"));
+  }
+
   @Test
   void aLiveChangeRestartsNothing() {
     deploy(2, "cart");

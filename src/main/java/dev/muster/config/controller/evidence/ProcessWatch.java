@@ -30,6 +30,9 @@ public final class ProcessWatch {
   private static final long START_MILLIS_MIN = 60_000;
   public static final long START_MILLIS_MAX = 300_000;
 
+  /** How long a new process may be unready while it fails its requests. */
+  private static final long FAILING_START_MILLIS = 20_000;
+
   /** A record can still say "ended" for a moment after a restart under the same name. */
   private static final long RECORD_DELAY_MILLIS = 10_000;
 
@@ -45,6 +48,7 @@ public final class ProcessWatch {
   private final Turnover turnover;
   private final EvidenceRules rules;
   private final ToLongFunction<Member> runs;
+  private final Predicate<Member> failsRequests;
   private Set<String> items = Set.of();
   private List<Member> busy = List.of();
   private boolean wasQueued;
@@ -118,6 +122,7 @@ public final class ProcessWatch {
    * @param registers whether its processes are known to register
    * @param isExcused whether it has appeared after the step's time was over
    * @param runs returns a number that grows when a process restarts under its name; 0 if unknown
+   * @param failsRequests tells whether most of a process's latest requests have failed
    */
   public ProcessWatch(
       Trial trial,
@@ -125,11 +130,13 @@ public final class ProcessWatch {
       Cohort cohort,
       boolean registers,
       boolean isExcused,
-      ToLongFunction<Member> runs) {
+      ToLongFunction<Member> runs,
+      Predicate<Member> failsRequests) {
     this.turnover = new Turnover(rules);
     this.rules = rules;
     this.needsStart = trial.needsStart(cohort);
     this.runs = runs;
+    this.failsRequests = failsRequests;
     this.cohort = cohort;
     this.registers = registers;
     this.isExcused = isExcused;
@@ -418,9 +425,15 @@ public final class ProcessWatch {
 
   /**
    * A step waits for Muster's own restarts, so its duration does not limit their starts, unless the
-   * process is already known to be critical.
+   * process is already known to be critical. An unready process that gets requests all the same,
+   * and fails them, has no time to warm up.
    */
   private boolean isOverdue(Life life, Trial trial) {
+    if (life.last.vitals().criticalMillis() >= FAILING_START_MILLIS
+        && trial.judgesRequests()
+        && failsRequests.test(life.last)) {
+      return true;
+    }
     boolean mayBeSlow =
         trial.restarts().progress(cohort) != null && life.last.condition() != Condition.CRITICAL;
     return life.waitedMillis >= (mayBeSlow ? START_MILLIS_MAX : startMillisMax(trial.plan()));

@@ -3,12 +3,19 @@ package dev.muster.config.controller.signal;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.controller.evidence.Member;
 import dev.muster.config.traffic.Interval;
+import dev.muster.config.traffic.RequestCounts;
 import dev.muster.config.traffic.RequestHistory;
+import dev.muster.config.traffic.Stretch;
 import dev.muster.store.replicated.ClusterClock;
 import java.util.List;
 
 /** Creates the signals, from the sources that they need besides the replicated state. */
 public record Signals(MetricSource metrics, RequestHistory requests, ClusterClock clock) {
+  /** The latest time whose requests show whether a process serves. */
+  private static final long RECENT_MILLIS = 30_000;
+
+  private static final int FAILURES_MIN = 5;
+
   /** Returns the signals for one cohort. If several raise a suspicion, the first one counts. */
   public List<Signal> create() {
     return List.of(
@@ -24,6 +31,18 @@ public record Signals(MetricSource metrics, RequestHistory requests, ClusterCloc
   /** Returns the signals that judge what a process counts. */
   public List<Signal> ofCounts() {
     return List.of(new RequestSignal(requests, clock), new SourceSignal(requests, clock));
+  }
+
+  /**
+   * Returns whether most of a process's latest requests have failed, even if that is nothing new.
+   */
+  public boolean failsMost(String namespace, String application, String client) {
+    RequestCounts recent =
+        Stretch.sum(
+            requests.of(namespace, application, client).stream()
+                .filter(each -> clock.ageMillis(each.toMillis()) <= RECENT_MILLIS)
+                .toList());
+    return recent.serverErrors() >= FAILURES_MIN && 2 * recent.serverErrors() > recent.all();
   }
 
   /** Returns a number that grows when a process restarts under its name, or 0 if unknown. */
