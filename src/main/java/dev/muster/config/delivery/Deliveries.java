@@ -175,9 +175,20 @@ public final class Deliveries {
    * Returns whether a client has reported that a revision failed, even if it has since succeeded.
    */
   public static boolean hasFailure(State state, String namespace, String item, long revision) {
-    return pageNodes(state, namespace, item, revision).stream()
-        .flatMap(page -> ParsedPage.failuresOf(page).stream())
-        .anyMatch(record -> record.revision == revision);
+    return mayHave(state, namespace, item, Result.FAILED)
+        && pageNodes(state, namespace, item, revision).stream()
+            .filter(page -> ParsedPage.mayHave(page, Result.FAILED))
+            .flatMap(page -> ParsedPage.of(page).failures().stream())
+            .anyMatch(record -> record.revision == revision);
+  }
+
+  /**
+   * Returns false if no retained record of an item has the result. Reads only the pages that are
+   * new.
+   */
+  public static boolean mayHave(State state, String namespace, String item, Result result) {
+    Node itemNode = state.tree().find(of(namespace, item));
+    return itemNode != null && ParsedPage.mayHave(itemNode, result);
   }
 
   /** Merges the selected records of a revision into one per client. */

@@ -8,7 +8,9 @@ import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.store.core.Node;
 import dev.muster.store.memory.Heap;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A page of delivery records, sorted by client and otherwise in page order. Pages never change, so
@@ -28,14 +30,20 @@ record ParsedPage(List<DeliveryRecord> records, List<DeliveryRecord> failures) {
                   (int) page.subtreeBytes() + parsed.records.size() * RECORD_OVERHEAD_BYTES)
           .build(ParsedPage::parse);
 
-  private static final NodeCache<Boolean> MENTIONS_FAILURE =
-      new NodeCache<>(
-          Heap.scaled(10_000),
-          page -> page.data().utf8().contains(" " + Result.FAILED.text() + " "));
+  private static final NodeCache<Set<Result>> MENTIONED =
+      new NodeCache<>(Heap.scaled(10_000), ParsedPage::findMentioned);
 
-  /** Returns a page's failures. Most pages have none, and are not parsed for this. */
-  static List<DeliveryRecord> failuresOf(Node page) {
-    return MENTIONS_FAILURE.get(page) ? of(page).failures : List.of();
+  /** Returns false if no page at or below a node has a record with the result. Parses no page. */
+  static boolean mayHave(Node node, Result result) {
+    return MENTIONED.get(node).contains(result);
+  }
+
+  private static Set<Result> findMentioned(Node node) {
+    String text = node.data().utf8();
+    Set<Result> found = EnumSet.allOf(Result.class);
+    found.removeIf(each -> !text.contains(" " + each.text() + " "));
+    node.children().values().forEach(child -> found.addAll(MENTIONED.get(child)));
+    return found;
   }
 
   static ParsedPage of(Node page) {

@@ -8,6 +8,7 @@ import dev.muster.config.application.process.ProcessStatuses.ProcessStatus;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.application.process.Status;
+import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
@@ -27,11 +28,13 @@ import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Names the processes that use other values than they should until they restart: those that lack a
@@ -64,13 +67,7 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
       var restarts = new Restarts(state, namespace);
       restarts.records().forEach(record -> ofRecord(namespace, record).ifPresent(found::add));
 
-      for (String application :
-          processes.all().stream()
-              .map(ClientProcess::application)
-              .filter(Objects::nonNull)
-              .distinct()
-              .sorted()
-              .toList()) {
+      for (String application : candidates(namespace, processes)) {
         List<String> names =
             statuses.of(application, List.of()).stream()
                 .filter(row -> isLeftToPerson(restarts, application, row))
@@ -83,6 +80,31 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
       }
     }
     return found;
+  }
+
+  /**
+   * Returns the applications in which a restart may be due. The statuses of all would take long.
+   */
+  private List<String> candidates(String namespace, Processes processes) {
+    boolean hasRetest = !Withdrawals.items(state, namespace).isEmpty();
+    Map<String, Boolean> known = new HashMap<>();
+    Predicate<String> wasPutOff =
+        item ->
+            known.computeIfAbsent(
+                item,
+                first ->
+                    Deliveries.mayHave(state, namespace, item, Deliveries.Result.NEEDS_RESTART));
+    return processes.all().stream()
+        .filter(
+            each ->
+                hasRetest
+                    || each.identity().kind() == Kind.READS_ONCE
+                    || each.items().anyMatch(wasPutOff))
+        .map(ClientProcess::application)
+        .filter(Objects::nonNull)
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   private static Optional<Finding> ofRecord(String namespace, RestartRecord record) {
