@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * Uses Consul's API: a catalog entry, a session as its lease, and a blocking query each for the
  * shared file and the service. It reads its own file once, and reports nothing.
  */
-final class ConsulProcess extends SimulatedProcess {
+final class ConsulProcess extends LeaseHolder {
   private final Map<String, FleetConnection> queries = new HashMap<>();
   private String session = "";
 
@@ -21,9 +21,7 @@ final class ConsulProcess extends SimulatedProcess {
 
   @Override
   void register(Runnable then) {
-    String entry =
-        "{\"Node\":\"%s\",\"Address\":\"%s\",\"Service\":{\"ID\":\"%s\",\"Service\":\"%s\",\"Port\":8080}}"
-            .formatted(name, address, name, application);
+
     String lease = "{\"Node\":\"" + name + "\",\"TTL\":\"15s\",\"Checks\":[],\"NodeChecks\":[]}";
     Consumer<Response> onSession =
         created -> {
@@ -33,7 +31,7 @@ final class ConsulProcess extends SimulatedProcess {
         };
     call(
         "PUT /v1/catalog/register",
-        entry,
+        catalogEntry(this),
         0,
         done -> call("PUT /v1/session/create", lease, 0, onSession));
   }
@@ -64,11 +62,7 @@ final class ConsulProcess extends SimulatedProcess {
             90_000,
             response -> {
               if (target.endsWith(FleetServer.FILE)) {
-                int start = response.text().indexOf("\"Value\":\"") + 9;
-                onContent(
-                    new String(
-                        Base64.getDecoder().decode(response.text().substring(start, start + 32)),
-                        StandardCharsets.UTF_8));
+                onContent(startOfValue(response));
               }
               watch(target, response.number("X-Consul-Index"), 0, () -> {});
               then.run();
@@ -87,6 +81,18 @@ final class ConsulProcess extends SimulatedProcess {
         30_000,
         then,
         () -> retry(failures, 5_000, () -> call(target, body, failures + 1, then)));
+  }
+
+  static String catalogEntry(SimulatedProcess process) {
+    return "{\"Node\":\"%s\",\"Address\":\"%s\",\"Service\":{\"ID\":\"%1$s\",\"Service\":\"%s\",\"Port\":8080}}"
+        .formatted(process.name, process.address, process.application);
+  }
+
+  static String startOfValue(Response response) {
+    int start = response.text().indexOf("\"Value\":\"") + 9;
+    return new String(
+        Base64.getDecoder().decode(response.text().substring(start, start + 32)),
+        StandardCharsets.UTF_8);
   }
 
   private String headers() {

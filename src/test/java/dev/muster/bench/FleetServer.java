@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -27,6 +28,10 @@ import javax.net.ssl.SSLContext;
 final class FleetServer implements AutoCloseable {
   static final String NAMESPACE = "/api/v1/namespaces/default";
   static final String FILE = "application.properties";
+
+  /** A control run of Muster can turn TLS off. */
+  static final boolean USES_TLS = !Boolean.getBoolean("bench.plain");
+
   private static final String ADMIN = "muster_admin_" + "0".repeat(40);
 
   private static final String CONSUL_SETTINGS =
@@ -55,7 +60,9 @@ final class FleetServer implements AutoCloseable {
     CONSUL_API("Muster, Consul's API"),
     JAVA_CLIENT("Muster, Java client"),
     /** The jar in the property {@code bench.release}, with the Java client's requests. */
-    RELEASE("Release, Java client");
+    RELEASE("Release, Java client"),
+    /** The {@link FloorServer}, which serves only watchers. */
+    FLOOR("Vert.x, Java client");
 
     final String title;
 
@@ -64,11 +71,11 @@ final class FleetServer implements AutoCloseable {
     }
 
     boolean usesJavaClient() {
-      return this == JAVA_CLIENT || this == RELEASE;
+      return this != CONSUL && this != CONSUL_API;
     }
   }
 
-  final URI uri = URI.create("https://localhost:" + Ports.free());
+  final URI uri;
   final MusterProcess node;
   final List<String> tokens = new ArrayList<>();
   private final MusterClient admin = new MusterClient(Duration.ofSeconds(60));
@@ -84,6 +91,8 @@ final class FleetServer implements AutoCloseable {
   FleetServer(Subject subject, MusterProcess node, MemberTlsFiles tls) {
     this.subject = subject;
     this.node = node;
+    int tlsPort = Ports.free();
+    uri = USES_TLS ? URI.create("https://localhost:" + tlsPort) : node.uri();
     if (subject == Subject.RELEASE) {
       node.build(Path.of(System.getProperty("bench.release")).toAbsolutePath());
     }
@@ -101,14 +110,35 @@ final class FleetServer implements AutoCloseable {
               "-node=server",
               "-data-dir=.",
               "-hcl=" + settings));
+    } else if (subject == Subject.FLOOR) {
+      node.command(floorCommand(tls));
     } else {
       node.jvm(System.getProperty("bench.jvm", "-Xmx3g").split(" +"))
-          .set("quarkus.http.ssl-port", Integer.toString(uri.getPort()))
+          .set("quarkus.http.ssl-port", Integer.toString(tlsPort))
           .set("quarkus.tls.key-store.pem.muster.cert", tls.certificate().toString())
           .set("quarkus.tls.key-store.pem.muster.key", tls.key().toString())
           .set("muster.access.tokens-on-loopback", "true")
           .set("muster.access.first-token", ADMIN);
     }
+  }
+
+  /** Uses the server's JVM options, but no startup cache. */
+  private List<String> floorCommand(MemberTlsFiles tls) {
+    String classPath =
+        Stream.of(System.getProperty("java.class.path").split(":"))
+            .map(each -> Path.of(each).toAbsolutePath().toString())
+            .collect(Collectors.joining(":"));
+    return List.of(
+        Path.of("src/main/dist/jvm/launch").toAbsolutePath().toString(),
+        MusterProcess.jar().toString(),
+        "-Xshare:auto",
+        "-Dbench.plain=" + !USES_TLS,
+        "-cp",
+        classPath,
+        FloorServer.class.getName(),
+        Integer.toString(uri.getPort()),
+        tls.certificate().toString(),
+        tls.key().toString());
   }
 
   /** Issues a certificate for the servers, and makes this JVM trust it. */
@@ -143,12 +173,23 @@ final class FleetServer implements AutoCloseable {
     return subject != Subject.CONSUL || send("PUT", "/v1/acl/policy", policy).status() == 200;
   }
 
+  /** Adds the shared file, and a token and a file for each application. */
   void addApplications(int count) throws IOException {
     publish(1);
+    addTokens(count);
     for (int i = 0; i < count; i++) {
-      String app = "app-" + i;
-      write(app + "/" + FILE, properties(app, 10));
-      tokens.add(subject == Subject.CONSUL ? consulToken(app) : musterToken(app));
+      write("app-" + i + "/" + FILE, properties("app-" + i, 10));
+    }
+  }
+
+  void addTokens(int count) throws IOException {
+    for (int i = 0; i < count; i++) {
+      tokens.add(
+          switch (subject) {
+            case CONSUL -> consulToken("app-" + i);
+            case FLOOR -> ADMIN;
+            default -> musterToken("app-" + i);
+          });
     }
   }
 
@@ -184,11 +225,22 @@ final class FleetServer implements AutoCloseable {
         : new ConsulProcess(fleet, number, token);
   }
 
-  /** Writes the shared file, whose versions 1 to 9 differ in the first of 200 lines. */
+  SimulatedProcess newWatcher(Fleet fleet, int number) {
+    String token = tokens.get(number % tokens.size());
+    return subject.usesJavaClient()
+        ? new WatchingProcess.OfJavaClient(fleet, number, token)
+        : new WatchingProcess.OfConsul(fleet, number, token);
+  }
+
+  /** Writes the shared file, whose versions 1 to 35 differ in the first of 200 lines. */
   void publish(int version) throws IOException {
     write(
         FILE,
-        "build=" + SimulatedProcess.VERSION_PREFIX + version + "\n" + properties("shared", 199));
+        "build="
+            + SimulatedProcess.VERSION_PREFIX
+            + Character.forDigit(version, Character.MAX_RADIX)
+            + "\n"
+            + properties("shared", 199));
   }
 
   private static String properties(String prefix, int count) {

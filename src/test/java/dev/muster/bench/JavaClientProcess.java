@@ -21,9 +21,9 @@ import java.util.stream.LongStream;
  * Sends the Java client's requests, with its turns, timeouts and backoff. {@link FleetRequests}
  * compares them with a real client's.
  */
-final class JavaClientProcess extends SimulatedProcess {
-  private static final String JSON = "Content-Type: application/json\r\n";
-  private static final String MINIMAL = "Accept-Encoding: gzip\r\nPrefer: return=minimal\r\n";
+final class JavaClientProcess extends LeaseHolder {
+  static final String JSON = "Content-Type: application/json\r\n";
+  static final String MINIMAL = "Accept-Encoding: gzip\r\nPrefer: return=minimal\r\n";
   private static final Call LEASE = Call.lease("PUT", "", null);
   private static final Call RENEWAL = Call.renewal("", null);
   private static final Call WRITE = Call.write("PUT", "", null, true);
@@ -249,10 +249,15 @@ final class JavaClientProcess extends SimulatedProcess {
     return result;
   }
 
+  /** Returns a matcher that finds the item and the revision of each layer. */
+  static Matcher layers(String configuration) {
+    int start = configuration.indexOf("\"layers\":");
+    return LAYER.matcher(configuration).region(start, configuration.indexOf(']', start));
+  }
+
   private void onConfiguration(String text) {
     onContent(text);
-    int start = text.indexOf("\"layers\":");
-    Matcher layer = LAYER.matcher(text).region(start, text.indexOf(']', start));
+    Matcher layer = layers(text);
     while (layer.find()) {
       if (!layer.group(2).equals(layers.put(layer.group(1), layer.group(2)))) {
         unreported.put(layer.group(1), layer.group(2));

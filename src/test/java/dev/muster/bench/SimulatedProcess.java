@@ -11,10 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A process that holds a lease, and watches its configuration and one service. */
+/** A process of a {@link Fleet}, with its pool of connections. */
 abstract class SimulatedProcess {
   static final String VERSION_PREFIX = "release-";
-  private static final long RENEWAL_MILLIS = 5_000;
 
   final Fleet fleet;
   final String name;
@@ -56,8 +55,6 @@ abstract class SimulatedProcess {
   /** Reads the configuration and the service, and starts watching them. */
   abstract void load(Runnable then);
 
-  abstract void renew(Consumer<Response> then);
-
   /** Returns whether all watches wait at the server, and all reports are stored. */
   abstract boolean isSettled();
 
@@ -65,27 +62,10 @@ abstract class SimulatedProcess {
     return System.nanoTime() / 1_000_000;
   }
 
-  final void onRenewed() {
-    fleet.longestGapMillis =
-        Math.max(fleet.longestGapMillis, renewedMillis == 0 ? 0 : nowMillis() - renewedMillis);
-    renewedMillis = nowMillis();
-    fleet.after(
-        RENEWAL_MILLIS - random.nextLong(RENEWAL_MILLIS / 10),
-        () -> fleet.serverUp.thenRunAsync(() -> renew(this::onRenewal), fleet.loop));
-  }
-
-  private void onRenewal(Response response) {
-    if (response.status() == 404) {
-      fleet.lostLeases++;
-      register(() -> {});
-    } else {
-      onRenewed();
-    }
-  }
-
   /** Notes which version of the shared file a text contains. */
   final void onContent(String text) {
-    int found = text.charAt(text.indexOf(VERSION_PREFIX) + VERSION_PREFIX.length()) - '0';
+    int start = text.indexOf(VERSION_PREFIX) + VERSION_PREFIX.length();
+    int found = Character.digit(text.charAt(start), Character.MAX_RADIX);
     if (found != version) {
       version = found;
       fleet.delivery(found).countDown();
