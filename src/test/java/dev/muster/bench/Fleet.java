@@ -1,5 +1,6 @@
 package dev.muster.bench;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import dev.muster.cluster.Await;
 import io.netty.channel.EventLoop;
 import io.netty.channel.nio.NioEventLoopGroup;
@@ -8,6 +9,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +45,12 @@ final class Fleet implements AutoCloseable {
 
   /** The bytes of all responses but those to heartbeats. */
   long receivedBytes;
+
+  /** How many more sockets may be open. The benchmark's own probes need file descriptors too. */
+  long freeSockets =
+      ((UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
+              .getMaxFileDescriptorCount()
+          - 1_500;
 
   long longestGapMillis;
   int lostLeases;

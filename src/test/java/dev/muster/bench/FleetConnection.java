@@ -82,6 +82,12 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
                 new ChannelInitializer<>() {
                   @Override
                   protected void initChannel(Channel channel) {
+                    channel.closeFuture().addListener(closed -> fleet.freeSockets++);
+                    if (--fleet.freeSockets < 0) {
+                      fleet.count("out of file descriptors");
+                      channel.close();
+                      return;
+                    }
                     channel.pipeline().addLast(new ByteCounter());
                     if (fleet.tls != null) {
                       // The name keeps a process from resuming the sessions of others.

@@ -18,9 +18,9 @@ import java.util.function.LongSupplier;
  * <p>A listener accepts much faster than that. If a reconnecting fleet queued up inside the event
  * loops, it would delay the heartbeats on established connections, and every handshake would end
  * only after its client had timed out and connected again. The node would never catch up. So a
- * connection needs one of a few slots for its {@link Handshake}, and the excess waits here. Once
- * there is a backlog, every second slot goes to the newest connection, whose client is surely still
- * waiting. The others go to the oldest, so that none waits more than twice as long as in order.
+ * connection needs a slot for its {@link Handshake}, and the excess waits here. Once there is a
+ * backlog, every second slot goes to the newest connection, whose client is surely still waiting.
+ * The others go to the oldest, so that none waits more than twice as long as in order.
  *
  * <p>Runs on the listener's thread.
  */
@@ -36,6 +36,8 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
 
   /** Each slot lengthens a round of the event loops, which every heartbeat has to wait for. */
   private static final int SLOTS_PER_PROCESSOR = 4;
+
+  private static final int SLOTS_PER_PROCESSOR_MAX = 64;
 
   /** A waiting connection takes about 1 KiB of heap. */
   private static final long WAITING_MAX = Runtime.getRuntime().maxMemory() / (32 << 10);
@@ -56,7 +58,9 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
    */
   private final Deque<LateHello> lateHellos = new ArrayDeque<>();
 
-  private int freeSlots;
+  private final int slotsMin;
+  private final int slotsMax;
+  private int usedSlots;
   private boolean tookNewest;
   private volatile boolean usesTls;
   private boolean awaitsResume;
@@ -67,13 +71,20 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
         AcceptGates.INSTANCE,
         SocketBudget.INSTANCE,
         SLOTS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors(),
+        SLOTS_PER_PROCESSOR_MAX * Runtime.getRuntime().availableProcessors(),
         System::nanoTime);
   }
 
-  AcceptGate(AcceptGates gates, SocketBudget sockets, int slots, LongSupplier clockNanos) {
+  AcceptGate(
+      AcceptGates gates,
+      SocketBudget sockets,
+      int slotsMin,
+      int slotsMax,
+      LongSupplier clockNanos) {
     this.gates = gates;
     this.sockets = sockets;
-    this.freeSlots = slots;
+    this.slotsMin = slotsMin;
+    this.slotsMax = slotsMax;
     this.clockNanos = clockNanos;
     this.reportedNanos = clockNanos.getAsLong();
   }
@@ -87,7 +98,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
   public void channelRead(ChannelHandlerContext listener, Object accepted) {
     var connection = (Channel) accepted;
     oldestFirst.add(new Waiting(connection, clockNanos.getAsLong()));
-    if (!sockets.countAccepted() || oldestFirst.size() > WAITING_MAX) {
+    if (!sockets.countAccepted() || oldestFirst.size() > (sockets.isShort() ? 1 : WAITING_MAX)) {
       closeOldest();
     }
     if (connection.isOpen() && !gates.isPaused() && gates.takeProbePass(connection)) {
@@ -118,18 +129,28 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     while (oldestWaitNanos(now) >= WAIT_NANOS_MAX) {
       closeOldest();
     }
-    while (freeSlots > 0 && !lateHellos.isEmpty()) {
-      freeSlots--;
+    while (usedSlots < slots(now) && !lateHellos.isEmpty()) {
+      usedSlots++;
       takeNext(lateHellos, now).resume.run();
     }
-    while (freeSlots > 0 && !oldestFirst.isEmpty()) {
-      freeSlots--;
+    while (usedSlots < slots(now) && !oldestFirst.isEmpty()) {
+      usedSlots++;
       Channel connection = takeNext(oldestFirst, now).connection;
       connection
           .pipeline()
           .addFirst(new Handshake(connection, new ListenerSlots(listener, connection)));
       passOn(listener, connection);
     }
+  }
+
+  /**
+   * Adds slots for each second of the longest wait. A handshake takes several rounds, and those of
+   * a busy node are long. With only a few slots, clients would give up faster than they are
+   * admitted, and their retries would keep the node busy.
+   */
+  private long slots(long now) {
+    return Math.min(
+        slotsMax, slotsMin * (1 + TimeUnit.NANOSECONDS.toSeconds(longestWaitNanos(now))));
   }
 
   private <T> T takeNext(Deque<T> queue, long now) {
@@ -193,7 +214,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
       if (connection.pipeline().get(SslHandler.class) != null) {
         usesTls = true; // Only its connections show whether a listener uses TLS.
       }
-      update(() -> freeSlots++);
+      update(() -> usedSlots--);
     }
 
     private void update(Runnable change) {

@@ -54,6 +54,11 @@ public final class SocketBudget {
     return accepted.incrementAndGet() <= acceptedMax;
   }
 
+  /** Returns whether so few are left that one listener's backlog must leave them to the others. */
+  public boolean isShort() {
+    return accepted.get() > acceptedMax - reserveMax() / 4;
+  }
+
   public void countClosed() {
     accepted.decrementAndGet();
   }

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AcceptGateTest {
   private final AcceptGates gates = new AcceptGates();
@@ -25,7 +27,7 @@ class AcceptGateTest {
 
   /** Starts one connection at a time, and has file descriptors for six. */
   private final EmbeddedChannel listener =
-      new EmbeddedChannel(new AcceptGate(gates, new SocketBudget(8), 1, () -> nowNanos));
+      new EmbeddedChannel(new AcceptGate(gates, new SocketBudget(8), 1, 1, () -> nowNanos));
 
   private List<EmbeddedChannel> accept(int count) {
     List<EmbeddedChannel> accepted = Stream.generate(EmbeddedChannel::new).limit(count).toList();
@@ -91,6 +93,32 @@ class AcceptGateTest {
     var unused = serveNext().close();
     accept(1);
     assertTrue(burst.get(2).isOpen(), "the closed connection has made room");
+  }
+
+  @Test
+  void aBacklogLeavesFileDescriptorsToOtherListeners() {
+    var sockets = new SocketBudget(1_000);
+    var busy = new EmbeddedChannel(new AcceptGate(gates, sockets, 1, 1, () -> nowNanos));
+    var readiness = new EmbeddedChannel(new AcceptGate(gates, sockets, 1, 1, () -> nowNanos));
+    Stream.generate(EmbeddedChannel::new).limit(1_000).forEach(busy::writeInbound);
+
+    var probe = new EmbeddedChannel();
+    readiness.writeInbound(probe);
+
+    assertSame(probe, readiness.readInbound());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"900, 2", "2000, 6", "30000, 10"})
+  void theSlotsGrowWithTheLongestWait(long waitMillis, int started) {
+    var busy =
+        new EmbeddedChannel(new AcceptGate(gates, new SocketBudget(100), 2, 10, () -> nowNanos));
+    Stream.generate(EmbeddedChannel::new).limit(20).forEach(busy::writeInbound);
+
+    nowNanos += TimeUnit.MILLISECONDS.toNanos(waitMillis);
+    busy.writeInbound(new EmbeddedChannel());
+
+    assertEquals(started, busy.inboundMessages().size());
   }
 
   @Test

@@ -71,7 +71,7 @@ class HandshakeTest {
         new ServerBootstrap()
             .group(acceptor, loops)
             .channel(NioServerSocketChannel.class)
-            .handler(new AcceptGate(gates, new SocketBudget(10_000), 1, () -> 0))
+            .handler(new AcceptGate(gates, new SocketBudget(10_000), 1, 1, () -> 0))
             .childHandler(
                 new ChannelInitializer<>() {
                   @Override
