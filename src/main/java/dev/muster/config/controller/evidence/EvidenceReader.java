@@ -23,7 +23,6 @@ import dev.muster.config.rollout.Roster;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,8 +39,6 @@ import org.jspecify.annotations.Nullable;
  * It visits all of the namespace's processes, so use it on a worker.
  */
 public final class EvidenceReader {
-  /** How long an instance may be critical without counting as failed. */
-  static final long SETTLE_MILLIS = 10_000;
 
   /** How Muster's own clients begin the report of a start that has failed for any reason. */
   private static final String FAILED_START = "The application failed to start";
@@ -57,6 +54,7 @@ public final class EvidenceReader {
   private final TrialDeliveries deliveries;
   private final List<Rejection> rejections;
   private final OtherChanges others;
+  private final TrialHealth health;
 
   /** The clients that read the change, but have no say in it. */
   private final Set<String> unjudged = new HashSet<>();
@@ -75,6 +73,7 @@ public final class EvidenceReader {
     this.processes = Processes.of(state, namespace, registry);
     this.ageMillis = ageMillis;
     this.others = new OtherChanges(state, trial, rules);
+    this.health = new TrialHealth(trial, ageMillis);
     this.readers = new TrialReaders(state, trial);
     this.deliveries = new TrialDeliveries(state, trial);
     this.rejections = Evidence.rejections(state, namespace, trial.revisions());
@@ -204,9 +203,9 @@ public final class EvidenceReader {
     Condition condition =
         instances.isEmpty() && owesReport
             ? Condition.UNREPORTED
-            : condition(client, cohort, instances);
+            : health.condition(client, cohort, instances);
     Member.Vitals vitals =
-        vitals(
+        health.vitals(
             processes.isAmbiguous(process) ? Condition.AMBIGUOUS : condition,
             process.isEnded(),
             instances);
@@ -226,7 +225,7 @@ public final class EvidenceReader {
             identity.address()),
         new Member.Exposure(
             isCanary,
-            triedMillis(client),
+            health.triedMillis(client),
             startMillis,
             result,
             use,
@@ -238,7 +237,7 @@ public final class EvidenceReader {
                     .publicationMillis(process)
                     .map(ageMillis)
                     .reduce(Long.MAX_VALUE, Math::min)),
-        consent == null ? vitals : vitals(consent, countedMillis(client, cohort)));
+        consent == null ? vitals : health.ofConsent(client, cohort, consent));
   }
 
   private Member.Restart restart(ClientProcess process, Cohort cohort, Use use, boolean isServed) {
@@ -265,28 +264,6 @@ public final class EvidenceReader {
     return use.isInUse() && hasStartedWithIt && deliveries.awaitsRestartWithoutChange(process);
   }
 
-  private Member.Vitals vitals(
-      Condition condition, boolean isEnded, List<RegisteredInstance> instances) {
-    long criticalMillis = 0;
-    for (RegisteredInstance instance : instances) {
-      Long since = instance.criticalSinceMillis();
-      criticalMillis = Math.max(criticalMillis, since == null ? 0 : ageMillis.applyAsLong(since));
-    }
-    return new Member.Vitals(condition, criticalMillis, isEnded, instances);
-  }
-
-  /** The readiness in a consent stands in for the health of an instance. */
-  private Member.Vitals vitals(Consent.Stored stored, long countedMillis) {
-    if (stored.consent().ready() || (stored.consent().exiting() && stored.wasReady())) {
-      return vitals(
-          stored.consent().exiting() ? Condition.DRAINED : Condition.HEALTHY, false, List.of());
-    }
-    long millis = ageMillis.applyAsLong(stored.readinessMillis());
-    Condition condition =
-        stored.warmsUp(ageMillis) ? Condition.ALREADY_CRITICAL : criticalFor(millis, countedMillis);
-    return new Member.Vitals(condition, millis, false, List.of());
-  }
-
   private boolean holdsChange(ClientProcess process) {
     return process
         .readings()
@@ -302,7 +279,7 @@ public final class EvidenceReader {
     if (!isEffective) {
       return Use.RECEIVED; // Its watch of the item has ended with "not found".
     }
-    long triedMillis = triedMillis(process.client());
+    long triedMillis = health.triedMillis(process.client());
     for (String layer : process.items().distinct().toList()) {
       long revision = Configs.revision(state, Configs.path(namespace, layer));
       for (DeliveryRecord report : Deliveries.failures(state, namespace, layer, revision)) {
@@ -367,14 +344,14 @@ public final class EvidenceReader {
         new Member.Traits(false, false, false, false, ""),
         new Member.Exposure(
             isCanary,
-            triedMillis(client),
+            health.triedMillis(client),
             startMillis,
             result,
             use,
             Member.Restart.UNNEEDED,
             false,
             Long.MAX_VALUE),
-        vitals(condition(client, cohort, instances), false, instances));
+        health.vitals(health.condition(client, cohort, instances), false, instances));
   }
 
   /**
@@ -430,14 +407,15 @@ public final class EvidenceReader {
             instance.address()),
         new Member.Exposure(
             isTargeted,
-            triedMillis(instance.id()),
+            health.triedMillis(instance.id()),
             null,
             null,
             use,
             Member.Restart.UNNEEDED,
             false,
             Long.MAX_VALUE),
-        vitals(condition(instance.id(), cohort, List.of(instance)), false, List.of(instance)));
+        health.vitals(
+            health.condition(instance.id(), cohort, List.of(instance)), false, List.of(instance)));
   }
 
   /** Finds the application of a client that names none and has no instance. */
@@ -468,47 +446,5 @@ public final class EvidenceReader {
       case NEEDS_RESTART -> Use.NEEDS_RESTART;
       case FAILED -> Use.REJECTED;
     };
-  }
-
-  /** Returns how long a client has been served the change, if it is a canary. */
-  private long triedMillis(String client) {
-    Roster.Entry entry = roster.canaries().get(client);
-    return ageMillis.applyAsLong(entry == null ? trial.sinceMillis() : entry.sinceMillis());
-  }
-
-  /** A failure that began before the current phase of a retest is not counted again. */
-  private long countedMillis(String client, Cohort cohort) {
-    Retest retest = trial.retest(cohort);
-    long phaseMillis =
-        retest == null ? Long.MAX_VALUE : ageMillis.applyAsLong(retest.sinceMillis());
-    return Math.min(phaseMillis, triedMillis(client));
-  }
-
-  private Condition condition(String client, Cohort cohort, List<RegisteredInstance> instances) {
-    return instances.stream()
-        .map(instance -> condition(instance, countedMillis(client, cohort)))
-        .max(Comparator.naturalOrder())
-        .orElse(Condition.UNREGISTERED);
-  }
-
-  private Condition condition(RegisteredInstance instance, long triedMillis) {
-    Long since = instance.criticalSinceMillis();
-    if (instance.isDrained()) {
-      return Condition.DRAINED;
-    } else if (since == null) {
-      return Condition.HEALTHY;
-    }
-    Condition condition = criticalFor(ageMillis.applyAsLong(since), triedMillis);
-    // Without heartbeats it is not running at all, and so cannot try anything.
-    return condition == Condition.ALREADY_CRITICAL && instance.isLeaseExpired()
-        ? Condition.DRAINED
-        : condition;
-  }
-
-  private static Condition criticalFor(long criticalMillis, long triedMillis) {
-    if (criticalMillis > triedMillis) {
-      return Condition.ALREADY_CRITICAL;
-    }
-    return criticalMillis < SETTLE_MILLIS ? Condition.SETTLING : Condition.CRITICAL;
   }
 }
