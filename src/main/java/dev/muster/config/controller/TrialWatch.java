@@ -171,7 +171,7 @@ final class TrialWatch {
                 registers,
                 wasDue && !identifies,
                 member -> signals.run(namespace, member),
-                member -> signals.failsMost(namespace, cohort.application(), member.client())));
+                member -> signals.failsOrHangs(namespace, cohort.application(), member.client())));
       }
     }
   }

@@ -75,16 +75,17 @@ class RestartedChangeTest extends SupervisedFleet {
 
   /** Spring Boot's default probe ignores the database, so such a canary gets traffic. */
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void anUnreadyCanaryThatFailsItsRequestsGetsLittleTimeToWarmUp(boolean isBad) {
+  @CsvSource({"false,false", "true,false", "true,true"})
+  void anUnreadyCanaryThatFailsItsRequestsGetsLittleTimeToWarmUp(boolean isBad, boolean hangs) {
     deploy(2, "cart");
     Predicate<Pod> change = commit("cart.yml");
     isUnready = change.and(pod -> isBad || fleet.now() - pod.readyMillis < 10 * SECOND);
-    failsRequests = isUnready;
+    failsRequests = isUnready.and(pod -> !hangs);
     await(3, () -> slots.stream().anyMatch(change.and(pod -> pod.isUp)));
+    slots.stream().filter(change).forEach(pod -> pod.latencyMillis = hangs ? 30 * SECOND : 0);
 
     run(80 * SECOND);
-    assertTrue(fleet.pods.stream().noneMatch(failsRequests), this::describe);
+    assertTrue(fleet.pods.stream().noneMatch(isUnready), this::describe);
     awaitAll(10, isBad ? change.negate() : change);
 
     assertRestarts(2);

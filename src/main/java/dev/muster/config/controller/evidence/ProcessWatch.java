@@ -122,7 +122,7 @@ public final class ProcessWatch {
    * @param registers whether its processes are known to register
    * @param isExcused whether it has appeared after the step's time was over
    * @param runs returns a number that grows when a process restarts under its name; 0 if unknown
-   * @param failsRequests tells whether most of a process's latest requests have failed
+   * @param failsRequests tells whether many of a process's latest requests have failed or hang
    */
   public ProcessWatch(
       Trial trial,

@@ -37,12 +37,26 @@ public record Signals(MetricSource metrics, RequestHistory requests, ClusterCloc
    * Returns whether most of a process's latest requests have failed, even if that is nothing new.
    */
   public boolean failsMost(String namespace, String application, String client) {
-    RequestCounts recent =
-        Stretch.sum(
-            requests.of(namespace, application, client).stream()
-                .filter(each -> clock.ageMillis(each.toMillis()) <= RECENT_MILLIS)
-                .toList());
+    RequestCounts recent = recent(namespace, application, client);
     return recent.serverErrors() >= FAILURES_MIN && 2 * recent.serverErrors() > recent.all();
+  }
+
+  /**
+   * Returns whether a quarter of a process's latest requests have failed or hang. Without its
+   * database, a pool may fail one request a second and block the others.
+   */
+  public boolean failsOrHangs(String namespace, String application, String client) {
+    RequestCounts recent = recent(namespace, application, client);
+    long failures =
+        Math.max(recent.serverErrors(), recent.slower().get(recent.slower().size() - 1));
+    return failures >= FAILURES_MIN && 4 * failures > recent.all();
+  }
+
+  private RequestCounts recent(String namespace, String application, String client) {
+    return Stretch.sum(
+        requests.of(namespace, application, client).stream()
+            .filter(each -> clock.ageMillis(each.toMillis()) <= RECENT_MILLIS)
+            .toList());
   }
 
   /** Returns a number that grows when a process restarts under its name, or 0 if unknown. */
