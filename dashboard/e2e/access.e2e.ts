@@ -72,13 +72,12 @@ test("creates, checks and deletes a role, a token and a user", async () => {
     .getByRole("combobox", { name: "User or token", exact: true })
     .selectOption("payment-1");
   await page.getByRole("combobox", { name: "Permission", exact: true }).selectOption("register");
-  await page
-    .getByRole("textbox", { name: "Resource", exact: true })
-    .fill("/namespaces/shop/services/cart");
+  const resource = page.getByRole("textbox", { name: "Resource", exact: true });
+  await resource.clear();
+  await resource.pressSequentially("/namespaces/shop/services/cart");
+  expect(await resource.inputValue()).toBe("/namespaces/shop/services/cart");
   await page.getByText(/alert:\s*Denied$/).waitFor();
-  await page
-    .getByRole("textbox", { name: "Resource", exact: true })
-    .fill("/namespaces/shop/services/payment");
+  await resource.fill("/namespaces/shop/services/payment");
   await page.getByText(/alert:\s*Allowed$/).waitFor();
   await browser.checkAccessibility("access-check");
 

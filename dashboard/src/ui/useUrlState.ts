@@ -28,7 +28,8 @@ export function useUrlChange(): (change: (parameters: URLSearchParams) => void) 
           change(next);
           return next;
         },
-        { replace: true },
+        // The router normally renders later. A field would lose the keys that are typed until then.
+        { replace: true, flushSync: document.activeElement instanceof HTMLInputElement },
       ),
     [setParameters],
   );
