@@ -2,6 +2,7 @@ package dev.muster.config.controller;
 
 import dev.muster.config.controller.evidence.CohortFindings;
 import dev.muster.config.controller.evidence.Evidence;
+import dev.muster.config.controller.evidence.Member;
 import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.controller.evidence.Rejection;
 import dev.muster.config.controller.evidence.Standing;
@@ -245,12 +246,29 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
     };
   }
 
+  /**
+   * A process that gets two changes at once rejects both, which proves nothing against either. But
+   * if no process uses the change, it has not merely gone untried.
+   */
+  private static Optional<Objection> rejection(CohortFindings cohort) {
+    return cohort.processes().stream()
+        .map(Observed::member)
+        .filter(
+            each ->
+                each.use() == Member.Use.REJECTED
+                    && !each.traits().isReader()
+                    && !cohort.has(Standing.TRYING))
+        .findFirst()
+        .map(each -> Objection.Kind.INCONCLUSIVE.because(ReasonKind.REJECTED_BY.of(each.client())));
+  }
+
   private List<Objection> objections(Findings findings) {
     List<Objection> objections = new ArrayList<>();
     Set<String> deserted = new TreeSet<>(ranBefore.stream().map(Cohort::application).toList());
     for (Verdict verdict : findings.passing().verdicts()) {
       CohortFindings cohort = verdict.cohort();
       Optional.ofNullable(findings.passing().objection(verdict)).ifPresent(objections::add);
+      rejection(cohort).ifPresent(objections::add);
 
       if (cohort.count(each -> each.isAlive() && each.standing() != Standing.LEAVING) > 0) {
         deserted.remove(cohort.cohort().application());

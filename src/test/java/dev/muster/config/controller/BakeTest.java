@@ -395,4 +395,15 @@ class BakeTest {
     fleet.run(MINUTE);
     assertEquals(outcome, fleet.bake("cart.yml").outcome());
   }
+
+  @Test
+  void aRejectionThatMayBeAnotherChangesStillDoesNotEndQuietly() {
+    fleet.deploy("cart", Style.OWN, 3);
+    fleet.run(MINUTE);
+    fleet.publish("application.yml", fleet.content(Effect.GOOD));
+    fleet.configure(ChangeRule.Update.NONE, RolloutPlan.NONE.withChecks(BAKE));
+    fleet.publish("cart.yml", fleet.content(Effect.WRONG_TYPE));
+    fleet.run(11 * MINUTE);
+    assertEquals(Bake.Outcome.UNVERIFIED, fleet.bake("cart.yml").outcome());
+  }
 }
