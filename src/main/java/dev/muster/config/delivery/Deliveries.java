@@ -18,12 +18,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -287,7 +287,7 @@ public final class Deliveries {
 
   /** Merges records into one recipient per client, sorted by name. */
   static List<Recipient> groupByClient(List<DeliveryRecord> records) {
-    Map<String, LinkedHashMap<Long, DeliveryRecord>> byClient = new TreeMap<>();
+    Map<String, LinkedHashMap<Long, DeliveryRecord>> byClient = new HashMap<>();
     records.stream()
         .sorted(Comparator.comparingLong(DeliveryRecord::millis))
         .forEach(
@@ -301,6 +301,7 @@ public final class Deliveries {
           int retained = Math.min(newest.size(), ConfigLimits.DELIVERIES_PER_CLIENT_MAX);
           recipients.add(new Recipient(client, List.copyOf(newest.subList(0, retained))));
         });
+    recipients.sort(Comparator.comparing(Recipient::client));
     return recipients;
   }
 

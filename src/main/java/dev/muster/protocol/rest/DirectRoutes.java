@@ -15,11 +15,13 @@ import dev.muster.protocol.rest.binding.PublicationParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.RequestBinder;
 import dev.muster.protocol.rest.binding.StreamParams;
+import dev.muster.protocol.rest.binding.WatchableEndpoints;
 import dev.muster.protocol.rest.config.ConfigItemResource;
 import dev.muster.protocol.rest.config.ConfigItemResource.MetadataParams;
 import dev.muster.protocol.rest.config.ItemPath;
 import dev.muster.protocol.rest.config.PollResource;
 import dev.muster.protocol.rest.config.delivery.ReportsResource;
+import dev.muster.protocol.rest.config.effective.EffectiveResource;
 import dev.muster.protocol.rest.discovery.InstancesResource;
 import dev.muster.protocol.rest.discovery.InstancesResource.InstancePath;
 import dev.muster.service.Versioned;
@@ -40,8 +42,8 @@ import java.util.regex.Pattern;
 
 /**
  * Calls the resource methods of the most frequent requests without JAX-RS. That saves a third of a
- * read's time and of a waiting poll's memory. Streams, and requests with anything to decode or
- * validate in their URL, go through JAX-RS to the same methods.
+ * read's time and of a waiting poll's memory. Streams, and requests whose URL matches no pattern
+ * below, go through JAX-RS to the same methods.
  */
 @Singleton
 class DirectRoutes {
@@ -52,6 +54,7 @@ class DirectRoutes {
   private static final String NAMESPACE = "/api/v1/namespaces/" + NAME;
   private static final String ITEM = "/api/v1/namespaces/([^/%?]+)/configs/([^%?]+)";
   private static final String READ = ITEM + "(?:\\?consistency=(local|linearizable))?";
+  private static final String EFFECTIVE = NAMESPACE + "/effective/" + NAME + "(?:\\?.*)?";
   private static final String LEASE =
       NAMESPACE + "/services/" + NAME + "/instances/" + NAME + "/lease";
   private static final String REPORT = NAMESPACE + "/reports/([^%?;]+)\\?revision=([1-9]\\d{0,17})";
@@ -67,6 +70,8 @@ class DirectRoutes {
       RestProtocol protocol,
       Endpoints endpoints,
       ConfigItemResource items,
+      EffectiveResource effective,
+      WatchableEndpoints watchable,
       PollResource polls,
       InstancesResource instances,
       ReportsResource reports) {
@@ -78,6 +83,7 @@ class DirectRoutes {
     var noStream = new StreamParams(null);
     add(items, "get", READ, uri -> items.get(item(uri), null, null, null, poll(uri), noStream));
     add(items, "put", ITEM, uri -> json(items.put(item(uri), metadata, publication)));
+    add(effective, "get", EFFECTIVE, uri -> onEventLoop(watchable.get(uri.group())));
     add(polls, "poll", "/api/v1/()poll", uri -> polls.poll(new ReadParams(null)));
     add(instances, "renew", LEASE, uri -> onEventLoop(instances.renew(instance(uri), null)));
     add(

@@ -52,7 +52,11 @@ public class WatchableEndpoints {
 
   /** A path and query that are bound to the immutable arguments of a resource method. */
   private record Target(
-      Route route, List<@Nullable Object> arguments, String normalizedQuery, String listId) {}
+      Route route,
+      List<@Nullable Object> arguments,
+      String normalizedQuery,
+      String listId,
+      boolean setsConsistency) {}
 
   WatchableEndpoints(Endpoints endpoints, @Any Instance<Object> beans) {
     this.endpoints = endpoints;
@@ -73,11 +77,22 @@ public class WatchableEndpoints {
   public Uni<HttpResult> get(RoutingContext context, Call call, String text, ReadOptions options) {
     try {
       Target target = targets.get(text, this::bind);
+      if (target.setsConsistency) {
+        throw MusterException.invalidParameter(Query.CONSISTENCY, "belongs in the poll's own URL");
+      }
       var entry = new CurrentRequest.Entry(call, options, target.normalizedQuery, target.listId);
       return CurrentRequest.during(context, entry, () -> target.route.invoke(target.arguments));
     } catch (MusterException invalid) {
       return Uni.createFrom().failure(invalid);
     }
+  }
+
+  /**
+   * Serves a whole GET request, within {@link RequestBinder#invoke}. Throws if its URI is invalid.
+   */
+  public Uni<HttpResult> get(String uri) {
+    Target target = targets.get(uri.substring(BASE.length()), this::bind);
+    return target.route.invoke(target.arguments);
   }
 
   private Target bind(String target) {
@@ -87,15 +102,13 @@ public class WatchableEndpoints {
     for (Route route : routes) {
       if (route.matches(path.segments())) {
         Query query = Query.parse(rawQuery, route.endpoint.query().keySet());
-        if (query.text(Query.CONSISTENCY) != null) {
-          throw MusterException.invalidParameter(
-              Query.CONSISTENCY, "belongs in the poll's own URL");
-        }
+
         return new Target(
             route,
             values(route.arguments, path, query),
             PollParams.normalize(rawQuery),
-            PageParams.listId(path, query));
+            PageParams.listId(path, query),
+            query.text(Query.CONSISTENCY) != null);
       }
     }
     throw MusterException.invalidField(

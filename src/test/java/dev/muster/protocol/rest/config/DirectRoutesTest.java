@@ -73,6 +73,33 @@ class DirectRoutesTest {
         send("PUT", namespace + path.replace("/a/", "/%61/"), "Muster-Client: cart"), direct);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          200 | ''                                   | Accept: */*
+          200 | ?resolve=false&profile=dev%2Cprod    | Prefer: return=minimal
+          200 | ?as=env&consistency=linearizable     | Accept: text/plain
+          200 | ?as=spring&rollouts=false            | Accept: application/json
+          200 | ?asApplication=true                  | If-None-Match: "1"
+          400 | ?resolve=perhaps                     | Accept: */*
+          400 | ?as=xml                              | Accept: */*
+          400 | ?consistency=some                    | Accept: */*
+          400 | ?colour=red                          | Accept: */*
+          400 | ''                                   | Muster-Client: a/b
+          """)
+  void servesEffectiveConfigurationsLikeJaxRs(int status, String query, String header)
+      throws IOException {
+    String namespace = Http.API + "/namespaces/" + Http.createNamespace();
+    send("PUT", namespace + "/configs/app.properties", "Content-Type: text/plain");
+
+    String direct = send("GET", namespace + "/effective/app" + query, header);
+
+    assertTrue(direct.startsWith("HTTP/1.1 " + status), direct);
+    assertEquals(send("GET", namespace + "/effective/%61pp" + query, header), direct);
+  }
+
   /** Returns the response without the store's revision, which background tasks can advance. */
   private static String send(String method, String path, String header) throws IOException {
     String body = method.equals("PUT") && path.contains("/configs/") ? "text" : "";
