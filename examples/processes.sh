@@ -65,11 +65,29 @@ stop() {
   rm -f "$run"/*.pid
 }
 
-# launch NAME COMMAND...
+# supervise NAME COMMAND... restarts a command as systemd or Kubernetes would: at once if Muster has asked for that, or else after a minute.
+supervise() {
+  local status
+  trap 'kill $! 2>/dev/null || true; wait; exit' TERM
+  while true; do
+    "${@:2}" &
+    echo $! >"$run/$1.pid"
+    wait $! && status=0 || status=$?
+    echo "$1 has exited with $status"
+    sleep $((status == 75 ? 0 : 60)) &
+    wait $!
+  done
+}
+
+# launch NAME COMMAND... gives the command a supervisor if it has opted in to restarts.
 launch() {
-  "${@:2}" >"$run/$1.log" 2>&1 &
+  if [ "${MUSTER_RESTART:-}" = exit ]; then
+    supervise "$@" >"$run/$1.log" 2>&1 &
+  else
+    "${@:2}" >"$run/$1.log" 2>&1 &
+    echo $! >"$run/$1.pid"
+  fi
   pids+=($!)
-  echo $! >"$run/$1.pid"
   echo "Started $1, pid $!"
 }
 
@@ -103,7 +121,7 @@ start_muster() {
   mkdir -p target
   run=$(mktemp -d "$PWD/target/run-XXXXXX")
   echo "Logs: $run"
-  unset MUSTER_URL MUSTER_NAMESPACE MUSTER_TOKEN
+  unset MUSTER_URL MUSTER_NAMESPACE MUSTER_TOKEN MUSTER_RESTART
   # With -Xshare, the launcher does not spend a minute on its startup cache.
   JAVA_OPTS="-Xshare:auto -Xmx256m -XX:TieredStopAtLevel=1" MUSTER_SECRETS_KEYS="example:$(random_key)" \
     launch muster "$bin/muster" server --data-dir "$run/data" \

@@ -39,6 +39,10 @@ class TutorialIT {
       String setUp = steps.get(1).command();
       int excusedFailures = 0;
       for (Step step : steps.subList(2, steps.size())) {
+        boolean restarts = step.command().contains("discount.yml");
+        if (restarts && !Boolean.getBoolean("muster.soak")) {
+          continue; // It takes minutes, so only .ci/release runs it.
+        }
         if (OBSERVES.matcher(step.command()).matches()) {
           await().atMost(WITHIN).untilAsserted(() -> run(setUp, step));
         } else {
@@ -51,6 +55,12 @@ class TutorialIT {
         } else if (step.command().startsWith("kill")) {
           // The calls are sequential, so the killed process was serving at most one.
           excusedFailures++;
+        } else if (restarts) {
+          for (int i = 1; i <= 3; i++) {
+            String log = fleet.log("catalog-" + i);
+            assertTrue(
+                log.lines().filter(line -> line.endsWith("exited with 75")).count() <= 1, log);
+          }
         }
         assertTrue(failedCalls(fleet) <= excusedFailures, step + "\n" + fleet.log("traffic"));
       }
@@ -86,7 +96,7 @@ class TutorialIT {
             .redirectErrorStream(true)
             .start();
     var unused =
-        shell.onExit().completeOnTimeout(shell, 5, TimeUnit.MINUTES).thenAccept(TutorialIT::kill);
+        shell.onExit().completeOnTimeout(shell, 10, TimeUnit.MINUTES).thenAccept(TutorialIT::kill);
     String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
     String transcript = "$ " + step.command() + "\n" + output;
     System.out.print(transcript);

@@ -21,14 +21,15 @@ public class ProductResource {
   private final CartClient cart;
   private final Config config;
   private final Provider<String> apiKey;
-  private final Provider<Integer> discountPercent;
+
+  /** A plain value is read once, so a change of it needs a restart. */
+  private final int discountPercent;
 
   ProductResource(
       @RestClient CartClient cart,
       Config config,
       @ConfigProperty(name = "catalog.api-key") Provider<String> apiKey,
-      @ConfigProperty(name = "catalog.discount-percent", defaultValue = "0")
-          Provider<Integer> discountPercent) {
+      @ConfigProperty(name = "catalog.discount-percent", defaultValue = "0") int discountPercent) {
     this.cart = cart;
     this.config = config;
     this.apiKey = apiKey;
@@ -53,7 +54,7 @@ public class ProductResource {
   private int priceCents(String name) {
     return config
         .getOptionalValue("catalog.price-cents." + name, Integer.class)
-        .map(cents -> cents * (100 - discountPercent.get()) / 100)
+        .map(cents -> cents * (100 - discountPercent) / 100)
         .orElseThrow(NotFoundException::new);
   }
 }
