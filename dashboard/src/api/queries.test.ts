@@ -115,7 +115,7 @@ test("a 401 shows the sign-in page, and a later one leaves it alone", async () =
   await vi.advanceTimersByTimeAsync(0);
 
   for (const page of ["first", "late"]) {
-    await client.prefetchQuery({ queryKey: [page], queryFn: deny });
+    await expect(client.query({ queryKey: [page], queryFn: deny })).rejects.toThrow();
     await vi.advanceTimersByTimeAsync(0);
     expect(me.getCurrentResult().error?.status).toBe(401);
     expect(readMe).toHaveBeenCalledTimes(2);
