@@ -26,9 +26,6 @@ public final class CountingBench {
   private final Program application;
   private final byte[] buffer = new byte[1_024];
 
-  /** Counting leaves a handler on a Quarkus connection, which the other rounds must not pay for. */
-  private final Map<String, List<Socket>> socketsByHandler = new HashMap<>();
-
   private CountingBench(Program application) {
     this.application = application;
   }
@@ -52,6 +49,9 @@ public final class CountingBench {
         if (name.equals("quarkus")) {
           bench.compare(name, "event-loop", "request-counts");
           bench.compare(name, "event-loop", "stopwatch");
+        } else {
+          bench.compare(name, "log", "request-counts");
+          bench.compare(name, "call", "request-counts");
         }
       } finally {
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
@@ -94,27 +94,39 @@ public final class CountingBench {
     byte[] request =
         ("GET " + path + " HTTP/1.1\r\nHost: localhost\r\nUser-Agent: Mozilla/5.0\r\n\r\n")
             .getBytes(US_ASCII);
-    List<Socket> sockets = socketsByHandler.computeIfAbsent(handler, unused -> new ArrayList<>());
+    // Connections differ in cost, and counting leaves a handler on those of Quarkus. So no round
+    // shares any.
+    List<Socket> sockets = new ArrayList<>();
     while (sockets.size() < CONNECTIONS) {
-      sockets.add(new Socket(InetAddress.getLoopbackAddress(), application.port()));
+      var socket = new Socket(InetAddress.getLoopbackAddress(), application.port());
+      socket.setSoLinger(true, 0); // Leaves no port in TIME_WAIT.
+      sockets.add(socket);
     }
+    exchange(sockets, request);
     Map<Path, Long> before = cpuNanosByThread();
     for (int i = 0; i < REQUESTS_PER_CONNECTION; i++) {
-      for (Socket socket : sockets) {
-        socket.getOutputStream().write(request);
-      }
-      for (Socket socket : sockets) {
-        String response = new String(buffer, 0, socket.getInputStream().read(buffer), US_ASCII);
-        if (!response.startsWith("HTTP/1.1 204")) {
-          throw new IOException(path + ": " + response);
-        }
-      }
+      exchange(sockets, request);
     }
     double nanos =
         cpuNanosByThread().entrySet().stream()
             .mapToDouble(thread -> thread.getValue() - before.getOrDefault(thread.getKey(), 0L))
             .sum();
+    for (Socket socket : sockets) {
+      socket.close();
+    }
     return nanos / CONNECTIONS / REQUESTS_PER_CONNECTION;
+  }
+
+  private void exchange(List<Socket> sockets, byte[] request) throws IOException {
+    for (Socket socket : sockets) {
+      socket.getOutputStream().write(request);
+    }
+    for (Socket socket : sockets) {
+      String response = new String(buffer, 0, socket.getInputStream().read(buffer), US_ASCII);
+      if (!response.startsWith("HTTP/1.1 204")) {
+        throw new IOException(new String(request, US_ASCII) + response);
+      }
+    }
   }
 
   /** Includes the time in the kernel and of garbage collection, but not of the JIT compilers. */
