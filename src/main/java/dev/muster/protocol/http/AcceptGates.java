@@ -22,7 +22,8 @@ import java.util.function.Consumer;
 public final class AcceptGates {
   public static final AcceptGates INSTANCE = new AcceptGates();
 
-  private static final long SETUP_MILLIS_MAX = 10_000;
+  /** Ends a pause whose action hangs. */
+  private static final long PAUSE_MILLIS_MAX = 10_000;
 
   /** Covers the startup, readiness and liveness probes, which may arrive together. */
   static final int PASSES_PER_PROBE = 3;
@@ -45,10 +46,12 @@ public final class AcceptGates {
    */
   public synchronized void whilePaused(Vertx vertx, Runnable action) {
     isPaused = true;
+    long limit = vertx.setTimer(PAUSE_MILLIS_MAX, fired -> isPaused = false);
     try {
       awaitSetups(vertx);
       action.run();
     } finally {
+      vertx.cancelTimer(limit);
       isPaused = false;
     }
   }
@@ -59,7 +62,7 @@ public final class AcceptGates {
     for (EventExecutorGroup group :
         List.of(threads.getAcceptorEventLoopGroup(), threads.getEventLoopGroup())) {
       for (EventExecutor thread : group) {
-        thread.submit(() -> {}).awaitUninterruptibly(SETUP_MILLIS_MAX);
+        thread.submit(() -> {}).awaitUninterruptibly(PAUSE_MILLIS_MAX);
       }
     }
   }
