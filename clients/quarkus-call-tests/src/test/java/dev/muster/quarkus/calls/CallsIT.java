@@ -32,6 +32,8 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.ProcessingException;
+import jakarta.ws.rs.client.ClientBuilder;
+import jakarta.ws.rs.client.Entity;
 import java.net.ConnectException;
 import java.net.URI;
 import java.util.concurrent.TimeUnit;
@@ -195,6 +197,25 @@ class CallsIT {
   }
 
   @Test
+  void aJakartaClientFindsServicesAndCountsUnderItsOwner() throws Exception {
+    SourceCounter counter = muster().requestCounter().sources();
+    CountedSources.await(counter, "log:*=0");
+    try (var client = ClientBuilder.newClient();
+        FakeProvider live = new FakeProvider(Behavior.ECHO)) {
+      Function<URI, String> call =
+          uri -> client.target(uri).request().post(Entity.text("tea"), String.class);
+      CountedSources.assertCallsCounted(
+          counter, CallsIT.class.getName(), RuntimeException.class, call);
+      FakeProvider.DEAD.forEach(dead -> muster().register("jakarta", dead));
+      muster().register("jakarta", live.instance("live"));
+      for (int i = 0; i < 10; i++) {
+        assertEquals("tea", call.apply(URI.create("stork://jakarta")));
+      }
+      assertEquals(10, live.requests());
+    }
+  }
+
+  @Test
   void registersItsSchemeAndPortsWhichCallersUse() throws Exception {
     router.post("/echo").order(-1).handler(call -> call.end(call.request().scheme()));
     awaitListed("self", 1);
@@ -211,6 +232,9 @@ class CallsIT {
       assertEquals(
           "SERVING", health.check(HealthCheckRequest.getDefaultInstance()).getStatus().name());
     }
+    SourceCounter sources = muster().requestCounter().sources();
+    CountedSources.await(sources, "log:*=0");
     Statuses.assertCounted(channel, counts);
+    CountedSources.await(sources, "call:Statuses=3/4");
   }
 }

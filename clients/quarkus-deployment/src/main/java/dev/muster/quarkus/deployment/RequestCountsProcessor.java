@@ -16,11 +16,14 @@ class RequestCountsProcessor {
   }
 
   @BuildStep
-  void grpcInterceptor(BuildProducer<AdditionalBeanBuildItem> beans) {
+  void grpcInterceptors(BuildProducer<AdditionalBeanBuildItem> beans) {
     if (QuarkusClassLoader.isClassPresentAtRuntime("io.quarkus.grpc.runtime.GrpcContainer")) {
       beans.produce(
           AdditionalBeanBuildItem.unremovableOf(
               "dev.muster.quarkus.internal.counting.CountingInterceptor"));
+      beans.produce(
+          AdditionalBeanBuildItem.unremovableOf(
+              "dev.muster.quarkus.internal.counting.GrpcClientCalls"));
     }
   }
 }

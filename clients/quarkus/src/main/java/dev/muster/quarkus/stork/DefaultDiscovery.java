@@ -4,6 +4,7 @@ import dev.muster.quarkus.Classpath;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.client.ClientRequestContext;
 import jakarta.ws.rs.client.ClientRequestFilter;
+import jakarta.ws.rs.core.Configurable;
 import java.net.URI;
 import org.eclipse.microprofile.rest.client.RestClientBuilder;
 import org.eclipse.microprofile.rest.client.spi.RestClientListener;
@@ -20,7 +21,12 @@ public final class DefaultDiscovery implements RestClientListener, ClientRequest
 
   @Override
   public void onNewClient(Class<?> serviceInterface, RestClientBuilder builder) {
-    builder.register(this, BEFORE_STORK_FILTER);
+    addTo(builder);
+  }
+
+  /** Registers the filters that resolve a name and move a call past dead instances. */
+  public static void addTo(Configurable<?> builder) {
+    builder.register(new DefaultDiscovery(), BEFORE_STORK_FILTER);
     if (Classpath.HAS_STORK && Classpath.HAS_REST_CLIENT) {
       builder.register(new RestCall.Filter(), Integer.MAX_VALUE);
     }

@@ -2,7 +2,7 @@ package dev.muster.client.internal.framework;
 
 import org.jspecify.annotations.Nullable;
 
-/** The rules by which served gRPC calls count as requests. */
+/** The rules by which gRPC calls are counted. */
 public final class GrpcCalls {
   private GrpcCalls() {}
 

@@ -5,6 +5,7 @@ import dev.muster.client.SourceCounter;
 import dev.muster.quarkus.Classpath;
 import jakarta.ws.rs.client.ClientRequestContext;
 import jakarta.ws.rs.client.ClientRequestFilter;
+import jakarta.ws.rs.core.Configurable;
 import org.eclipse.microprofile.rest.client.RestClientBuilder;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 import org.eclipse.microprofile.rest.client.spi.RestClientListener;
@@ -18,11 +19,16 @@ public final class RestClientCalls implements RestClientListener {
 
   @Override
   public void onNewClient(Class<?> type, RestClientBuilder builder) {
+    RegisterRestClient declared = type.getAnnotation(RegisterRestClient.class);
+    boolean hasKey = declared != null && !declared.configKey().isEmpty();
+    addTo(builder, hasKey ? declared.configKey() : type.getName());
+  }
+
+  /** Counts the calls of the builder's clients under a name. */
+  public static void addTo(Configurable<?> builder, String client) {
     // A builder that is used again keeps its first filter, and would warn of a second one.
     if (Classpath.HAS_REST_CLIENT && !builder.getConfiguration().isRegistered(Filter.class)) {
-      RegisterRestClient declared = type.getAnnotation(RegisterRestClient.class);
-      boolean hasKey = declared != null && !declared.configKey().isEmpty();
-      builder.register(new Filter(hasKey ? declared.configKey() : type.getName()), 0);
+      builder.register(new Filter(client), 0);
     }
   }
 
