@@ -3,6 +3,8 @@ package dev.muster.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.client.Await;
+import dev.muster.client.CountedSources;
+import dev.muster.client.Muster;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -11,11 +13,16 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cloud.gateway.event.RefreshRoutesEvent;
+import org.springframework.cloud.gateway.filter.GatewayFilterChain;
+import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.cloud.gateway.route.RouteLocator;
 import org.springframework.cloud.gateway.server.mvc.filter.FilterAutoConfiguration;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.Ordered;
+import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.netty.http.client.HttpClient;
 
 /**
@@ -32,8 +39,28 @@ class GatewayIT extends Fixture {
     volatile boolean isStoreDown;
 
     @Bean
+    GlobalFilter fallback() {
+      return new Fallback();
+    }
+
+    @Bean
     RouteLocator storedRoutes() {
       return () -> isStoreDown ? Flux.error(new IllegalStateException("Down")) : Flux.empty();
+    }
+  }
+
+  /** Hides the failures of one path, from the position of a route's first filter. */
+  private static final class Fallback implements GlobalFilter, Ordered {
+    @Override
+    public int getOrder() {
+      return 1;
+    }
+
+    @Override
+    public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
+      return chain
+          .filter(exchange)
+          .onErrorComplete(failure -> exchange.getRequest().getPath().value().equals("/fallback"));
     }
   }
 
@@ -100,6 +127,7 @@ class GatewayIT extends Fixture {
     assertRejected("default-filters[0]", "RewritePath=(hunter2,/", "default-filters");
     assertARemovedRouteLosesItsWeight();
     assertARouteIsPendingUntilARebuildSucceeds();
+    assertCallsAreCountedByRouteBelowAFallback();
   }
 
   private void assertRejected(String key, String value, String culprit) throws Exception {
@@ -133,6 +161,19 @@ class GatewayIT extends Fixture {
     context.publishEvent(new RefreshRoutesEvent(this));
     Await.until("the route is reported", () -> !restartKeys().contains(key));
     assertThat(get("/owners").body()).isEqualTo("/v3/owners");
+  }
+
+  private void assertCallsAreCountedByRouteBelowAFallback() throws Exception {
+    addRoute(4, "/fallback", "lb://misspelt");
+    addRoute(5, "/working", backendUrl());
+    values.put(GATEWAY + "routes[4].id", "broken");
+    publish(GATEWAY + "routes[5].id", "working");
+    assertThat(get("/fallback").statusCode()).isEqualTo(200);
+    assertThat(get("/working").body()).isEqualTo("/working");
+
+    var counter = context.getBean(Muster.class).requestCounter().sources();
+    CountedSources.await(counter, "call:broken=1/1");
+    CountedSources.await(counter, "call:working=0/1");
   }
 
   private void addRoute(int index, String path, String uri) {

@@ -6,6 +6,7 @@ import feign.Capability;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.web.client.RestTemplateCustomizer;
+import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -58,6 +59,15 @@ public final class SourcesConfiguration {
     @Bean
     static WebClientCalls musterWebClientCalls(BeanFactory beans) {
       return new WebClientCalls(counter(beans));
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass({GlobalFilter.class, WebClient.class})
+  static final class Gateway {
+    @Bean
+    GatewayCalls musterGatewayCalls(BeanFactory beans) {
+      return new GatewayCalls(counter(beans));
     }
   }
 
