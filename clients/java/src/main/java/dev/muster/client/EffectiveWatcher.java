@@ -145,6 +145,11 @@ final class EffectiveWatcher implements EffectiveWatch {
   }
 
   private void receive(@Nullable State previous, State latest) {
+    if (ready.isDone() && started.isCompletedExceptionally()) {
+      // A failed application would reject a good version too, and the next start would avoid it.
+      return;
+    }
+
     Version version = latest.version();
     MusterException failure = latest.failure();
     MusterException earlier = previous == null ? null : previous.failure();

@@ -197,6 +197,40 @@ class EffectiveWatchTest extends ClientFixture {
   }
 
   @Test
+  void anApplicationThatHasFailedToStartJudgesNoLaterVersion() throws Exception {
+    List<Long> offered = new CopyOnWriteArrayList<>();
+    var start = new CompletableFuture<Void>();
+    var watch =
+        (EffectiveWatcher)
+            client.applyEffective(
+                EffectiveQuery.ofApp("cart"),
+                new ConfigApplier() {
+                  @Override
+                  public Set<String> apply(EffectiveConfig config) {
+                    offered.add(config.layers().get(0).revision());
+                    return Set.of();
+                  }
+
+                  @Override
+                  public CompletionStage<?> started() {
+                    return start;
+                  }
+                });
+    respond(null, version(9, 9, "4"));
+    watch.ready().get();
+    start.completeExceptionally(new IllegalStateException());
+
+    respond("\"v9\"", version(12, 7, "3"));
+    Await.until(
+        "the next poll",
+        () ->
+            server.requests().stream()
+                .anyMatch(request -> "\"v7\"".equals(request.header("If-None-Match"))));
+    watch.whenIdle().get();
+    assertEquals(List.of(9L), offered);
+  }
+
+  @Test
   void repeatsARejectedReportOnlyIfThatCanHelp() throws Exception {
     client.applyEffective(EffectiveQuery.ofApp("cart"), config -> Set.of("retries"));
     respond(null, version(7, 7, "3"));
