@@ -98,12 +98,11 @@ record Passing(Trial trial, Policy policy, long stepMillis, List<Verdict> verdic
           case IDLE, MANUAL ->
               cohort.count(this::isAboutToRestart) == 0 ? null : Objection.Kind.PENDING;
         };
+    String name = cohort.cohort().describe();
+    Reason why = progress == null ? ReasonKind.RESTARTS_SOON.of() : progress.reason();
     return kind == null
         ? null
-        : kind.because(
-            ReasonKind.ABOUT
-                .of(cohort.cohort().describe())
-                .and(progress == null ? ReasonKind.RESTARTS_SOON.of() : progress.reason()));
+        : kind.because(why.has(ReasonKind.ABOUT, name) ? why : ReasonKind.ABOUT.of(name).and(why));
   }
 
   /** The restarter notices a need a moment after the trial does. */

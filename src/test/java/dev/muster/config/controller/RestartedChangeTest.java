@@ -92,6 +92,20 @@ class RestartedChangeTest extends SupervisedFleet {
     await(5, () -> fleet.outcome().startsWith(isBad ? "halted" : "published"));
   }
 
+  /** With a wrong context path, the process is healthy but its balancer's probe gets a 404. */
+  @Test
+  void aCanaryWithoutTrafficHaltsAndIsUndone() {
+    deploy(2, "cart");
+    getsNoTraffic = commit("cart.yml");
+
+    await(10, () -> fleet.rollout().first().isHalted());
+    assertTrue(fleet.rollout().plan().why().has(ReasonKind.LOST_TRAFFIC), describe());
+    awaitAll(3, getsNoTraffic.negate());
+
+    assertRestarts(2);
+    assertFalse(fleet.events().toString().contains("cart (prod): cart"), fleet.events()::toString);
+  }
+
   @Test
   void aLiveChangeRestartsNothing() {
     deploy(2, "cart");

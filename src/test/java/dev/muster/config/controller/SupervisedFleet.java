@@ -54,6 +54,7 @@ abstract class SupervisedFleet {
   Predicate<Pod> isUnready = pod -> false;
   Predicate<Pod> failsRequests = pod -> false;
   Predicate<Pod> cannotStart = pod -> false;
+  Predicate<Pod> getsNoTraffic = pod -> false;
 
   /** Adjusts each process before its start. */
   Consumer<Pod> template = pod -> {};
@@ -167,7 +168,8 @@ abstract class SupervisedFleet {
     for (Pod pod : fleet.pods) {
       pod.isBadBuild = cannotStart.test(pod);
       pod.isUnready = isUnready.test(pod);
-      pod.requestsPerSecond = pod.style == Style.OWN ? 5 : 0;
+      double rate = getsNoTraffic.test(pod) ? 1e-6 : 5; // At zero, it would send no counts.
+      pod.requestsPerSecond = pod.style == Style.OWN ? rate : 0;
       pod.serverErrorShare = failsRequests.test(pod) ? 0.9 : 0;
       if (pod.isUp) {
         fleet.setUnready(pod, pod.isUnready);
