@@ -9,6 +9,7 @@ import dev.muster.bridge.engine.SyncContext;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.effective.layer.Layer;
 import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.merge.EffectiveConfig;
@@ -227,7 +228,7 @@ final class ConfigFiller {
         layers = EncryptedValues.decrypt(layers, cipher, viewer);
       }
       Set<String> items = layers.revisions().keySet();
-      if (layers.layers().isEmpty() && layers.withheld().isEmpty()) {
+      if (layers.layers().stream().allMatch(Layer::isInactive) && layers.withheld().isEmpty()) {
         throw new RejectedCopyException("No item applies to the application " + application + ".");
       }
       ApplicationIndex index = ApplicationIndex.of(state, bridge.namespace());

@@ -44,7 +44,7 @@ public final class ProcessStatuses {
   private final Map<String, Map<String, Recipient>> recipients = new HashMap<>();
   private final Map<String, KeyDisclosure> disclosures = new HashMap<>();
 
-  /** The items of each effective configuration; empty if it cannot be computed. */
+  /** The items that apply to each effective configuration; empty if it cannot be computed. */
   private final Map<String, Optional<Set<String>>> layers = new HashMap<>();
 
   private @Nullable Map<String, List<ClientProcess>> unattributedByItem;
@@ -252,13 +252,11 @@ public final class ProcessStatuses {
     long published = published(item);
     Rollout canary = canary(item);
     boolean isCanary = canary != null && canary.revision() == revision;
+    boolean hasReported =
+        recipient != null
+            && recipient.records().stream().anyMatch(each -> each.result() != Result.RECEIVED);
     // Muster's own clients report on what they watch, but not on an item that they only get.
-    boolean reports =
-        kind == Kind.OWN
-            && (reading.isEffective()
-                || (recipient != null
-                    && recipient.records().stream()
-                        .anyMatch(each -> each.result() != Result.RECEIVED)));
+    boolean reports = kind == Kind.OWN && (reading.isEffective() || hasReported);
     Status status;
     if (!isCanary && revision != published && (reports || !hasPublishedContent(item, revision))) {
       status = Status.BEHIND;
@@ -268,7 +266,7 @@ public final class ProcessStatuses {
       status = Status.ROLLING_OUT;
     } else if (result == Result.NEEDS_RESTART) {
       status = Status.NEEDS_RESTART;
-    } else if (reports && result != Result.APPLIED) {
+    } else if (reports && result != Result.APPLIED && (hasReported || applies(reading, item))) {
       status = Status.UNKNOWN;
     } else if (kind == Kind.READS_ONCE
         && process.instances().size() > 1
@@ -289,6 +287,15 @@ public final class ProcessStatuses {
                 .orElse(0);
     UnusedKeys keys = last == null ? UnusedKeys.NONE : disclosure(item).filter(last.keys());
     return new ItemStatus(item, revision, inUse, published, failure, keys, status);
+  }
+
+  /**
+   * Returns whether a document of an item applies to an effective configuration. Servers up to
+   * 0.6.0 listed only such items, so a process that is older than the upgrade has reported on no
+   * others.
+   */
+  private boolean applies(Reading reading, String item) {
+    return expected(reading).map(items -> items.contains(item)).orElse(true);
   }
 
   /** A client that compares contents does not load a release that repeats what it has. */
@@ -325,8 +332,10 @@ public final class ProcessStatuses {
           var read = (ObservedRead.Effective) reading.read(namespace);
           try {
             Layers found = configs.layers(state, read.client().withLabels(reading.labels()));
-            Set<String> items = new HashSet<>(found.revisions().keySet());
-            items.addAll(found.withheld());
+            Set<String> items = new HashSet<>(found.withheld());
+            found.layers().stream()
+                .filter(layer -> !layer.isInactive())
+                .forEach(layer -> items.add(layer.item()));
             return Optional.of(items);
           } catch (MusterException unusable) {
             return Optional.empty();

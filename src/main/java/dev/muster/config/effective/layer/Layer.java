@@ -28,8 +28,18 @@ public record Layer(
   /** The reason given for the empty layer that stands for an item that a canary takes away. */
   public static final String REMOVED = "removed by a rollout";
 
+  /**
+   * The reason given for the empty layer of an item whose documents are all for other clients. A
+   * change can make one apply, so the client must count as a reader of the item, and report on it.
+   */
+  public static final String INACTIVE = "no document applies";
+
   public static Layer removed(String item, long canaryRevision) {
     return new Layer(item, 0, canaryRevision, "", REMOVED, false, true, -1, Map.of());
+  }
+
+  public boolean isInactive() {
+    return reason.equals(INACTIVE);
   }
 
   public Layer withProperties(Map<String, Property> other) {

@@ -28,7 +28,7 @@ public final class SpringEnvironment {
         (key, value) ->
             properties.put(key, new Property(key, value, Property.ValueKind.STRING, 0, 0)));
     lowestFirst = new ArrayList<>(layers);
-    lowestFirst.removeIf(layer -> layer.reason().equals(Layer.REMOVED));
+    lowestFirst.removeIf(layer -> layer.isInactive() || layer.reason().equals(Layer.REMOVED));
     lowestFirst.add(new Layer(OVERRIDES, 0, 0, "", OVERRIDES, false, false, -1, properties));
     references = ReferenceResolver.ofConfigServer(key -> Merge.Definition.find(lowestFirst, key));
   }

@@ -39,6 +39,10 @@ final class LayerLoader {
 
   /** The version of an item that the viewer gets. */
   record LoadedItem(String item, Node node, boolean isCanary, ParsedItem parsed) {
+    Layer inactiveLayer() {
+      return layer(Section.EMPTY, Layer.INACTIVE, -1);
+    }
+
     Layer layer(Section section, String reason, int prefixRank) {
       Content content = Content.of(node);
       return new Layer(

@@ -225,9 +225,10 @@ public final class LayerSearch {
       return;
     }
     List<Section> sections = activeSections(item, loaded.parsed());
-    // A canary is a layer even if none of it applies, so that the client can report on it.
-    for (Section section :
-        sections.isEmpty() && loaded.isCanary() ? List.of(Section.EMPTY) : sections) {
+    if (sections.isEmpty()) {
+      addLayer(loaded.inactiveLayer());
+    }
+    for (Section section : sections) {
       for (Include include : section.includes()) {
         including.add(new ItemLine(item, include.line()));
         include(
@@ -235,10 +236,14 @@ public final class LayerSearch {
         including.remove(including.size() - 1);
       }
       String condition = section.condition();
-      layers.add(
+      addLayer(
           loaded.layer(section, condition.isEmpty() ? reason : condition, section.rank(profiles)));
-      checkLimit("layers", layers.size(), EffectiveLimits.LAYERS_MAX);
     }
+  }
+
+  private void addLayer(Layer layer) {
+    layers.add(layer);
+    checkLimit("layers", layers.size(), EffectiveLimits.LAYERS_MAX);
   }
 
   private List<Section> activeSections(String item, ParsedItem parsed) {

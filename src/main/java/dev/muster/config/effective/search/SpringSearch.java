@@ -156,16 +156,22 @@ final class SpringSearch {
     return loader.result(layers, List.copyOf(profiles), revision);
   }
 
-  /** Returns the active documents, lowest precedence first. */
+  /** Returns the active documents and the items without one, lowest precedence first. */
   private List<Layer> layers() {
     List<Layer> layers = new ArrayList<>();
     List<Source> sources = new ArrayList<>();
     root.addLowestFirst(sources);
+    Set<String> listed = new HashSet<>();
     for (Source source : sources) {
-      // A canary is a layer even if none of it applies, so that its delivery is recorded.
-      if (source.item != null && (isActive(source) || source.item.isCanary())) {
-        Section section = isActive(source) ? source.section : Section.EMPTY;
-        layers.add(source.item.layer(section, source.reason, -1));
+      if (source.item != null && isActive(source)) {
+        listed.add(source.item.item());
+      }
+    }
+    for (Source source : sources) {
+      if (source.item != null && isActive(source)) {
+        layers.add(source.item.layer(source.section, source.reason, -1));
+      } else if (source.item != null && listed.add(source.item.item())) {
+        layers.add(source.item.inactiveLayer());
       }
     }
     return layers;

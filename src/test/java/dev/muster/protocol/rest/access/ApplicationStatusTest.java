@@ -10,14 +10,17 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.cluster.Await;
+import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +33,8 @@ import org.junit.jupiter.api.Test;
 class ApplicationStatusTest extends AccessFixture {
   private static final String OWN = "till/application.yml";
   private static final String IMPORTED = "hidden/db.yml";
+
+  @Inject ReplicatedStore store;
 
   private String namespace;
   private String base;
@@ -77,6 +82,24 @@ class ApplicationStatusTest extends AccessFixture {
     as(admin).delete(base + "/services/till/instances/i1").then().statusCode(200);
     register("till", client("host-1"));
     awaitStatus("till", "current", "host-1 i1 current");
+  }
+
+  @Test
+  void aProcessOwesNoReportOnAFileForOtherProfilesUntilThatApplies() {
+    register("till", client("host-1"));
+    load("host-1", "");
+    write("/configs/till.yml", "spring.config.activate.on-profile: docker\nport: 1");
+    client("host-1").get(base + "/effective/till").then().statusCode(200);
+    Await.until(
+        "the read is recorded",
+        () ->
+            ProcessRecord.nodesOf(store.local(), namespace, "host-1")
+                .anyMatch(node -> node.data().utf8().contains("till.yml")));
+    awaitStatus("till", "current", "host-1 i1 current");
+
+    write("/configs/till.yml", "port: 1");
+    client("host-1").get(base + "/effective/till").then().statusCode(200);
+    awaitStatus("till", "unknown", "host-1 i1 unknown");
   }
 
   @Test

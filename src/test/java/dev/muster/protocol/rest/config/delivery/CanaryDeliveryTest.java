@@ -149,6 +149,27 @@ class CanaryDeliveryTest extends EffectiveConfigTestBase {
     read("canary", "").body("layers.rollout", contains(true)).body("properties", hasSize(0));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"?as=json", "?as=spring"})
+  void selectsACanaryForAnItemWhoseDocumentsWereAllForOtherProfiles(String query) {
+    String forOthers = "spring.config.activate.on-profile: docker\nport: 8081\n";
+    put("application.yml", "retries: 3");
+    put(ITEM, forOthers);
+    read("cart-1", query).body("layers.item", contains("application.yml", ITEM));
+    awaitDeliveriesRecorded();
+
+    given()
+        .body(forOthers + "---\nretries: 5")
+        .put(url("rollouts") + "?steps=10:1h,100")
+        .then()
+        .statusCode(201);
+
+    Await.until(
+        "the process is a canary",
+        () -> "true".equals(read("cart-1", query).extract().header("Muster-Rollout")));
+    abort();
+  }
+
   @Test
   void streamsDeliverCanaryToSelectedClient() throws IOException {
     put(ITEM + "?owner=shop", "retries: 3");
