@@ -90,6 +90,12 @@ record Passing(Trial trial, Policy policy, long stepMillis, List<Verdict> verdic
   /** A cohort cannot pass while Muster still has processes to restart for the change. */
   private @Nullable Objection restarts(CohortFindings cohort) {
     RestartRecord.Progress progress = trial.restarts().progress(cohort.cohort());
+    if (progress != null
+        && trial.judgesRequests()
+        && trial.restarts().areInconclusive(cohort.cohort())) {
+      return Objection.Kind.INCONCLUSIVE.because(
+          progress.reason().without(ReasonKind.CONTINUE_RESTARTS));
+    }
     Objection.Kind kind =
         switch (progress == null ? RestartRecord.Stage.IDLE : progress.stage()) {
           case RUNNING -> Objection.Kind.PENDING;

@@ -159,7 +159,7 @@ final class CountWatch {
         replica.client(),
         cohort,
         Collections.emptySortedSet(),
-        new Member.Traits(true, false, false, ranBefore, ""),
+        new Member.Traits(true, false, false, ranBefore, false, ""),
         new Member.Exposure(
             true,
             sources.clock().ageMillis(past.untilMillis()),

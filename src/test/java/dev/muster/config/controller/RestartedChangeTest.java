@@ -12,6 +12,7 @@ import dev.muster.config.controller.Pod.Style;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.restart.RestartRecord.Stage;
 import dev.muster.config.rollout.Bake;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.service.problem.ProblemScans;
 import java.util.Map;
 import java.util.Set;
@@ -98,12 +99,61 @@ class RestartedChangeTest extends SupervisedFleet {
     deploy(2, "cart");
     getsNoTraffic = commit("cart.yml");
 
-    await(10, () -> fleet.rollout().first().isHalted());
+    await(8, () -> fleet.rollout().first().isHalted());
     assertTrue(fleet.rollout().plan().why().has(ReasonKind.LOST_TRAFFIC), describe());
     awaitAll(3, getsNoTraffic.negate());
 
     assertRestarts(2);
-    assertFalse(fleet.events().toString().contains("cart (prod): cart"), fleet.events()::toString);
+    assertFalse(fleet.events().toString().contains("restarts continue"), fleet.events()::toString);
+
+    fleet.update(
+        plan ->
+            plan.withChecks(plan.checks().ignoringRequests())
+                .withStatus(RolloutStatus.RUNNING, ""));
+    awaitAll(15, getsNoTraffic);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cart.yml,true", "cart.yml,false", "application.yml,true"})
+  void anEarlierCanaryWithoutTrafficIsNoStandby(String nextItem, boolean isUndone) {
+    deploy(2, "cart");
+    getsNoTraffic = commit("cart.yml");
+    run(4 * MINUTE);
+    fleet.abort();
+    run(isUndone ? 4 * MINUTE : 0);
+
+    getsNoTraffic = getsNoTraffic.or(commit(nextItem));
+
+    await(12, () -> !fleet.outcome().startsWith("running"));
+    assertTrue(fleet.outcome().startsWith("halted"), describe());
+    awaitAll(3, getsNoTraffic.negate());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSecondDirectWriteThatLosesTheTrafficTakesNoSecondProcess(boolean isUndone) {
+    deploy(2, "cart");
+    getsNoTraffic = write("cart.yml");
+    run(8 * MINUTE);
+    if (isUndone) {
+      fleet.rollBack("cart.yml");
+      run(4 * MINUTE);
+    }
+
+    getsNoTraffic = getsNoTraffic.or(write("cart.yml"));
+    run(10 * MINUTE);
+
+    assertEquals(1, slots.stream().filter(getsNoTraffic).count(), describe());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void anApplicationWithAStandbyTakesOneChangeAfterAnother(int standby) {
+    getsNoTraffic = pod -> pod.slot == standby;
+    deploy(2, "cart");
+    awaitAll(15, commit("cart.yml"));
+    awaitAll(15, commit("cart.yml"));
+    assertRestarts(4);
   }
 
   @Test

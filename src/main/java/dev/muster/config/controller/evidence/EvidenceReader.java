@@ -222,6 +222,7 @@ public final class EvidenceReader {
             readsOnce,
             identity.isReader() && instances.isEmpty(),
             process.createdRevision() < trial.revision(),
+            deliveries.runsAbandonedCanary(client),
             identity.address()),
         new Member.Exposure(
             isCanary,
@@ -341,7 +342,7 @@ public final class EvidenceReader {
         client,
         cohort,
         items,
-        new Member.Traits(false, false, false, false, ""),
+        new Member.Traits(false, false, false, false, false, ""),
         new Member.Exposure(
             isCanary,
             health.triedMillis(client),
@@ -404,6 +405,7 @@ public final class EvidenceReader {
             true,
             false,
             instance.createdRevision() < trial.revision(),
+            false,
             instance.address()),
         new Member.Exposure(
             isTargeted,

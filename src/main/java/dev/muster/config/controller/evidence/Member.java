@@ -27,9 +27,15 @@ public record Member(
    * @param readsOnce whether it loads its configuration only when it starts
    * @param isReader whether it lacks the right to register, as on a developer's laptop
    * @param ranBefore whether its record is older than the change
+   * @param runsAbandonedCanary whether it uses an earlier canary that was never published
    */
   public record Traits(
-      boolean isEligible, boolean readsOnce, boolean isReader, boolean ranBefore, String address) {}
+      boolean isEligible,
+      boolean readsOnce,
+      boolean isReader,
+      boolean ranBefore,
+      boolean runsAbandonedCanary,
+      String address) {}
 
   /**
    * How the change has reached it.

@@ -4,6 +4,7 @@ import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.history.Releases;
 import dev.muster.store.core.State;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -96,6 +97,26 @@ public final class TrialDeliveries {
                     each ->
                         each.client().equals(process.client())
                             && each.last().result() == Result.NEEDS_RESTART));
+  }
+
+  /**
+   * Returns whether a client has last applied an earlier canary of an item, which was never
+   * published.
+   */
+  boolean runsAbandonedCanary(String client) {
+    for (var item : deliveriesTo(client).entrySet()) {
+      long applied =
+          item.getValue().stream()
+              .filter(each -> each.result() == Result.APPLIED)
+              .mapToLong(DeliveryRecord::revision)
+              .findFirst()
+              .orElse(0);
+      Releases.Release published = Releases.latest(state, trial.namespace(), item.getKey());
+      if (applied < trial.revision() && applied > (published == null ? 0 : published.revision())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether only a build can apply the rest of a client's latest revision. */

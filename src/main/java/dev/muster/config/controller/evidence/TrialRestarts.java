@@ -1,5 +1,6 @@
 package dev.muster.config.controller.evidence;
 
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.restart.Permit;
 import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.RestartRecord.Progress;
@@ -45,6 +46,18 @@ public record TrialRestarts(Restarts all, Collection<Long> revisions) {
   public @Nullable Progress progress(Cohort cohort) {
     RestartRecord record = all.find(cohort);
     return record != null && isForChange(record) ? record.progress() : null;
+  }
+
+  /**
+   * Returns whether a cohort's restarts have stopped for a lasting doubt about a successor with
+   * this change.
+   */
+  public boolean areInconclusive(Cohort cohort) {
+    RestartRecord record = all.find(cohort);
+    return record != null
+        && record.permit() != null
+        && record.progress().reason().has(ReasonKind.INCONCLUSIVE)
+        && !Collections.disjoint(record.permit().target().revisions(), revisions);
   }
 
   private boolean isForChange(RestartRecord record) {

@@ -147,11 +147,25 @@ final class Doubts {
     return own.orElseGet(
         () ->
             round.members().stream()
-                .filter(each -> each.traits().ranBefore() && !each.use().isInUse())
+                .filter(each -> showsUsualTraffic(each, round, history))
                 .flatMapToDouble(each -> rate(history.apply(each), any -> true).stream())
                 .limit(Baseline.PROCESSES_MAX)
                 .min()
                 .orElse(0));
+  }
+
+  /**
+   * Returns whether a process ran the published content when the trial began. The victim of an
+   * earlier bad change would otherwise look like a standby, and let the same mistake pass.
+   */
+  private static boolean showsUsualTraffic(
+      Member process, Signal.Round round, Function<Member, List<Interval>> history) {
+    long sinceMillis = round.trial().sinceMillis();
+    return process.traits().ranBefore()
+        && !process.traits().runsAbandonedCanary()
+        && !process.use().isInUse()
+        && (!process.isEnded()
+            || history.apply(process).stream().anyMatch(each -> each.toMillis() >= sinceMillis));
   }
 
   /** Returns the requests per millisecond in some intervals, unless there are none. */
