@@ -8,10 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
+import dev.muster.config.controller.CanaryPolicy;
+import dev.muster.config.controller.evidence.EvidenceReader;
+import dev.muster.config.controller.evidence.Member;
+import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.config.effective.EffectiveConfigTestBase;
+import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.store.core.State;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
@@ -151,7 +158,7 @@ class CanaryDeliveryTest extends EffectiveConfigTestBase {
 
   @ParameterizedTest
   @ValueSource(strings = {"?as=json", "?as=spring"})
-  void selectsACanaryForAnItemWhoseDocumentsWereAllForOtherProfiles(String query) {
+  void aProcessTriesAnItemWhoseDocumentsWereAllForOtherProfiles(String query) {
     String forOthers = "spring.config.activate.on-profile: docker\nport: 8081\n";
     put("application.yml", "retries: 3");
     put(ITEM, forOthers);
@@ -164,10 +171,15 @@ class CanaryDeliveryTest extends EffectiveConfigTestBase {
         .then()
         .statusCode(201);
 
-    Await.until(
-        "the process is a canary",
-        () -> "true".equals(read("cart-1", query).extract().header("Muster-Rollout")));
-    abort();
+    Await.until("the process is in the trial", () -> processesInTrial().equals(List.of("cart-1")));
+  }
+
+  private List<String> processesInTrial() {
+    State state = store.local();
+    Trial trial = Trial.of(state, ChangeRollout.list(state, namespace).get(0));
+    return new EvidenceReader(
+            state, trial, new CanaryPolicy(trial), new RegisteredInstances(), state::ageMillis)
+        .read().members().stream().map(Member::client).toList();
   }
 
   @Test
