@@ -94,6 +94,7 @@ public record ComparedServer(
 
   private Response send(String path, HttpRequest.Builder request) {
     int index = 0;
+    boolean hasReconnected = false;
     for (int attempt = 1; ; attempt++) {
       URI url = resolve(urls.get(index), path);
       String problem;
@@ -110,13 +111,17 @@ public record ComparedServer(
         if (e.getCause() instanceof ReadException tooLarge) {
           throw tooLarge;
         }
-        problem =
-            e.getCause() instanceof ConnectException
-                    || e.getCause() instanceof HttpConnectTimeoutException
-                ? "cannot connect"
-                : e.getCause() instanceof SSLException tls
-                    ? "TLS failed: " + tls.getMessage()
-                    : "the connection was closed, or the response is not HTTP";
+        if (e.getCause() instanceof ConnectException
+            || e.getCause() instanceof HttpConnectTimeoutException) {
+          problem = "cannot connect";
+        } else if (e.getCause() instanceof SSLException tls) {
+          problem = "TLS failed: " + tls.getMessage();
+        } else if (hasReconnected) {
+          problem = "the connection was closed, or the response is not HTTP";
+        } else {
+          hasReconnected = true; // A pooled connection can break although the server works.
+          continue;
+        }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new ReadException("Interrupted.", true);

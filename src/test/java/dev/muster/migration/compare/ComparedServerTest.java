@@ -14,6 +14,7 @@ import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,26 @@ class ComparedServerTest {
   void timesOutOnStalledBody() {
     ComparedServer server = server(Duration.ofMillis(200));
     assertTrue(assertThrows(ReadException.class, () -> server.get("/stalled")).isFatal());
+  }
+
+  @Test
+  void repeatsAReadOnceAfterABrokenConnection() {
+    var breaksLeft = new AtomicInteger(3);
+    http.createContext(
+        "/broken",
+        exchange -> {
+          exchange.sendResponseHeaders(200, 2);
+          exchange.getResponseBody().write('4');
+          exchange.getResponseBody().flush();
+          if (breaksLeft.getAndDecrement() > 0) {
+            throw new IOException("The server closes the connection.");
+          }
+          exchange.getResponseBody().write('2');
+          exchange.close();
+        });
+    ComparedServer server = server(Duration.ofMinutes(1));
+    assertTrue(assertThrows(ReadException.class, () -> server.get("/broken")).isFatal());
+    assertEquals(42, server.get("/broken").json("").asInt());
   }
 
   @Test
