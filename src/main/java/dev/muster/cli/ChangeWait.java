@@ -265,15 +265,18 @@ final class ChangeWait {
     pause();
   }
 
-  /** Waits a second, and returns whether there is time left. */
+  /** Waits a second before the next read. Returns false at once if no time is left. */
   boolean pause() {
+    if (remainingSeconds() <= 0) {
+      return false;
+    }
     try {
       Thread.sleep(1_000);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CliException("Interrupted.");
     }
-    return remainingSeconds() > 0;
+    return true;
   }
 
   private long remainingSeconds() {

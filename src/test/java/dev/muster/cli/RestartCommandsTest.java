@@ -185,12 +185,12 @@ class RestartCommandsTest extends CliFixture {
           .statusCode(200);
     }
     Await.until(
-        "the process is recorded",
+        "the process is recorded with these layers",
         () ->
             given()
                 .get(api("/applications/cart"))
                 .jsonPath()
-                .getList("processes.profiles")
+                .getList("processes.findAll { it.status != 'behind' }.profiles")
                 .contains(List.of(profile)));
   }
 
