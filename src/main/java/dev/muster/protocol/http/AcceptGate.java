@@ -134,13 +134,29 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
       takeNext(lateHellos, now).resume.run();
     }
     while (usedSlots < slots(now) && !oldestFirst.isEmpty()) {
-      usedSlots++;
-      Channel connection = takeNext(oldestFirst, now).connection;
-      connection
-          .pipeline()
-          .addFirst(new Handshake(connection, new ListenerSlots(listener, connection)));
-      passOn(listener, connection);
+      boolean mayHaveLeft = usesTls && hasBacklog(now);
+      admit(listener, takeNext(oldestFirst, now).connection, mayHaveLeft);
     }
+  }
+
+  /**
+   * Gives a connection a slot, unless its peer has left. In a long backlog most peers have, and an
+   * event loop would hold the slot for several rounds to find that out.
+   */
+  private void admit(ChannelHandlerContext listener, Channel connection, boolean mayHaveLeft) {
+    if (mayHaveLeft) {
+      var readAhead = new ReadAhead();
+      if (readAhead.findsEnd(connection)) {
+        close(connection);
+        return;
+      }
+      connection.pipeline().addLast(readAhead);
+    }
+    usedSlots++;
+    connection
+        .pipeline()
+        .addLast(new Handshake(connection, new ListenerSlots(listener, connection)));
+    passOn(listener, connection);
   }
 
   /**
@@ -189,8 +205,11 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
   }
 
   private void closeOldest() {
-    // The ordinary close needs an event loop.
-    oldestFirst.removeFirst().connection.unsafe().closeForcibly();
+    close(oldestFirst.removeFirst().connection);
+  }
+
+  private void close(Channel waiting) {
+    waiting.unsafe().closeForcibly(); // The ordinary close needs an event loop.
     sockets.countClosed();
   }
 

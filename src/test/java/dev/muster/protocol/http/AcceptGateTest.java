@@ -1,18 +1,39 @@
 package dev.muster.protocol.http;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.store.memory.SocketBudget;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.FixedLengthFrameDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -133,9 +154,8 @@ class AcceptGateTest {
     List<Duration> reports = new ArrayList<>();
     gates.onBacklog(reports::add);
     nowNanos += AcceptGate.WAIT_NANOS_MAX;
-    SSLEngine engine = SSLContext.getDefault().createSSLEngine();
-    engine.setUseClientMode(false);
-    accept(5).get(0).pipeline().addLast(new SslHandler(engine));
+    acceptWithTls();
+    accept(4);
     serveNext();
     assertEquals(List.of(), reports);
     nowNanos += AcceptGate.BACKLOG_NANOS;
@@ -144,6 +164,66 @@ class AcceptGateTest {
     nowNanos += TimeUnit.SECONDS.toNanos(3);
     accept(1);
     assertEquals(List.of(Duration.ofMillis(500), Duration.ofMillis(3_500)), reports);
+  }
+
+  @Test
+  void inATlsBacklogOnlyPeersThatStillWaitGetASlotAndLoseNoByte() throws Exception {
+    acceptWithTls();
+    var loops = new NioEventLoopGroup(1);
+    var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    try (var server = ServerSocketChannel.open().bind(loopback);
+        var patient = SocketChannel.open()) {
+      Channel closed = acceptFromDepartedPeer(server, -1);
+      patient.connect(server.getLocalAddress());
+      byte[] sent = new byte[ReadAhead.BYTES_MAX + 100];
+      new Random(1).nextBytes(sent);
+      patient.write(ByteBuffer.wrap(sent));
+      Channel waiting = new NioSocketChannel(server.accept());
+      Channel reset = acceptFromDepartedPeer(server, 0);
+      listener.writeInbound(closed, waiting, reset);
+      nowNanos += AcceptGate.BACKLOG_NANOS;
+
+      serveNext();
+
+      assertSame(waiting, listener.readInbound());
+      assertFalse(closed.isOpen() || reset.isOpen());
+      var received = new CompletableFuture<byte[]>();
+      waiting
+          .pipeline()
+          .addLast(
+              new FixedLengthFrameDecoder(sent.length),
+              new SimpleChannelInboundHandler<ByteBuf>() {
+                @Override
+                protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
+                  received.complete(ByteBufUtil.getBytes(bytes));
+                }
+              });
+      loops.register(waiting);
+      assertArrayEquals(sent, received.get(30, TimeUnit.SECONDS));
+    } finally {
+      loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+    }
+  }
+
+  /** Returns a connection whose end has arrived. A linger of 0 resets it. */
+  private static Channel acceptFromDepartedPeer(ServerSocketChannel server, int lingerSeconds)
+      throws IOException {
+    SocketChannel accepted;
+    try (var peer = SocketChannel.open(server.getLocalAddress())) {
+      accepted = server.accept();
+      peer.setOption(StandardSocketOptions.SO_LINGER, lingerSeconds);
+    }
+    try (var selector = Selector.open()) {
+      accepted.configureBlocking(false).register(selector, SelectionKey.OP_READ);
+      assertEquals(1, selector.select(30_000));
+    }
+    return new NioSocketChannel(accepted);
+  }
+
+  private void acceptWithTls() throws Exception {
+    SSLEngine engine = SSLContext.getDefault().createSSLEngine();
+    engine.setUseClientMode(false);
+    accept(1).get(0).pipeline().addLast(new SslHandler(engine));
   }
 
   @Test
