@@ -23,7 +23,7 @@ public enum ReasonKind {
   UNHEALTHY("%s turned unhealthy."),
   UNHEALTHY_TWICE("%s was unhealthy both times that it had this change, and healthy without it."),
   /** A service and the output of a health check, which may contain a secret. */
-  CHECK_OUTPUT("Its check said: %2$s"),
+  CHECK_OUTPUT("Its check said: \"%2$s\"."),
   DIED("%s died."),
   EXITED("%s exited."),
   NOT_STARTED("%s could not start."),

@@ -198,7 +198,7 @@ class BakeTest {
     }
     assertEquals(
         "cart (prod): pod-10.0.0.1 was unhealthy both times that it had this change, and healthy without it."
-            + " Its check said: db is down",
+            + " Its check said: \"db is down\".",
         fleet.bake("cart.yml").why().text(service -> true));
   }
 

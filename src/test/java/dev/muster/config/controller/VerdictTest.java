@@ -82,7 +82,7 @@ class VerdictTest {
     String proof =
         "cart (prod): pod-%s was unhealthy both times that it had this change, and healthy without it."
             .formatted(fleet.exposed.iterator().next().address);
-    assertEquals("halted: " + proof + " Its check said: db is down", fleet.outcome());
+    assertEquals("halted: " + proof + " Its check said: \"db is down\".", fleet.outcome());
     assertTrue(fleet.events().get(0).endsWith(proof), "an event quotes no check");
   }
 

@@ -28,7 +28,7 @@ class ReasonTest {
     Reason quoted = failure.and(ReasonKind.CHECK_OUTPUT.of("cart", "bad password hunter2"));
     assertEquals(failure.text(), quoted.addTo(TreePMap.empty(), "why").get("why"));
     assertEquals(failure.text(), quoted.text("pay"::equals));
-    assertTrue(quoted.text("cart"::equals).endsWith("hunter2"));
+    assertTrue(quoted.text("cart"::equals).endsWith("\"bad password hunter2\"."));
   }
 
   @Test
