@@ -214,7 +214,8 @@ record Verdict(
 
   /**
    * Returns whether only another start with the change could repeat a failure that has no other
-   * explanation. An outage explains a lost process, and a failure that goes on without the change.
+   * explanation. An outage explains a failure that the peers have shared, and one that goes on
+   * without the change.
    */
   private boolean wouldRepeatStart(Retest retest, Trend raising) {
     boolean needsStart =
@@ -222,9 +223,9 @@ record Verdict(
             ? !cohort.turnover().hasStartedWith()
             : cohort.needsStart() && retest.wasInUse() && cohort.startedWithChange().isEmpty();
     boolean wasOutage =
-        retest.cause().endsProcess()
-            ? !retest.hadControl()
-            : raising.recovery().unrelatedMillis() >= PROBATION_MILLIS;
+        !retest.hadControl()
+            || (!retest.cause().endsProcess()
+                && raising.recovery().unrelatedMillis() >= PROBATION_MILLIS);
     return needsStart && !wasOutage;
   }
 

@@ -214,6 +214,28 @@ class StartupValueTest {
     assertEquals("published", fleet.outcome());
   }
 
+  @ParameterizedTest
+  @CsvSource({"OWN, false", "OWN, true", "READS_ONCE, false", "READS_ONCE, true"})
+  void anOutageThatEndsWithItsCanaryCountsOnlyIfItComesBack(Style style, boolean isAtFault) {
+    fleet.deploy("cart", style, 3);
+    commit(PLAN, Effect.RESTART, 0);
+    Pod canary = fleet.redeploy(fleet.pods.get(0));
+    run(20 * SECOND);
+    isUnready = pod -> true;
+    run(20 * SECOND);
+    isUnready = pod -> false;
+    Pod replacement = fleet.redeploy(canary);
+    run(3 * MINUTE);
+    assertRollout(RolloutStatus.RUNNING, ReasonKind.RESTART_TO_RETRY);
+
+    fleet.redeploy(replacement);
+    run(20 * SECOND);
+    isUnready = pod -> isAtFault;
+    run(5 * MINUTE);
+
+    assertTrue(fleet.outcome().startsWith(isAtFault ? "halted" : "published"), fleet.outcome());
+  }
+
   @Test
   void restartingAllCanariesIsNoFailureAndTheStatusCountsOnlyThem() {
     commit(Fleet.plan("10:2m,50:2m,100"), Effect.RESTART, 20);
