@@ -68,6 +68,8 @@ stop() {
 # supervise NAME COMMAND... restarts a command as systemd or Kubernetes would: at once if Muster has asked for that, or else after a minute.
 supervise() {
   local status
+  # Ctrl-C reaches the supervisor too, which must live until "stop" tells it to end its command.
+  trap '' INT
   trap 'kill $! 2>/dev/null || true; wait; exit' TERM
   while true; do
     "${@:2}" &
@@ -83,12 +85,13 @@ supervise() {
 launch() {
   if [ "${MUSTER_RESTART:-}" = exit ]; then
     supervise "$@" >"$run/$1.log" 2>&1 &
+    echo "Started $1 under a supervisor"
   else
     "${@:2}" >"$run/$1.log" 2>&1 &
     echo $! >"$run/$1.pid"
+    echo "Started $1, pid $!"
   fi
   pids+=($!)
-  echo "Started $1, pid $!"
 }
 
 # launch_jar NAME JAR [JVM_OPTION...]

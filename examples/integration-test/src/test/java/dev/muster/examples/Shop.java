@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.condition.OS;
 
 /** The processes that {@code examples/start} or {@code examples/fleet} runs, on free ports. */
 final class Shop implements AutoCloseable {
@@ -38,6 +39,10 @@ final class Shop implements AutoCloseable {
     ProcessBuilder builder =
         new ProcessBuilder(ROOT.resolve(command).toString(), "--no-build")
             .redirectErrorStream(true);
+    if (OS.LINUX.isCurrentOs()) {
+      // In CI, this JVM is a background job, whose children would ignore SIGINT.
+      builder.command().addAll(0, List.of("env", "--default-signal=INT"));
+    }
     builder.environment().put("SERVER_PORT", Integer.toString(serverPort));
     builder.environment().put("CART_PORT", Integer.toString(cartPort));
     builder.environment().put("STOREFRONT_PORT", Integer.toString(storefrontPort));
@@ -109,10 +114,12 @@ final class Shop implements AutoCloseable {
         .substring(prefix.length());
   }
 
-  /** Asks the script to stop, and returns the processes that it leaves behind. */
-  List<ProcessHandle> stop() throws InterruptedException {
+  /** Interrupts all processes, as Ctrl-C does, and returns those that the script leaves behind. */
+  List<ProcessHandle> stop() throws IOException, InterruptedException {
     List<ProcessHandle> started = script.descendants().toList();
-    script.toHandle().destroy();
+    var kill = new ProcessBuilder("kill", "-INT", Long.toString(script.pid()));
+    started.forEach(process -> kill.command().add(Long.toString(process.pid())));
+    kill.start().waitFor();
     script.waitFor(2, TimeUnit.MINUTES);
     return started.stream().filter(ProcessHandle::isAlive).toList();
   }
