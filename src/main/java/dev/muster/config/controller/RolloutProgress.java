@@ -194,6 +194,10 @@ public final class RolloutProgress implements LeaderTask {
   private final class Watch {
     private final long revision;
     private final TrialWatch canaries;
+
+    /** Orders equally good candidates. It varies with the content, and not with other writes. */
+    private final long seed;
+
     private RolloutPlan lastPlan;
     private long planRevision = -1;
 
@@ -220,6 +224,7 @@ public final class RolloutProgress implements LeaderTask {
     Watch(State state, ChangeRollout rollout, TrialWatch canaries) {
       this.canaries = canaries;
       this.revision = rollout.first().revision();
+      this.seed = rollout.first().content().data().hashCode();
       this.lastPlan = rollout.plan();
       this.rollout = rollout;
       this.overtaking = new Overtaking(state, rollout);
@@ -273,8 +278,7 @@ public final class RolloutProgress implements LeaderTask {
         return updates.step(fence, state, rollout, step.percent());
       } else if (decision instanceof Decision.Wait wait) {
         Roster roster =
-            CanarySelection.next(trial, findings, rollout.first().seed(), clock.millis())
-                .storableIn(state);
+            CanarySelection.next(trial, findings, seed, clock.millis()).storableIn(state);
         queuedRevision = pace == Pace.QUEUED ? queuedRevision : state.revision();
         pace = wait.pace();
 

@@ -1,5 +1,7 @@
 package dev.muster.config.controller;
 
+import static java.util.Comparator.comparingInt;
+
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.controller.Pod.Effect;
 import dev.muster.config.controller.Pod.Style;
@@ -9,9 +11,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalDouble;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +49,7 @@ final class HostileWorld {
   private boolean optsIn;
 
   private final Fleet fleet;
-  private final Random random;
+  private final RandomStreams random;
   private final NavigableMap<Long, List<Runnable>> agenda = new TreeMap<>();
   private final Set<Pod> restarting = new HashSet<>();
 
@@ -62,6 +64,10 @@ final class HostileWorld {
     final Style style;
     final int size;
     final List<Pod> pods = new ArrayList<>();
+    private final RandomStreams random;
+
+    /** The number of its next process, so that no name depends on another application. */
+    private int nextNumber;
 
     /** The mean load of its processes, and the share of it that always fails. */
     double requestsPerSecond;
@@ -83,10 +89,17 @@ final class HostileWorld {
     Incident incident;
     NoisySources sources;
 
-    Deployment(String name, Style style, int size) {
-      this.name = name;
+    Deployment(long seed, int index, Style style, int size) {
+      this.name = "app" + index;
       this.style = style;
       this.size = size;
+      this.random = new RandomStreams(seed, name);
+      this.nextNumber = (index + 1) * 100_000;
+    }
+
+    /** Returns a process with a new name that has not started. */
+    private Pod create() {
+      return new Pod(name, "prod", style, nextNumber++, Map.of());
     }
 
     @Override
@@ -98,21 +111,18 @@ final class HostileWorld {
   /** A failure of all processes, which lasts until they are cured. */
   record Incident(Effect effect, Predicate<Pod> isCured) {}
 
-  HostileWorld(Fleet fleet, Random random) {
+  HostileWorld(Fleet fleet, long seed) {
     this.fleet = fleet;
-    this.random = random;
-    int offset = random.nextInt(STYLES.size());
+    this.random = new RandomStreams(seed, "world");
+    int offset = random.of("styles").nextInt(STYLES.size());
     for (int i = 0; i < SIZES.size(); i++) {
       var deployment =
-          new Deployment("app" + i, STYLES.get((i + offset) % STYLES.size()), SIZES.get(i));
+          new Deployment(seed, i, STYLES.get((i + offset) % STYLES.size()), SIZES.get(i));
       deployment.pods.addAll(fleet.deploy(deployment.name, deployment.style, deployment.size));
       deployment.pods.forEach(pod -> pod.slot = deployment.pods.indexOf(pod));
-      deployment.requestsPerSecond = between(100, 100_000) / 1e3;
-      deployment.errorShare = between(5, 300) / 1e4;
-      deployment.sources =
-          new NoisySources(
-              deployment,
-              Double.doubleToLongBits(deployment.requestsPerSecond + deployment.errorShare));
+      deployment.requestsPerSecond = deployment.random.between("load", 100, 100_000) / 1e3;
+      deployment.errorShare = deployment.random.between("load", 5, 300) / 1e4;
+      deployment.sources = new NoisySources(deployment, deployment.random);
       deployments.add(deployment);
     }
     fleet.prometheus =
@@ -120,6 +130,17 @@ final class HostileWorld {
             fleet.now() < prometheusDownUntilMillis
                 ? CompletableFuture.failedFuture(new IOException("connection refused"))
                 : CompletableFuture.completedFuture(errorRate(query));
+    startEpisode();
+  }
+
+  /** Makes the coming faults independent of how long the simulation has taken so far. */
+  void startEpisode() {
+    random.startEpisode(fleet.now());
+    for (Deployment deployment : deployments) {
+      deployment.random.startEpisode(fleet.now());
+      long seed = deployment.random.of("requests").nextLong();
+      deployment.pods.stream().filter(pod -> pod.isUp).forEach(pod -> pod.meter.reseed(seed));
+    }
   }
 
   /** Returns the check whose query {@link #errorRate} understands. */
@@ -161,7 +182,7 @@ final class HostileWorld {
     Set<Pod> running = new HashSet<>(fleet.pods);
     for (Deployment deployment : deployments) {
       supervise(deployment, running);
-      injectFaults(deployment, millis);
+      injectFaults(deployment);
       if (isDetailed && deployment.style.kind == Kind.OWN) {
         deployment.sources.advance(fleet.now(), millis);
       }
@@ -176,34 +197,73 @@ final class HostileWorld {
       }
       deployment.pods.stream().filter(running::contains).forEach(pod -> update(deployment, pod));
     }
-    if (happens(millis, 7 * DAY)) { // A third of the applications share a dependency.
-      startOutage(deployments.stream().filter(each -> random.nextInt(3) == 0).toList(), true);
+    if (random.happens("outage", 7 * DAY, fleet.now())) {
+      // A third of the applications share a dependency.
+      startOutage(
+          deployments.stream().filter(each -> random.of("outage").nextInt(3) == 0).toList(),
+          true,
+          random);
     }
-    if (happens(millis, DAY)) {
-      prometheusDownUntilMillis = fleet.now() + between(10 * SECOND, 10 * MINUTE);
+    if (random.happens("prometheus", DAY, fleet.now())) {
+      prometheusDownUntilMillis =
+          fleet.now() + random.between("prometheus", 10 * SECOND, 10 * MINUTE);
     }
-    if (happens(millis, DAY / 4)) {
+    if (random.happens("election", DAY / 4, fleet.now())) {
       fleet.runWithoutQuorum(5 * SECOND);
       fleet.electLeader();
     }
   }
 
-  private void injectFaults(Deployment deployment, long millis) {
-    Pod pod = deployment.pods.get(random.nextInt(deployment.pods.size()));
-    long processMillis = millis * deployment.pods.size();
-    if (strikes(deployment, processMillis, 2 * DAY)) {
-      kill(pod);
+  private void injectFaults(Deployment deployment) {
+    RandomStreams own = deployment.random;
+    if (strikes(deployment, "kill", 2 * DAY / deployment.size)) {
+      kill(pick(deployment, "kill"));
     }
-    if (strikes(deployment, processMillis, 2 * DAY)) {
-      pod.unreadyUntilMillis = watchUntil(between(5 * SECOND, 2 * MINUTE));
+    if (strikes(deployment, "unready", 2 * DAY / deployment.size)) {
+      pick(deployment, "unready").unreadyUntilMillis =
+          watchUntil(own.between("unready", 5 * SECOND, 2 * MINUTE));
     }
-    if (strikes(deployment, processMillis, 7 * DAY)
-        && pod.isUp
-        && fleet.pods.contains(pod)
-        && unheard.add(pod)) {
+    if (strikes(deployment, "unheard", 7 * DAY / deployment.size)) {
+      loseHeartbeats(pick(deployment, "unheard"), own.between("unheard", 5 * SECOND, MINUTE));
+    }
+    if (strikes(deployment, "dependency", 7 * DAY)) {
+      startOutage(List.of(deployment), true, own);
+    }
+    if (strikes(deployment, "errors", DAY)) {
+      startOutage(List.of(deployment), false, own);
+    }
+    if (strikes(deployment, "scan", DAY)) {
+      deployment.scannedUntilMillis = watchUntil(own.between("scan", 10 * SECOND, 5 * MINUTE));
+    }
+    if (strikes(deployment, "deployment", DAY)) {
+      replaceInBatches(deployment, List.copyOf(deployment.pods));
+    }
+    if (strikes(deployment, "build", 14 * DAY)) {
+      startBadBuild(deployment, deployment.create(), 1 + own.of("build").nextInt(10));
+    }
+    if (deployment.size > 3 && strikes(deployment, "scaling", DAY / 4)) {
+      autoscale(deployment);
+    }
+  }
+
+  private boolean strikes(Deployment deployment, String fault, long meanIntervalMillis) {
+    boolean strikes = deployment.random.happens(fault, meanIntervalMillis, fleet.now());
+    deployment.faultMillis =
+        strikes || deployment.isInTrouble ? fleet.now() : deployment.faultMillis;
+    return strikes;
+  }
+
+  /** Picks a fault's victim by its slot, which restarts do not change. */
+  private static Pod pick(Deployment deployment, String fault) {
+    List<Pod> pods = deployment.pods.stream().sorted(comparingInt(pod -> pod.slot)).toList();
+    return pods.get((int) (pods.size() * deployment.random.of(fault).nextDouble()));
+  }
+
+  private void loseHeartbeats(Pod pod, long millis) {
+    if (pod.isUp && fleet.pods.contains(pod) && unheard.add(pod)) {
       fleet.expireLease(pod);
       after(
-          between(5 * SECOND, MINUTE),
+          millis,
           () -> {
             unheard.remove(pod);
             if (pod.isUp && fleet.pods.contains(pod)) {
@@ -211,41 +271,18 @@ final class HostileWorld {
             }
           });
     }
-    if (strikes(deployment, millis, 7 * DAY)) {
-      startOutage(List.of(deployment), true);
-    }
-    if (strikes(deployment, millis, DAY)) {
-      startOutage(List.of(deployment), false);
-    }
-    if (strikes(deployment, millis, DAY)) {
-      deployment.scannedUntilMillis = watchUntil(between(10 * SECOND, 5 * MINUTE));
-    }
-    if (strikes(deployment, millis, DAY)) {
-      replaceInBatches(deployment, List.copyOf(deployment.pods));
-    }
-    if (strikes(deployment, millis, 14 * DAY)) {
-      startBadBuild(
-          deployment, fleet.create(deployment.name, deployment.style), 1 + random.nextInt(10));
-    }
-    if (deployment.size > 3 && strikes(deployment, millis, DAY / 4)) {
-      autoscale(deployment);
-    }
-  }
-
-  private boolean strikes(Deployment deployment, long millis, long meanIntervalMillis) {
-    boolean strikes = happens(millis, meanIntervalMillis);
-    deployment.faultMillis =
-        strikes || deployment.isInTrouble ? fleet.now() : deployment.faultMillis;
-    return strikes;
   }
 
   /**
    * Fails all requests, either briefly or because a dependency is down, which also fails the health
    * checks. Three outages in ten come back.
    */
-  private void startOutage(List<Deployment> victims, boolean isDependencyDown) {
+  private void startOutage(
+      List<Deployment> victims, boolean isDependencyDown, RandomStreams streams) {
     long duration =
-        isDependencyDown ? between(10 * SECOND, 15 * MINUTE) : between(5 * SECOND, MINUTE);
+        isDependencyDown
+            ? streams.between("outage", 10 * SECOND, 15 * MINUTE)
+            : streams.between("outage", 5 * SECOND, MINUTE);
     long endMillis = watchUntil(duration);
     for (Deployment victim : victims) {
       victim.errorPeriods.put(fleet.now(), endMillis);
@@ -253,10 +290,10 @@ final class HostileWorld {
         victim.dependencyDownUntilMillis = endMillis;
       }
     }
-    if (random.nextInt(10) < 3) {
+    if (streams.of("outage").nextInt(10) < 3) {
       after(
-          duration + between(20 * SECOND, 5 * MINUTE),
-          () -> startOutage(victims, isDependencyDown));
+          duration + streams.between("outage", 20 * SECOND, 5 * MINUTE),
+          () -> startOutage(victims, isDependencyDown, streams));
     }
   }
 
@@ -282,7 +319,9 @@ final class HostileWorld {
         || uncured == Effect.WRONG_PASSWORD
         || isHarmed.test(Effect.WRONG_PASSWORD)) {
       pod.unreadyUntilMillis =
-          Math.max(pod.unreadyUntilMillis, fleet.now() + between(SECOND, 30 * SECOND));
+          Math.max(
+              pod.unreadyUntilMillis,
+              fleet.now() + deployment.random.between("recovery", SECOND, 30 * SECOND));
     }
     boolean wasUnready = pod.isUnready;
     pod.isUnready = fleet.now() < pod.unreadyUntilMillis;
@@ -321,12 +360,15 @@ final class HostileWorld {
   private void supervise(Deployment deployment, Set<Pod> running) {
     for (Pod pod : deployment.pods) {
       if (!running.contains(pod) && restarting.add(pod)) {
-        long backoffMillis = isDetailed ? backoffMillis(pod) : between(10 * SECOND, MINUTE);
+        long backoffMillis =
+            isDetailed
+                ? backoffMillis(pod)
+                : deployment.random.between("backoff", 10 * SECOND, MINUTE);
         after(
             backoffMillis,
             () -> {
               restarting.remove(pod);
-              Pod next = successor(pod);
+              Pod next = successor(deployment, pod);
               next.backoffMillis = backoffMillis;
               replace(deployment, pod, next);
             });
@@ -344,13 +386,13 @@ final class HostileWorld {
   }
 
   /** Muster's own clients get a new name with each start. The others are named after their host. */
-  private Pod successor(Pod pod) {
-    return pod.style.kind == Kind.OWN ? fleet.create(pod.application, pod.style) : pod;
+  private static Pod successor(Deployment deployment, Pod pod) {
+    return pod.style.kind == Kind.OWN ? deployment.create() : pod;
   }
 
   /** Replaces a process with one on another host. */
   void replace(Deployment deployment, Pod pod) {
-    replace(deployment, pod, fleet.create(deployment.name, deployment.style));
+    replace(deployment, pod, deployment.create());
   }
 
   private void replace(Deployment deployment, Pod pod, Pod next) {
@@ -374,8 +416,11 @@ final class HostileWorld {
   private void start(Deployment deployment, Pod pod) {
     setConsent(deployment, pod);
     pod.startupMillis =
-        isDetailed ? between(10 * SECOND, 90 * SECOND) : between(5 * SECOND, 45 * SECOND);
-    pod.reportsFailedStart = isDetailed && pod.style.kind == Kind.OWN && random.nextBoolean();
+        isDetailed
+            ? deployment.random.between("start", 10 * SECOND, 90 * SECOND)
+            : deployment.random.between("start", 5 * SECOND, 45 * SECOND);
+    pod.reportsFailedStart =
+        isDetailed && pod.style.kind == Kind.OWN && deployment.random.of("start").nextBoolean();
     after(pod.startupMillis, () -> {});
     deployment.pods.add(fleet.start(pod));
   }
@@ -394,7 +439,7 @@ final class HostileWorld {
     pod.isBadBuild = true;
     fleet.start(pod);
     if (attempts > 1) {
-      after(MINUTE, () -> startBadBuild(deployment, successor(pod), attempts - 1));
+      after(MINUTE, () -> startBadBuild(deployment, successor(deployment, pod), attempts - 1));
     }
   }
 
@@ -402,25 +447,18 @@ final class HostileWorld {
     boolean grows = deployment.pods.size() < deployment.size;
     for (int i = 0; i < deployment.size / 4; i++) {
       if (grows) {
-        Pod added = fleet.create(deployment.name, deployment.style);
+        Pod added = deployment.create();
         added.slot = deployment.pods.stream().mapToInt(pod -> pod.slot).max().orElseThrow() + 1;
         start(deployment, added);
       } else {
-        fleet.stop(deployment.pods.remove(random.nextInt(deployment.pods.size())));
+        Pod surplus = pick(deployment, "scaling");
+        deployment.pods.remove(surplus);
+        fleet.stop(surplus);
       }
     }
   }
 
   void after(long millis, Runnable action) {
     agenda.computeIfAbsent(fleet.now() + millis, first -> new ArrayList<>()).add(action);
-  }
-
-  private boolean happens(long millis, long meanIntervalMillis) {
-    return random.nextLong(meanIntervalMillis) < millis;
-  }
-
-  /** Returns a duration whose logarithm is uniform, so that short ones are more common. */
-  private long between(long min, long max) {
-    return (long) (min * Math.pow((double) max / min, random.nextDouble()));
   }
 }

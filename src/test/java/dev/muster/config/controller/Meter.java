@@ -17,8 +17,8 @@ final class Meter {
 
   private final Pod pod;
   private final long startedMillis;
-  private final Random random;
-  private final Random sourcesRandom;
+  private final Random random = new Random(0);
+  private final Random sourcesRandom = new Random(0);
   private final SourceCounter sources = new SourceCounter();
   private final List<RequestReport.Snapshot> changes = new ArrayList<>();
   private RequestCounts counts = RequestCounts.NONE;
@@ -27,9 +27,13 @@ final class Meter {
   Meter(Pod pod, long nowMillis) {
     this.pod = pod;
     this.startedMillis = nowMillis;
-    var seeds = new SplittableRandom(nowMillis * 31 + pod.client().hashCode());
-    this.random = new Random(seeds.nextLong());
-    this.sourcesRandom = new Random(seeds.nextLong());
+    reseed(0);
+  }
+
+  void reseed(long seed) {
+    var seeds = new SplittableRandom(RandomStreams.mix(seed, pod.client()));
+    random.setSeed(seeds.nextLong());
+    sourcesRandom.setSeed(seeds.nextLong());
   }
 
   void serve(long nowMillis, long millis) {

@@ -4,31 +4,29 @@ import dev.muster.config.controller.HostileWorld.Deployment;
 import dev.muster.config.traffic.HiddenHarm;
 import dev.muster.config.traffic.SourceCounter;
 import dev.muster.config.traffic.SourceNoise;
-import java.util.Random;
-import java.util.SplittableRandom;
 
 /** What fails inside the processes of one application in a {@link HostileWorld}. */
 final class NoisySources {
   private static final long MEAN_OUTAGE_INTERVAL_MILLIS = 2 * 1_440 * HostileWorld.MINUTE;
 
   private final Deployment deployment;
-  private final Random random;
+  private final RandomStreams random;
   private final SourceNoise noise;
   private long outageUntilMillis;
 
   /** What the application's {@link Harm} does to its sources, or null. */
   HiddenHarm hiddenHarm;
 
-  NoisySources(Deployment deployment, long seed) {
+  NoisySources(Deployment deployment, RandomStreams random) {
     this.deployment = deployment;
-    this.random = new Random(new SplittableRandom(seed).nextLong());
-    this.noise = new SourceNoise(random);
+    this.random = random;
+    this.noise = new SourceNoise(random.of("sources"));
   }
 
   /** Lets time pass. A dependency behind a fallback may go down for 10 s to 15 minutes. */
   void advance(long nowMillis, long millis) {
-    if (random.nextLong(MEAN_OUTAGE_INTERVAL_MILLIS) < millis) {
-      outageUntilMillis = nowMillis + (long) (10_000 * Math.pow(90, random.nextDouble()));
+    if (random.happens("fallback", MEAN_OUTAGE_INTERVAL_MILLIS, nowMillis)) {
+      outageUntilMillis = nowMillis + random.between("fallback", 10_000, 900_000);
     }
     if (nowMillis < outageUntilMillis || noise.runsJob(nowMillis, millis)) {
       deployment.faultMillis = nowMillis;

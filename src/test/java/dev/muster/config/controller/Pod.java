@@ -151,7 +151,7 @@ final class Pod {
     this.application = application;
     this.profile = profile;
     this.style = style;
-    this.address = "10.0." + number / 250 + "." + (number % 250 + 1);
+    this.address = "10." + number / 62_500 + "." + number / 250 % 250 + "." + (number % 250 + 1);
     String client = style.kind == Kind.OWN ? "host-" + number + "-5f" : application + "@" + address;
     this.identity = new Identity(client, application, address, "rest", style.kind, labels, true);
   }

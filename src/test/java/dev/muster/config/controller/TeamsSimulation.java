@@ -95,7 +95,7 @@ final class TeamsSimulation implements AutoCloseable {
   TeamsSimulation(long seed, RolloutPlan plan, boolean allowsOvertaking) {
     this.random = new Random(new SplittableRandom(seed).nextLong());
     this.planMillis = plan.steps().steps().stream().mapToLong(RolloutSteps.Step::waitMillis).sum();
-    this.world = new HostileWorld(fleet, random);
+    this.world = new HostileWorld(fleet, seed);
     this.source = new SimulatedSource(fleet, allowsOvertaking);
     files.put(SHARED, new File(SHARED, null));
     world.deployments.forEach(

@@ -12,6 +12,7 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Bake;
+import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutChecks;
@@ -29,7 +30,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -103,21 +103,21 @@ final class TrialSimulation implements AutoCloseable {
   private final SimulatedSource source;
   private final Operator operator;
   private final boolean hasStartupValues;
-  private final BiConsumer<Fate, String> score;
+  private final Score score;
   private final List<Attempt> attempts = new ArrayList<>();
+  private int changes;
 
   /**
    * Starts the fleet.
    *
    * @param plan with {@link #WAITING_PLAN}, four of five changes act only at a start, and an {@link
    *     Operator} restarts processes for them. Otherwise all changes are live
-   * @param score receives each change's fate, and a description with which to reproduce it
    */
-  TrialSimulation(long seed, RolloutPlan plan, BiConsumer<Fate, String> score) {
+  TrialSimulation(long seed, RolloutPlan plan, Score score) {
     this.seed = seed;
     this.random = new Random(new SplittableRandom(seed).nextLong());
     this.score = score;
-    this.world = new HostileWorld(fleet, random);
+    this.world = new HostileWorld(fleet, seed);
     this.source = new SimulatedSource(fleet, true);
     this.operator = new Operator(fleet, world);
     this.hasStartupValues = plan.equals(WAITING_PLAN);
@@ -280,6 +280,7 @@ final class TrialSimulation implements AutoCloseable {
     while (!attempts.isEmpty()) {
       tick();
     }
+    world.startEpisode();
   }
 
   private void pause(long millis) {
@@ -304,6 +305,7 @@ final class TrialSimulation implements AutoCloseable {
     private final @Nullable Harm harm;
     private final String item;
     private final boolean isFix;
+    private final int number = ++changes;
     private final long startMillis = fleet.now();
     private final List<String> events = new ArrayList<>();
     private long restartedMillis = fleet.now() - 80 * SECOND;
@@ -313,6 +315,7 @@ final class TrialSimulation implements AutoCloseable {
     private final List<Deployment> readers;
     private final boolean needsRestarts;
     private final Set<Deployment> users = new HashSet<>();
+    private String decisions = "";
     private @Nullable Fate fate;
     private long decidedMillis;
 
@@ -345,17 +348,52 @@ final class TrialSimulation implements AutoCloseable {
       readers.stream()
           .filter(each -> processes(each).anyMatch(pod -> pod.uses(content)))
           .forEach(users::add);
+      traceDecisions();
       if (fate == null) {
         decide();
       }
       if (fate == null || (needsRestarts && !isOperatorDone())) {
         return false;
       }
-      score.accept(outcome(), toString());
+      score.add(outcome(), owner == null, toString());
       if (harm != null) {
         harm.victim.harm = null;
       }
       return true;
+    }
+
+    /**
+     * Traces what has been decided, without the revisions and the times that other changes move.
+     */
+    private void traceDecisions() {
+      Rollout rollout = Rollouts.find(fleet.store.local(), Fleet.NS, item);
+      Bake bake = rollout == null ? fleet.bake(item) : null;
+      if (fate != null || !score.isTraced()) {
+        return;
+      }
+      Roster roster = rollout == null ? bake.roster() : rollout.roster();
+      String latest =
+          "%s, canaries %s, seats for %s, retests %s"
+              .formatted(
+                  rollout == null
+                      ? bake.outcome()
+                      : rollout.plan().status() + " " + rollout.plan().audience().percent(),
+                  roster.canaries().keySet(),
+                  roster.seats().keySet().stream().map(Cohort::application).toList(),
+                  roster.retests().entrySet().stream()
+                      .map(
+                          each ->
+                              List.of(
+                                  each.getKey().application(),
+                                  each.getValue().cause(),
+                                  each.getValue().phase()))
+                      .toList());
+      if (!latest.equals(decisions)) {
+        decisions = latest;
+        score.trace(
+            "seed %d, change %d to %s, %d s: %s"
+                .formatted(seed, number, item, (fleet.now() - startMillis) / SECOND, latest));
+      }
     }
 
     private Stream<Pod> processes(Deployment deployment) {

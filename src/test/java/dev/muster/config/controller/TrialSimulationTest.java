@@ -6,13 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.config.controller.TrialSimulation.Fate;
 import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
-import java.util.EnumMap;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,34 +20,19 @@ import org.junit.jupiter.api.Timeout;
 class TrialSimulationTest {
   private static final long FIRST_SEED = Long.getLong("muster.seed", 1);
   private static final int SEEDS = Integer.getInteger("muster.trial.seeds", 3);
-  private static final Set<Fate> RIGHT =
-      Set.of(
-          Fate.GOOD_PUBLISHED,
-          Fate.STARTUP_PUBLISHED,
-          Fate.FIX_KEPT,
-          Fate.BAD_HALTED,
-          Fate.BAD_ROLLED_BACK);
-
-  private final Map<Fate, Integer> score = new EnumMap<>(Fate.class);
+  private final Score score = new Score();
 
   private void simulate(int seeds, RolloutPlan plan, Consumer<TrialSimulation> scenario) {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
-      try (var simulation = new TrialSimulation(seed, plan, this::record)) {
+      try (var simulation = new TrialSimulation(seed, plan, score)) {
         scenario.accept(simulation);
       }
     }
     System.out.println("Score: " + score);
   }
 
-  private void record(Fate fate, String description) {
-    score.merge(fate, 1, Integer::sum);
-    if (!RIGHT.contains(fate)) {
-      System.out.println(fate + " " + description);
-    }
-  }
-
   private int count(Fate... fates) {
-    return Stream.of(fates).mapToInt(fate -> score.getOrDefault(fate, 0)).sum();
+    return score.count(fates);
   }
 
   @Test
