@@ -57,14 +57,55 @@ public final class Deliveries {
     }
   }
 
+  /** Why a revision has failed at a client. Decide by this, and never by the failure's text. */
+  public enum FailureKind {
+    /** The result is not {@link Result#FAILED}. */
+    NONE,
+    /** The client has refused the content. */
+    REJECTED,
+    /** The process could not start. The content may or may not be the cause. */
+    FAILED_START;
+
+    /** How Muster's own clients begin the report of a start that has failed for any reason. */
+    private static final String FAILED_START_PREFIX = "The application failed to start";
+
+    private static FailureKind of(Result result, String failure) {
+      if (result != Result.FAILED) {
+        return NONE;
+      }
+      return failure.startsWith(FAILED_START_PREFIX) ? FAILED_START : REJECTED;
+    }
+  }
+
   /**
    * The status of one revision at one client.
    *
-   * @param failure why it could not be applied; empty unless it failed
+   * @param failure why it could not be applied, for people to read; empty unless it failed
    * @param millis when the client last received it
    */
   public record DeliveryRecord(
-      String client, long revision, Result result, String failure, UnusedKeys keys, long millis) {
+      String client,
+      long revision,
+      Result result,
+      FailureKind failureKind,
+      String failure,
+      UnusedKeys keys,
+      long millis) {
+    /**
+     * Precedes the time in the line of a failed start. Version 0.7.0 allows no further field, but
+     * reads this as the number's sign. A line that it has written is classified by its reason.
+     */
+    private static final String FAILED_START_MARK = "+";
+
+    private static final String REDACTED_REASON =
+        "The reason is not stored because it may contain a secret.";
+
+    /** Creates a record, and classifies a failure by the reason that the client has sent. */
+    public DeliveryRecord(
+        String client, long revision, Result result, String failure, UnusedKeys keys, long millis) {
+      this(client, revision, result, FailureKind.of(result, failure), failure, keys, millis);
+    }
+
     public DeliveryRecord(
         String client, long revision, Result result, String failure, long millis) {
       this(client, revision, result, failure, UnusedKeys.NONE, millis);
@@ -86,9 +127,21 @@ public final class Deliveries {
               millis);
     }
 
+    /** Returns a copy without the client's reason. It still says that a start has failed. */
+    DeliveryRecord redacted() {
+      String reason =
+          switch (failureKind) {
+            case NONE -> "";
+            case REJECTED -> REDACTED_REASON;
+            case FAILED_START -> FailureKind.FAILED_START_PREFIX + ". " + REDACTED_REASON;
+          };
+      return new DeliveryRecord(client, revision, result, failureKind, reason, keys, millis);
+    }
+
     private String encode() {
+      String time = (failureKind == FailureKind.FAILED_START ? FAILED_START_MARK : "") + millis;
       String detail = result == Result.FAILED ? failure : keys.encode();
-      return revision + " " + millis + " " + result.text() + " " + client + " " + detail;
+      return revision + " " + time + " " + result.text() + " " + client + " " + detail;
     }
 
     static DeliveryRecord parse(String line) {
@@ -98,13 +151,20 @@ public final class Deliveries {
           parts[3],
           Long.parseLong(parts[0]),
           result,
+          parts[1].startsWith(FAILED_START_MARK)
+              ? FailureKind.FAILED_START
+              : FailureKind.of(result, parts[4]),
           result == Result.FAILED ? parts[4] : "",
           result == Result.FAILED ? UnusedKeys.NONE : UnusedKeys.parse(parts[4]),
           Long.parseLong(parts[1]));
     }
 
+    DeliveryRecord withKeys(UnusedKeys others) {
+      return new DeliveryRecord(client, revision, result, failureKind, failure, others, millis);
+    }
+
     DeliveryRecord withMillis(long otherMillis) {
-      return new DeliveryRecord(client, revision, result, failure, keys, otherMillis);
+      return new DeliveryRecord(client, revision, result, failureKind, failure, keys, otherMillis);
     }
   }
 

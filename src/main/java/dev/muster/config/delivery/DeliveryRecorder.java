@@ -63,10 +63,6 @@ public final class DeliveryRecorder implements AutoCloseable {
     CompletableFuture<?> onFailure(String namespace, String item);
   }
 
-  /** Stored instead of a client's failure reason if the item is or was secret. */
-  private static final String REDACTED_REASON =
-      "The reason is not stored because it may contain a secret.";
-
   private final ReplicatedStore store;
   private final String node;
   private final ClusterClock clock;
@@ -305,13 +301,10 @@ public final class DeliveryRecorder implements AutoCloseable {
         report.result() == Result.FAILED
             && Deliveries.mayQuoteSecret(store.local(), item.namespace, item.name);
     DeliveryRecord record =
-        new DeliveryRecord(
-            report.client(),
-            report.revision(),
-            report.result(),
-            mustRedact ? REDACTED_REASON : report.failure(),
-            new KeyDisclosure(store.local(), item.namespace, item.name).filter(report.keys()),
-            clock.millis());
+        (mustRedact ? report.redacted() : report)
+            .withKeys(
+                new KeyDisclosure(store.local(), item.namespace, item.name).filter(report.keys()))
+            .withMillis(clock.millis());
     var pending = new PendingRecord(record, reply);
     if (offer(item, pending, Heap.scaled(ConfigLimits.PENDING_DELIVERIES_MAX))) {
       writeWithin(item, pending.isFailureReport() ? 0 : REPORT_DELAY_MILLIS);
