@@ -1,4 +1,4 @@
-import { beforeAll, expect, test } from "vitest";
+import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { confirmDialog, editValue } from "./editing";
 import { TestEnvironment } from "./environment";
 
@@ -301,7 +301,10 @@ test("stopped restarts say why, and can be paused and continued", async () => {
   };
   await read();
   await send("PUT", `reports/till.yaml?revision=${revision}&restart=true`);
-  await restarts.getByText("1 process left. A restart would remove keys").waitFor();
+  // Muster restarts no process that it has not heard from for 15 s.
+  const polling = setInterval(() => void read(), 2_000);
+  onTestFinished(() => clearInterval(polling));
+  await restarts.getByText(/0 updated, .* A restart would remove keys/).waitFor();
   await browser.checkAccessibility("application-restarts");
 
   for (const [button, action, state] of [
@@ -309,7 +312,6 @@ test("stopped restarts say why, and can be paused and continued", async () => {
     ["End the pause", "End the pause", "stopped"],
     ["Continue restarts", "Continue", "running"],
   ] as const) {
-    await read(); // A silent process counts as ended.
     await restarts.getByRole("button", { name: button }).click();
     await confirmDialog(page, action);
     await restarts.getByText(state, { exact: true }).waitFor();

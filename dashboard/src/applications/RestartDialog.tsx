@@ -43,7 +43,7 @@ export function RestartDialog({
     continue: {
       title: `Continue the restarts of ${app}?`,
       description:
-        "This overrides what holds them, except for a pause and the need for a spare. If the change is at fault, roll it back instead.",
+        "Muster then takes the application as it is, and no longer waits for missing or failing processes. If the change is at fault, roll it back instead.",
       action: "Continue",
       send: () =>
         call("POST", "namespaces/{namespace}/restarts/{app}/continue", {

@@ -13,6 +13,10 @@ function show(grant: string, state: string, pause: { paused?: string } = {}) {
     state,
     restarting: ["cart-1"],
     left: 2,
+    updated: 1,
+    available: 3,
+    expected: 4,
+    canContinue: state === "waiting" || state === "stopped",
     why: "Its successor fails.",
   };
   const restarts = { ...pause, applications: [entry] };
@@ -28,11 +32,11 @@ function show(grant: string, state: string, pause: { paused?: string } = {}) {
 
 const texts = (role: string) => screen.queryAllByRole(role).map((each) => each.textContent);
 
-test("the pause, the restarting process, the number left and the reason are shown", () => {
+test("the pause, the restarting process, the counts and the reason are shown", () => {
   show("configs", "paused", { paused: "restore" });
   expect(texts("status")).toEqual([
     "Paused in all of shop by a restore.",
-    "Restarting cart-1. 2 processes left. Its successor fails.",
+    "1 updated, 3 available, 4 expected. Restarting cart-1. Its successor fails.",
   ]);
   expect(texts("button")).toEqual(["End the pause"]);
 });

@@ -3,14 +3,14 @@ import { useState } from "react";
 import type { Schemas } from "../api/http";
 import { resourceIn, usePermissions } from "../api/permissions";
 import { ConfigStatus } from "../ui/ConfigStatus";
-import { formatCount, formatList } from "../ui/numbers";
+import { formatCount, formatList, formatNumber } from "../ui/numbers";
 import type { Application } from "./api";
 import { RestartDialog, type RestartCommand } from "./RestartDialog";
 
 /** The states that color the section, the most urgent first. */
 const ACCENTS = ["stopped", "paused", "waiting", "running"];
 
-/** Who is restarting, how many are left and what is awaited, if a process has opted in. */
+/** The state of the rolling update and what holds its next restart, if a process has opted in. */
 export function Restarts({
   namespace,
   application: { name, items, restarts },
@@ -41,7 +41,7 @@ export function Restarts({
             `Paused in all of ${namespace} by ${paused === "operator" ? "an" : "a"} ${paused}.`}
         </p>
         {isOwner &&
-          (states.includes("stopped") || states.includes("waiting")) &&
+          entries.some(({ canContinue }) => canContinue) &&
           button("Continue restarts", "continue")}
         {mayPublish() &&
           (paused ? button("End the pause", "unpause") : button("Pause all restarts", "pause"))}
@@ -62,18 +62,23 @@ export function Restarts({
 }
 
 function Entry({ entry }: { readonly entry: Schemas["ApplicationRestarts"] }) {
-  const { state, profiles, restarting, left, why } = entry;
+  const { state, profiles, restarting, why } = entry;
   return (
     <div className="application-heading">
       <ConfigStatus status={state} />
       {profiles.length > 0 && <b>{profiles.join(", ")}</b>}
       <p role="status" className="muster-message">
+        {state === "idle" ? "No process that has opted in needs a restart." : counts(entry)}{" "}
         {restarting.length > 0 && `Restarting ${formatList(restarting)}. `}
-        {state === "idle"
-          ? "No process that has opted in needs a restart."
-          : `${formatCount(left, "process", "processes")} left.`}{" "}
         {why}
       </p>
     </div>
   );
+}
+
+/** The server counts the processes only once all of its members are upgraded. */
+function counts({ updated, available, expected, left }: Schemas["ApplicationRestarts"]): string {
+  return updated === undefined || available === undefined || expected === undefined
+    ? `${formatCount(left, "process", "processes")} left.`
+    : `${formatNumber(updated)} updated, ${formatNumber(available)} available, ${formatNumber(expected)} expected.`;
 }

@@ -15,7 +15,6 @@ export function ChangeUse({
   const isHalted = rollout.state === "halted";
   const total = (field: "processes" | "using") =>
     applications.reduce((sum, each) => sum + each[field], 0);
-  const restart = applications.flatMap((each) => each.restart);
   return (
     <>
       {!isHalted && total("processes") > 0 && (
@@ -24,13 +23,24 @@ export function ChangeUse({
           {formatCount(total("processes"), "process", "processes")}.
         </p>
       )}
-      {restart.length > 0 && (
-        <p>
-          <b>{isHalted ? "Running the change until a restart:" : "Waiting for a restart:"}</b>{" "}
-          {restart.slice(0, NAMED_MAX).join(", ")}
-          {restart.length > NAMED_MAX && ` and ${formatNumber(restart.length - NAMED_MAX)} more`}
-        </p>
-      )}
+      <Processes
+        label={isHalted ? "Running the change until a restart:" : "Waiting for a restart:"}
+        names={applications.flatMap((each) => each.restart)}
+      />
+      <Processes
+        label="Running the change until Muster has restarted them:"
+        names={applications.flatMap((each) => each.restarting ?? [])}
+      />
     </>
+  );
+}
+
+function Processes({ label, names }: { label: string; names: readonly string[] }) {
+  if (names.length === 0) return null;
+  return (
+    <p>
+      <b>{label}</b> {names.slice(0, NAMED_MAX).join(", ")}
+      {names.length > NAMED_MAX && ` and ${formatNumber(names.length - NAMED_MAX)} more`}
+    </p>
   );
 }

@@ -182,12 +182,13 @@ CanaryApplication:
   applied: The number of its canary clients that reported using the change
   needsRestart: The number of its canary clients that use the change only after a restart
   failed: The number of its canary clients that reported a failure
-  instances: The number of instances of the service with this name
+  instances: The number of its instances, including those that it registers under another name
   healthyCanaries: The number of those instances that run the canary and are healthy
   failedCanaries: The number of those instances that run the canary and have turned unhealthy
   processes: The number of its running processes that the change affects
   using: The number of its canaries that use all of the change
   restart: The processes that need a restart to use the change or, once it has been taken from them, to stop using it
+  restarting: The processes that still use the change after a halt, and that Muster restarts by itself; absent if there are none
 
 CanaryFailure:
   client: The client's name

@@ -15,6 +15,7 @@ RestartDecision:
 RestartsChanged:
   changed: False if there was nothing to pause or to continue
   paused: Whether the namespace's restarts are now paused
+  why: If continuing an application has changed nothing, what its restarts are doing or waiting for
 
 RestartList:
   paused: "Why all restarts of the namespace are paused: `operator`, `restore` or `failover`; absent if they are not"
@@ -23,13 +24,18 @@ RestartList:
 ApplicationRestarts:
   name: The application's name
   profiles: The profiles that the processes request
-  state: "`idle`, `running`, `waiting` for something that may end by itself, `paused`, `stopped` until a person continues, or `manual` if a person must restart the only process"
-  restarting: The processes that are restarting, or whose successors have yet to settle
+  state: "`idle`, `running`, `waiting` for something that may end by itself, `paused`, `stopped` if a person must look, or `manual` if a person must restart the only process"
+  hold: "The rule that holds the next restart: `successor`, `capacity`, `spare`, `consent`, `other-applications`, `failed-elsewhere`, `confirmation`, `rollout`, `freeze`, `pause` or `upgrade`"
+  restarting: The processes that are restarting, or whose successors have yet to pass
   left: The number of processes that wait for their turn
+  updated: The number of processes that run what the restarts are for; absent while none are under way
+  available: The number of processes that have served for 30 s; absent while no restarts are under way
+  expected: The number of processes that should serve
+  canContinue: Whether `continue` would have an effect
   why: What the restarts wait for, or why they have stopped
 
 Adoption:
-  state: "`applied` if every affected process is current and Muster's restarts have finished. Otherwise `pending`, `rejected` by a process, `stopped` if restarts have stopped or are paused, `rolled-back`, or `unused` without any process. It also covers hidden processes"
+  state: "`applied` if every affected process is current and Muster's restarts have finished. Otherwise `pending`, `rejected` by a process, `stopped` if restarts have stopped or are paused, `overridden` if every process has its own value for a changed key, `rolled-back`, or `unused` without any process. It also covers hidden processes"
   processes: The number of affected processes
   using: The number of those that are current
   pending: The first 10 of the others, worst first

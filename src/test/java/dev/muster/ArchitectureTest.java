@@ -27,8 +27,16 @@ import dev.muster.access.ratelimit.RateLimiter;
 import dev.muster.access.role.Authorizer;
 import dev.muster.audit.AuditLog;
 import dev.muster.concurrent.Scheduler;
+import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.change.ConfigWrites;
 import dev.muster.config.change.PlannedWrite;
+import dev.muster.config.controller.evidence.CohortFindings;
+import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.controller.signal.CountJudge;
+import dev.muster.config.controller.signal.CountRound;
+import dev.muster.config.controller.signal.Signal;
+import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.secret.Secrets;
 import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.file.Platform;
@@ -219,6 +227,46 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(in("config.change"), in("config.label"))
+        .check(MAIN);
+  }
+
+  /** Three classes once worked out what a process runs, and disagreed. */
+  @Test
+  void trialsAndRestartsSeeProcessesOnlyAsRuns() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(in("config.controller"), in("config.restarter"))
+        .should()
+        .dependOnClassesThat(
+            DescribedPredicate.describe(
+                "are delivery records or instances",
+                type ->
+                    type.getName().startsWith(Deliveries.class.getName() + "$")
+                        || type.isEquivalentTo(RegisteredInstance.class)))
+        .orShould()
+        .callMethodWhere(
+            DescribedPredicate.describe(
+                "returns instances",
+                call ->
+                    call.getTargetOwner()
+                            .getPackageName()
+                            .matches(".*config.(run|application.process)")
+                        && call.getName().matches("instances|instancesOf")))
+        .check(MAIN);
+  }
+
+  @Test
+  void runsAndCountsKnowNoTrial() {
+    noClasses()
+        .that()
+        .resideInAPackage(in("config.run"))
+        .or()
+        .belongToAnyOf(CountRound.class, CountJudge.class)
+        .or()
+        .areAssignableTo(CountJudge.class)
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(Trial.class, Signal.class, Observed.class, CohortFindings.class)
         .check(MAIN);
   }
 

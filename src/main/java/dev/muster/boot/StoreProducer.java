@@ -16,6 +16,7 @@ import dev.muster.compat.consul.kv.SessionReaper;
 import dev.muster.compat.zookeeper.EnsembleConfig;
 import dev.muster.compat.zookeeper.ZnodeSessions;
 import dev.muster.concurrent.Scheduler;
+import dev.muster.config.application.process.Contacts;
 import dev.muster.config.application.process.Presence;
 import dev.muster.config.application.process.ProcessReaper;
 import dev.muster.config.application.process.RejectionMonitor;
@@ -145,6 +146,7 @@ class StoreProducer {
       MetricSource metrics =
           new PrometheusMetrics(
               store, new Credentials(new Secrets(masterKeys)), prometheus, worker);
+      var contacts = new Contacts(clock::monotonicMillis);
       this.leaderTasks =
           new LeaderTasks(
               taskStore,
@@ -179,11 +181,12 @@ class StoreProducer {
                       taskStore,
                       new RegisteredInstances(),
                       new Signals(metrics, requests, clock),
+                      contacts,
                       worker),
                   new ProcessReaper(
                       taskStore,
                       new RegisteredInstances(),
-                      () -> Presence.collect(store, raft.peers()),
+                      () -> Presence.collect(store, raft.peers()).thenApply(contacts::add),
                       expiry::silenceClockMillis),
                   new RejectionMonitor(taskStore, new RegisteredInstances()),
                   new SourceScheduler(taskStore, new Secrets(masterKeys), git),

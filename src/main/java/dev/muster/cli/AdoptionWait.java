@@ -40,6 +40,10 @@ record AdoptionWait(ConnectionOptions connection, Terminal terminal, ChangeWait 
         switch (adoption.path("state").asText()) {
           case "applied" -> "Every process uses " + subject + ".";
           case "unused" -> "No running process was seen to use " + subject + ".";
+          case "overridden" ->
+              "Every process overrides a key that "
+                  + subject
+                  + " changes, so none uses its new value.";
           case "rejected" -> "A process rejects its configuration.";
           case "stopped" -> "The restarts for " + subject + " do not go on by themselves.";
           case "rolled-back" -> "The change was rolled back.";

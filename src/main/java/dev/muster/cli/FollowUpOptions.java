@@ -9,7 +9,7 @@ final class FollowUpOptions {
   @Option(
       names = "--wait-applied",
       description =
-          "Wait until every process uses the change. Exits with 3 if one rejects it, if restarts stop or are paused, or if no process runs.")
+          "Wait until every process uses the change. Exits with 3 if one rejects it, if all override it, if restarts stop or are paused, or if no process runs.")
   boolean waitsForUse;
 
   @Option(

@@ -88,15 +88,22 @@ final class ProgressText {
   }
 
   static List<String> restarts(JsonNode progress) {
+    String label =
+        isHalted(progress) ? "Running the change until a restart: " : "Waiting for a restart: ";
+    return Stream.concat(
+            line(label, progress, "restart"),
+            line("Running the change until Muster has restarted them: ", progress, "restarting"))
+        .toList();
+  }
+
+  private static Stream<String> line(String label, JsonNode progress, String field) {
     String names =
         names(
             progress
                 .path("applications")
                 .valueStream()
-                .flatMap(each -> each.path("restart").valueStream()));
-    String label =
-        isHalted(progress) ? "Running the change until a restart: " : "Waiting for a restart: ";
-    return names.isEmpty() ? List.of() : List.of(label + names);
+                .flatMap(each -> each.path(field).valueStream()));
+    return names.isEmpty() ? Stream.empty() : Stream.of(label + names);
   }
 
   private static String names(Stream<JsonNode> processes) {

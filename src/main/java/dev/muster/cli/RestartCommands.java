@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 record RestartCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(
       description =
-          "Show who is restarting, how many are left and what is awaited. Exits with 3 if restarts are paused or have stopped.")
+          "Show how many processes are updated and available, and what holds the next restart. Exits with 3 if restarts are paused or have stopped.")
   int status(@Parameters(paramLabel = "APP", arity = "0..1") @Nullable String app)
       throws IOException {
     ApiClient api = connection.open();
@@ -46,7 +46,7 @@ record RestartCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(
       name = "continue",
       description =
-          "End the namespace's pause. With APP, override what has stopped or holds that application's restarts instead.")
+          "End the namespace's pause. With APP, take that application as it is and confirm its changes instead.")
   void resume(
       @Parameters(paramLabel = "APP", arity = "0..1") @Nullable String app,
       @Mixin AttributionOptions attribution)
@@ -63,7 +63,7 @@ record RestartCommands(ConnectionOptions connection, Terminal terminal) {
             attribution.applyTo(
                 connection.itemRequest("POST", "restarts", app).appendPath("continue")),
             "Continued the restarts of " + app + ".",
-            "The restarts of " + app + " had not stopped.");
+            "Nothing has changed for " + app + ".");
     if (result.path("paused").asBoolean()) {
       terminal.warn("The namespace's restarts are still paused. " + RestartText.END_PAUSE);
     }
@@ -71,7 +71,8 @@ record RestartCommands(ConnectionOptions connection, Terminal terminal) {
 
   private JsonNode send(ApiRequest request, String changed, String unchanged) throws IOException {
     JsonNode result = connection.open().json(request);
-    terminal.result(result, result.path("changed").asBoolean() ? changed : unchanged);
+    String text = result.path("changed").asBoolean() ? changed : unchanged;
+    terminal.result(result, (text + " " + result.path("why").asText()).strip());
     return result;
   }
 }

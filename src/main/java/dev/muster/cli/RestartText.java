@@ -31,10 +31,18 @@ final class RestartText {
         .formatted(
             entry.path("name").asText(),
             profiles.isEmpty() ? "" : " (" + profiles + ")",
-            state.equals("idle") ? state : state + ", " + entry.path("left") + " left",
+            state.equals("idle") ? state : state + ", " + counts(entry),
             restarting.isEmpty() ? "" : " Restarting: " + restarting + ".",
             entry.path("why").asText())
         .strip();
+  }
+
+  /** The server counts the processes only once all of its members are upgraded. */
+  private static String counts(JsonNode entry) {
+    return entry.has("updated")
+        ? "%s updated, %s available, %s expected"
+            .formatted(entry.path("updated"), entry.path("available"), entry.path("expected"))
+        : entry.path("left") + " left";
   }
 
   private static String join(JsonNode names) {

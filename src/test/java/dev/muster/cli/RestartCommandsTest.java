@@ -9,11 +9,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.Await;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.restart.Hold;
 import dev.muster.config.restart.Permit;
+import dev.muster.config.restart.Progress;
 import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.RestartRecord.Stage;
 import dev.muster.config.restart.Restarts;
 import dev.muster.config.restart.Target;
+import dev.muster.config.restart.Update;
 import dev.muster.store.core.Command;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
@@ -25,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -103,6 +107,16 @@ class RestartCommandsTest extends CliFixture {
   }
 
   @Test
+  void aWaitFailsAndNamesTheProcessesIfAllOverrideTheChange() throws IOException {
+    put("cart.yaml", "pool: 1");
+    load("prod", "");
+    var wait = pending("config", "put", "cart.yaml", file("next", "pool: 2"));
+    load("prod", "&overridden=true&overriddenKeys=pool");
+    assertEnds(3, "Every process overrides", wait);
+    assertContains("cart@prod", wait.join().err());
+  }
+
+  @Test
   void aDeletionIsNotAppliedWhileAnotherItemCarriesTheNeedForARestart() throws IOException {
     put("cart.yaml", "pool: 1");
     put("cart-prod.yaml", "pool: 2");
@@ -124,31 +138,39 @@ class RestartCommandsTest extends CliFixture {
     consent("");
     var wait = pending("config", "put", "cart.yaml", file("next", "pool: 2"));
     load("prod", "&restart=true");
-    decide(Stage.STOPPED, ReasonKind.CONTINUE_RESTARTS.of("cart"), null);
+    decide(Stage.STOPPED, Hold.CONFIRMATION, ReasonKind.CONTINUE_RESTARTS.of("cart"));
     assertEnds(3, "muster restarts continue cart", wait);
-    assertContains("stopped, 1 left.", exits(3, "restarts", "status").out());
+    assertContains(
+        "stopped, 0 updated, 1 available, 2 expected.", exits(3, "restarts", "status").out());
 
     assertContains("Continued", ok("restarts", "continue", "cart").out());
-    assertContains("running, 1 left.", ok("restarts", "status").out());
-    var holders = List.of(new Permit.Holder("cart@prod", "1", "cart@prod"));
-    var target = new Target(Target.Purpose.PUBLICATION, 1, new TreeSet<>(Set.of(1L)), 0);
+    assertContains("running", ok("restarts", "status").out());
     decide(
         Stage.RUNNING,
-        Reason.NONE,
-        new Permit(holders, target, Permit.Ground.WELL, 1, 0, 1, false));
-    assertTrue(consent(""));
+        Hold.SUCCESSOR,
+        ReasonKind.RESTARTING.of("cart@prod"),
+        new Permit("cart@prod", "1", "cart@prod", 1, 0, false, false));
     assertContains(
-        "running, 0 left. Restarting: cart@prod.", exits(3, "app", "status", "cart").out());
+        "Nothing has changed for cart. Muster is restarting cart@prod.",
+        ok("restarts", "continue", "cart").out());
+    assertTrue(consent(""));
+    assertContains("2 expected. Restarting: cart@prod.", exits(3, "app", "status", "cart").out());
     ok("restarts", "pause");
     assertFalse(consent(",\"exiting\":true"));
   }
 
   /** Stores a record as the leader would. The test server has no leader tasks. */
-  private void decide(Stage stage, Reason why, Permit permit) {
-    RestartRecord record = RestartRecord.first("cart", "prod").withPermit(permit);
+  private void decide(Stage stage, Hold hold, Reason why, Permit... permits) {
     var revisions = new TreeSet<>(Set.of(store.local().revision()));
-    var progress = record.progress().then(stage, why, permit == null ? 1 : 0, revisions);
-    var changes = new Restarts(store.local(), namespace).store(record.withProgress(progress));
+    var target = new Target(Target.Purpose.PUBLICATION, revisions.first(), revisions, 0);
+    Update update =
+        Update.ofSize(2)
+            .withPermits(new Update.Goal(target, new TreeMap<>(), true), List.of(permits));
+    var progress =
+        new Progress(
+            stage, hold, false, why.text(), why.evidence(), 1 - permits.length, 0, 1, revisions, 0);
+    RestartRecord record = RestartRecord.first("cart", "prod").with(progress, update, null);
+    var changes = new Restarts(store.local(), namespace).store(record);
     store.submit(new Command.Transact(List.of(), changes)).join();
   }
 

@@ -16,6 +16,7 @@ import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutCondition;
 import dev.muster.config.rollout.Roster;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
@@ -110,7 +111,10 @@ public final class RolloutEnd {
     Reason why =
         reason.isEmpty()
             ? cause
-            : reason.without(ReasonKind.IGNORE_REQUESTS).without(ReasonKind.PROMOTE_UNTRIED);
+            : reason
+                .withoutRestartRequests()
+                .without(ReasonKind.IGNORE_REQUESTS)
+                .without(ReasonKind.PROMOTE_UNTRIED);
     var canary =
         new ChangeRecord.Canary(
             end,
@@ -139,11 +143,13 @@ public final class RolloutEnd {
               }
             });
     // A halt at the first failure leaves no retest, so look at the canaries that had to start.
-    // The reason names a client that has rejected the change.
+
     Predicate<String> isSuspect =
         client ->
             rollout.plan().checks().skipsRetest()
-                || rollout.plan().why().has(ReasonKind.CLIENT_MESSAGE, client);
+                || rollout
+                    .plan()
+                    .has(new RolloutCondition(RolloutCondition.Type.REJECTED_BY, client));
     roster
         .canaries()
         .forEach(

@@ -2,11 +2,10 @@ package dev.muster.config.controller;
 
 import dev.muster.config.controller.evidence.CohortFindings;
 import dev.muster.config.controller.evidence.Evidence;
-import dev.muster.config.controller.evidence.Member;
 import dev.muster.config.controller.evidence.Observed;
-import dev.muster.config.controller.evidence.Rejection;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.controller.evidence.TrialTimes;
 import dev.muster.config.controller.evidence.Turnover;
 import dev.muster.config.controller.signal.Measurement;
 import dev.muster.config.controller.signal.Objection;
@@ -19,6 +18,8 @@ import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.rollout.Roster;
+import dev.muster.config.run.Failure;
+import dev.muster.config.run.Use;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,17 +41,8 @@ import org.jspecify.annotations.Nullable;
  */
 record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<String> firstItems)
     implements Policy {
-  /** How long processes may fail, with no sign of a recovery, before a person is told. */
-  private static final long ALERT_MILLIS = 120_000;
-
-  /** How long the end waits for missing evidence or a recovery, at most. */
-  private static final long GRACE_MILLIS = 120_000;
-
   /** For how many further bake times the end waits for a metric query that fails. */
   private static final int QUERY_GRACE_FACTOR = 3;
-
-  /** A process must use a startup value for the whole bake time, but no longer than this. */
-  private static final long STARTED_MILLIS_MAX = 300_000;
 
   /**
    * The end of a bake time that leaves the change published.
@@ -74,7 +66,7 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
         Stream.concat(
                 cohort.processes().stream(),
                 cohort.turnover().losses().stream().map(Turnover.Loss::process))
-            .allMatch(each -> each.member().traits().isReader());
+            .allMatch(each -> each.member().run().isReader());
     boolean isNewApplication =
         !Collections.disjoint(cohort.items(), firstItems)
             && ranBefore.stream()
@@ -99,12 +91,12 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
   /** A new process proves that the previous value is better only by outlasting the failed ones. */
   @Override
   public boolean hasCapacity(CohortFindings cohort, Retest retest) {
-    long onsetMillis = Math.min(retest.onsetMillis(), PATIENCE_MILLIS / 2);
+    long onsetMillis = Math.min(retest.onsetMillis(), TrialTimes.PATIENCE_MILLIS / 2);
     return cohort.count(
             each ->
                 !each.hasChange()
                     && each.wellMillis()
-                        >= Verdict.RECOVERY_MILLIS
+                        >= TrialTimes.RECOVERY_MILLIS
                             + (retest.cause().endsProcess() ? onsetMillis : 0))
         > 0;
   }
@@ -114,7 +106,7 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
     Measurement measured = trend.latest();
     if (retest.phase() == Phase.REPEATED) {
       boolean isOnProbation = !trend.isFailing() && !measured.well(Observed::runsChange).isEmpty();
-      return isOnProbation ? Long.MAX_VALUE : PATIENCE_MILLIS;
+      return isOnProbation ? Long.MAX_VALUE : TrialTimes.PATIENCE_MILLIS;
     }
     Objection objection = measured.objection();
     Predicate<Observed> isPromising =
@@ -123,11 +115,11 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
                 ? each.isNew() && each.isWell()
                 : each.isWell() || each.standing() == Standing.STARTING;
     boolean mayRecover =
-        trend.recovery().stalledMillis() < ALERT_MILLIS
+        trend.recovery().stalledMillis() < TrialTimes.ALERT_MILLIS
             || (objection != null && objection.kind() == Objection.Kind.PENDING)
             || (measured.failing(each -> !each.hasChange()).isEmpty()
                 && cohort.count(isPromising) > 0);
-    return mayRecover ? PATIENCE_MILLIS : ALERT_MILLIS;
+    return mayRecover ? TrialTimes.PATIENCE_MILLIS : TrialTimes.ALERT_MILLIS;
   }
 
   @Override
@@ -159,7 +151,7 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
   @Override
   public boolean hasLasted(CohortFindings cohort) {
     long neededMillis =
-        cohort.needsStart() ? Math.min(trial.durationMillis(), STARTED_MILLIS_MAX) : 0;
+        cohort.needsStart() ? Math.min(trial.durationMillis(), TrialTimes.STARTED_MILLIS_MAX) : 0;
     return cohort.has(Standing.TRYING) && cohort.healthyMillis() >= neededMillis;
   }
 
@@ -177,7 +169,7 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
 
   /** A rollback's reason is stored in the history, and a client's message may quote a secret. */
   @Override
-  public Reason describe(Rejection rejection, String items) {
+  public Reason describe(Failure rejection, String items) {
     return ReasonKind.REJECTED_BY.of(rejection.client());
   }
 
@@ -211,15 +203,12 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
     } else if (isRetesting) {
       return new End(
           Bake.Outcome.UNVERIFIED, roster.account().and(ReasonKind.OUT_OF_TIME.of()), false);
-    } else if (gravest != null
-        && gravest.kind() != Objection.Kind.UNUSED
-        && !passing.isWaived(gravest)) {
+    } else if (gravest != null && !gravest.kind().isUnused() && !passing.isWaived(gravest)) {
       return new End(Bake.Outcome.UNVERIFIED, gravest.reason().and(roster.account()), false);
     }
     // Pipelines often restart processes only afterwards, so an unused change alerts nobody.
     boolean isUsed =
-        passing.users() > 0
-            && objections.stream().noneMatch(each -> each.kind() == Objection.Kind.UNUSED);
+        passing.users() > 0 && objections.stream().noneMatch(each -> each.kind().isUnused());
     Reason gaps =
         objections.stream()
             .sorted(Objection.BY_WEIGHT)
@@ -230,19 +219,17 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
         isUsed ? Bake.Outcome.PASSED : Bake.Outcome.ENDED,
         gaps.and(passing.users() > 0 || gaps.isEmpty() ? passing.basis() : Reason.NONE)
             .and(roster.account()),
-        gravest == null || gravest.kind() == Objection.Kind.UNUSED);
+        gravest == null || gravest.kind().isUnused());
   }
 
   private boolean mayGoAway(Objection objection) {
     return switch (objection.kind()) {
-      case UNUSED, UNTRIED, INCONCLUSIVE -> false;
+      case NOT_YET_USED, UNUSED, UNTRIED, INCONCLUSIVE -> false;
       case PENDING, DOUBTFUL, UNSTABLE -> true;
       // An outage of Prometheus harms no user, so nobody needs to hear of it early.
+      case UNAVAILABLE -> overMillis < QUERY_GRACE_FACTOR * trial.durationMillis();
       case MISSING, SOME_FAILING, MOST_FAILING ->
-          overMillis
-              < (objection.reason().has(ReasonKind.METRIC_FAILS)
-                  ? QUERY_GRACE_FACTOR * trial.durationMillis()
-                  : Math.min(GRACE_MILLIS, trial.durationMillis()));
+          overMillis < Math.min(TrialTimes.GRACE_MILLIS, trial.durationMillis());
     };
   }
 
@@ -255,8 +242,8 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
         .map(Observed::member)
         .filter(
             each ->
-                each.use() == Member.Use.REJECTED
-                    && !each.traits().isReader()
+                each.use() == Use.REJECTED
+                    && !each.run().isReader()
                     && !cohort.has(Standing.TRYING))
         .findFirst()
         .map(each -> Objection.Kind.INCONCLUSIVE.because(ReasonKind.REJECTED_BY.of(each.client())));
@@ -280,8 +267,8 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
     // retest, it also does not know how recently processes have failed.
     long watchMillis =
         findings.retests().isEmpty()
-            ? Math.min(2 * Verdict.WORSE_MILLIS, trial.durationMillis() / 2)
-            : Verdict.LASTING_MILLIS;
+            ? Math.min(2 * TrialTimes.WORSE_MILLIS, trial.durationMillis() / 2)
+            : TrialTimes.LASTING_MILLIS;
     if (findings.stepMillis() < watchMillis) {
       objections.add(Objection.Kind.PENDING.because(ReasonKind.NOT_WATCHED.of()));
     }

@@ -5,7 +5,6 @@ import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.controller.evidence.Evidence;
 import dev.muster.config.controller.evidence.EvidenceReader;
 import dev.muster.config.controller.evidence.Member.Condition;
-import dev.muster.config.controller.evidence.Member.Use;
 import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
@@ -18,6 +17,7 @@ import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.rollout.RolloutNotes;
 import dev.muster.config.rollout.Roster;
 import dev.muster.config.rollout.Withdrawals;
+import dev.muster.config.run.Use;
 import dev.muster.outbox.Outbox;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -209,7 +209,7 @@ final class BakeProgress {
         .filter(key -> key.name().equals(RAN_BEFORE))
         .forEach(key -> cohorts.add(key.cohort()));
     evidence.members().stream()
-        .filter(each -> each.traits().ranBefore() && !each.traits().isReader())
+        .filter(each -> each.ranBefore() && !each.run().isReader())
         .filter(each -> each.condition() == Condition.HEALTHY || each.use() != Use.NONE)
         .forEach(each -> cohorts.add(each.cohort()));
   }

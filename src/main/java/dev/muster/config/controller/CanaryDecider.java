@@ -5,9 +5,9 @@ import dev.muster.config.controller.Decision.Pace;
 import dev.muster.config.controller.Decision.Wait;
 import dev.muster.config.controller.evidence.CohortFindings;
 import dev.muster.config.controller.evidence.Evidence;
-import dev.muster.config.controller.evidence.ProcessWatch;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.controller.evidence.TrialTimes;
 import dev.muster.config.controller.signal.Objection;
 import dev.muster.config.controller.signal.Wording;
 import dev.muster.config.reason.Reason;
@@ -15,6 +15,7 @@ import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
+import dev.muster.config.rollout.RolloutCondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +35,12 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
   /**
    * Decides about a rollout that has not halted.
    *
-   * @param obstacle what else would prevent the next step, such as a freeze; may be empty
+   * @param obstacle what else would prevent the next step, such as a freeze, or null
    * @param overtaken the item of the earlier change that each application would overtake
    * @param failedBefore the applications in which an earlier version of the change has failed
    */
-  Decision decide(Reason obstacle, Map<String, String> overtaken, Set<String> failedBefore) {
+  Decision decide(
+      @Nullable Wait obstacle, Map<String, String> overtaken, Set<String> failedBefore) {
     Halt halt = halt();
     if (halt != null) {
       return halt;
@@ -52,12 +54,12 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
     Integer percent = trial.plan().nextPercent();
     // The result of a retest is stored before the next step.
     if (percent == null || !findings.retests().equals(trial.roster().retests())) {
-      return new Wait(Reason.NONE, percent == null ? Pace.STALLED : Pace.RUNNING);
+      return new Wait(Reason.NONE, percent == null ? Pace.STALLED : Pace.RUNNING, Set.of());
     }
     List<Wait> waits = new ArrayList<>();
     overtaken.forEach((application, item) -> waits.addAll(waitToOvertake(application, item)));
-    if (!obstacle.isEmpty() && isStepOver()) {
-      waits.add(new Wait(obstacle));
+    if (obstacle != null && isStepOver()) {
+      waits.add(obstacle);
     }
     List<Wait> endless = new ArrayList<>();
     for (Verdict verdict : findings.passing().verdicts()) {
@@ -92,7 +94,7 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
         cohort.needsBuild() || (cohort.mayHaveEnded() && !findings.passed().isEmpty())
             ? findings.passing().objection(verdict)
             : null;
-    return objection != null && objection.kind() == Objection.Kind.UNUSED;
+    return objection != null && objection.kind().isUnused();
   }
 
   private static Wait combine(List<Wait> waits, Reason advice) {
@@ -109,7 +111,8 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
             .map(Wait::pace)
             .filter(each -> each != Pace.RUNNING)
             .max(Pace::compareTo)
-            .orElse(Pace.RUNNING));
+            .orElse(Pace.RUNNING),
+        waits.stream().flatMap(each -> each.conditions().stream()).collect(Collectors.toSet()));
   }
 
   /** Returns nothing if a cohort has passed the step, or is not waited for. */
@@ -119,13 +122,13 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
       return policy.isDue(cohort)
           ? Optional.empty()
           : Optional.of(
-              new Wait(ReasonKind.PROCESSES_BUSY.of(cohort.cohort().describe()), Pace.QUEUED));
+              Wait.forTurn(ReasonKind.PROCESSES_BUSY.of(cohort.cohort().describe()), Pace.QUEUED));
     }
     return Optional.ofNullable(findings.passing().objection(verdict))
         .filter(each -> !findings.passing().isWaived(each))
         .map(
             each ->
-                each.kind() == Objection.Kind.PENDING || each.reason().isEmpty()
+                each.kind() == Objection.Kind.PENDING || each.kind() == Objection.Kind.NOT_YET_USED
                     ? Wait.FOR_TIME
                     : new Wait(each.reason()));
   }
@@ -154,9 +157,10 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
   /** An application is never passed over by a change that overtakes another one. */
   private List<Wait> waitToOvertake(String application, String item) {
     Wait blocked =
-        new Wait(
-            (isStepOver() ? ReasonKind.CANNOT_OVERTAKE : ReasonKind.WILL_NOT_OVERTAKE)
-                .of(item, application));
+        isStepOver()
+            ? new Wait(ReasonKind.CANNOT_OVERTAKE.of(item, application))
+                .and(new RolloutCondition(RolloutCondition.Type.CANNOT_OVERTAKE, item))
+            : new Wait(ReasonKind.WILL_NOT_OVERTAKE.of(item, application));
     List<CohortFindings> own = cohortsOf(application);
     return own.isEmpty()
         ? List.of(blocked)
@@ -164,7 +168,7 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
             .filter(each -> !policy.isDue(each))
             .map(
                 each ->
-                    each.isQueued() || each.idleMillis() < ProcessWatch.CONFIRM_MILLIS
+                    each.isQueued() || each.idleMillis() < TrialTimes.CONFIRM_MILLIS
                         ? Wait.FOR_TIME
                         : blocked)
             .toList();
@@ -173,25 +177,30 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
   private Wait waitForRetest(Retest retest, CohortFindings cohort) {
     // The cohort's time still belongs to the previous phase until the new one is stored.
     long phaseMillis = retest.equals(trial.retest(cohort.cohort())) ? cohort.phaseMillis() : 0;
-    boolean isOverdue = phaseMillis >= retest.onsetMillis() + Policy.PATIENCE_MILLIS;
-    Reason request =
+    boolean isOverdue = phaseMillis >= retest.onsetMillis() + TrialTimes.PATIENCE_MILLIS;
+    Wait request =
         retest.phase() == Phase.WITHDRAWN
             ? requestRecovery(retest, cohort, phaseMillis)
             : requestRepetition(retest, cohort, isOverdue);
-    Pace pace = request.isEmpty() ? Pace.RUNNING : Pace.STALLED;
-    return new Wait(
-        request
-            .and(retest.reason())
-            .and(isOverdue && retest.cause().mayBeIntended() ? override(cohort) : Reason.NONE),
-        cohort.isQueued() ? Pace.QUEUED : pace);
+    boolean mayBeIntended = isOverdue && retest.cause().mayBeIntended();
+    Wait wait =
+        new Wait(
+                request
+                    .reason()
+                    .and(retest.reason())
+                    .and(mayBeIntended ? override(cohort) : Reason.NONE),
+                cohort.isQueued() ? Pace.QUEUED : request.pace(),
+                request.conditions())
+            .and(RolloutCondition.BLOCKED);
+    return mayBeIntended ? wait.and(RolloutCondition.MAY_BE_INTENDED) : wait;
   }
 
   /**
    * Asks for a start without the change, unless the canaries may yet recover or halt the rollout.
    */
-  private Reason requestRecovery(Retest retest, CohortFindings cohort, long phaseMillis) {
-    if (phaseMillis < Verdict.WORSE_MILLIS) {
-      return Reason.NONE;
+  private Wait requestRecovery(Retest retest, CohortFindings cohort, long phaseMillis) {
+    if (phaseMillis < TrialTimes.WORSE_MILLIS) {
+      return Wait.FOR_TIME;
     }
     boolean lacksStart =
         retest.cause() == Cause.NOT_STARTED && !cohort.turnover().hasStartedWithout();
@@ -201,26 +210,26 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
             .flatMap(each -> each.trends().stream())
             .anyMatch(Trend::isFailing);
     if (!cohort.startedWithChange().isEmpty() && (isFailing || lacksStart)) {
-      return requestRestart(cohort);
+      return new Wait(requestRestart(cohort)).and(RolloutCondition.START_WITHOUT);
     }
     return lacksStart
             && !trial.restarts().areRunning(cohort.cohort())
             && cohort.count(each -> each.standing() == Standing.STARTING) == 0
-        ? ReasonKind.START_WITHOUT.of(cohort.cohort().describe())
-        : Reason.NONE;
+        ? new Wait(ReasonKind.START_WITHOUT.of(cohort.cohort().describe()))
+        : Wait.FOR_TIME;
   }
 
   /** Asks for what a retest needs to try the change again, if anything. */
-  private Reason requestRepetition(Retest retest, CohortFindings cohort, boolean isOverdue) {
+  private Wait requestRepetition(Retest retest, CohortFindings cohort, boolean isOverdue) {
     String name = cohort.cohort().describe();
 
     if (cohort.isQueued() || cohort.isInDoubt() || trial.restarts().areRunning(cohort.cohort())) {
-      return Reason.NONE;
+      return Wait.FOR_TIME;
     } else if (CanarySelection.repeatsStart(retest, cohort)
         || (cohort.needsStart() && retest.wasInUse() && !cohort.has(Standing.TRYING))) {
-      return ReasonKind.RESTART_TO_RETRY.of(name);
+      return new Wait(ReasonKind.RESTART_TO_RETRY.of(name));
     }
-    return isOverdue ? ReasonKind.CHECK_CANARIES.of(name) : Reason.NONE;
+    return isOverdue ? new Wait(ReasonKind.CHECK_CANARIES.of(name)) : Wait.FOR_TIME;
   }
 
   private Reason requestRestart(CohortFindings cohort) {
@@ -269,7 +278,8 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
   private Halt halt(CohortFindings cohort, Reason failure, boolean mayBeIntended) {
     return new Halt(
         failure.and(requestRestart(cohort)).and(mayBeIntended ? override(cohort) : Reason.NONE),
-        suspects(cohort));
+        suspects(cohort),
+        mayBeIntended ? Set.of(RolloutCondition.MAY_BE_INTENDED) : Set.of());
   }
 
   /** Any item of a cohort may be the cause of its failure. */

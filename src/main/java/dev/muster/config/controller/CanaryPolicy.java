@@ -2,8 +2,8 @@ package dev.muster.config.controller;
 
 import dev.muster.config.controller.evidence.CohortFindings;
 import dev.muster.config.controller.evidence.Observed;
-import dev.muster.config.controller.evidence.Rejection;
 import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.controller.evidence.TrialTimes;
 import dev.muster.config.controller.signal.Measurement;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
@@ -11,6 +11,7 @@ import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.run.Failure;
 import java.util.function.Predicate;
 
 /**
@@ -31,7 +32,7 @@ public record CanaryPolicy(Trial trial) implements Policy {
   /** Half of the canaries are enough, and so are fewer if they keep failing. */
   @Override
   public boolean isWidespread(Trend trend, int failures) {
-    return trend.trouble().millis() >= Verdict.LASTING_MILLIS
+    return trend.trouble().millis() >= TrialTimes.LASTING_MILLIS
         || failures >= trend.latest().well(trend.comparable()).size();
   }
 
@@ -44,7 +45,8 @@ public record CanaryPolicy(Trial trial) implements Policy {
   @Override
   public boolean hasCapacity(CohortFindings cohort, Retest retest) {
     long running =
-        cohort.count(each -> each.wellMillis() >= Verdict.RECOVERY_MILLIS) + cohort.busy().size();
+        cohort.count(each -> each.wellMillis() >= TrialTimes.RECOVERY_MILLIS)
+            + cohort.busy().size();
     return cohort.turnover().unrelated().contains(Cause.NOT_STARTED)
         || (running > 0 && running + cohort.turnover().departures() >= retest.wellBefore());
   }
@@ -61,13 +63,13 @@ public record CanaryPolicy(Trial trial) implements Policy {
     boolean isOutage =
         !measured.failing(isSuspect.negate().and(Observed::isAlive)).isEmpty()
             || (!measured.well(isSuspect.negate()).isEmpty()
-                && measured.wellFor(Verdict.CALM_MILLIS, isSuspect.negate()).isEmpty());
+                && measured.wellFor(TrialTimes.CALM_MILLIS, isSuspect.negate()).isEmpty());
     boolean isRecovering =
-        trend.recovery().millis() < Verdict.LASTING_MILLIS
-            && trend.recovery().stalledMillis() < Verdict.CALM_MILLIS;
+        trend.recovery().millis() < TrialTimes.LASTING_MILLIS
+            && trend.recovery().stalledMillis() < TrialTimes.CALM_MILLIS;
     return retest.phase() == Phase.REPEATED || isOutage || isRecovering
         ? Long.MAX_VALUE
-        : PATIENCE_MILLIS;
+        : TrialTimes.PATIENCE_MILLIS;
   }
 
   @Override
@@ -118,7 +120,7 @@ public record CanaryPolicy(Trial trial) implements Policy {
     boolean isSelectable =
         plan.audience().admitsAll()
             || cohort.processes().isEmpty()
-            || cohort.processes().stream().anyMatch(each -> each.member().traits().isEligible());
+            || cohort.processes().stream().anyMatch(each -> each.member().isEligible());
     return cohort.hasCanary() || (isSelectable && (plan.isCounted() || plan.promotesNext()));
   }
 
@@ -129,7 +131,7 @@ public record CanaryPolicy(Trial trial) implements Policy {
   }
 
   @Override
-  public Reason describe(Rejection rejection, String items) {
+  public Reason describe(Failure rejection, String items) {
     return ReasonKind.CLIENT_MESSAGE.of(
         rejection.client(), rejection.client() + items, rejection.detail());
   }

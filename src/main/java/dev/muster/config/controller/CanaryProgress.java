@@ -1,22 +1,20 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.controller.evidence.Evidence;
 import dev.muster.config.controller.evidence.EvidenceReader;
 import dev.muster.config.controller.evidence.Member;
 import dev.muster.config.controller.evidence.Member.Condition;
-import dev.muster.config.controller.evidence.Member.Use;
 import dev.muster.config.controller.evidence.Trial;
-import dev.muster.config.controller.evidence.TrialDeliveries;
-import dev.muster.config.delivery.Deliveries.Result;
-import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Cohort;
+import dev.muster.config.rollout.RolloutCondition;
+import dev.muster.config.run.Run;
+import dev.muster.config.run.Runs;
+import dev.muster.config.run.Use;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterClock;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 
 /**
  * What a rollout's clients have made of its canary, as any node can tell from the state.
@@ -42,26 +41,28 @@ public record CanaryProgress(
    * One application's part in a rollout.
    *
    * @param items the changed items that it is known to read
-   * @param clients the result of each client that has received the canary
+   * @param clients what each has made of the canary, if it still runs or has rejected it
    * @param healthy how many healthy instances have received the canary
    * @param unhealthy how many instances have received it, then turned critical and stayed so
    * @param processes how many run
    * @param using how many of them use all of the change, even if it has been taken from them
    * @param restart the processes that a person must restart to use the change or, once it has been
    *     taken from them, to stop using it
+   * @param restarting those that still use it after a halt, and that Muster restarts
    */
   public record ApplicationProgress(
       String name,
       Set<String> items,
-      Map<String, Result> clients,
+      Map<String, Use> clients,
       int instances,
       int healthy,
       int unhealthy,
       int processes,
       int using,
-      List<String> restart) {
-    public int count(Result result) {
-      return Collections.frequency(clients.values(), result);
+      List<String> restart,
+      List<String> restarting) {
+    public int count(Predicate<Use> filter) {
+      return (int) clients.values().stream().filter(filter).count();
     }
   }
 
@@ -82,9 +83,9 @@ public record CanaryProgress(
     Trial trial = Trial.of(state, rollout);
     Evidence evidence =
         new EvidenceReader(state, trial, new CanaryPolicy(trial), registry, ageMillis).read();
-    var deliveries = new TrialDeliveries(state, trial);
+
     List<Member> ofSeveral = new ArrayList<>();
-    Processes processes = Processes.of(state, rollout.namespace(), registry);
+    var runs = new Runs(state, rollout.namespace(), registry);
     SortedMap<String, List<Member>> members = new TreeMap<>();
     evidence.applications().keySet().forEach(name -> members.put(name, new ArrayList<>()));
     Set<Cohort> tried = new HashSet<>();
@@ -105,27 +106,20 @@ public record CanaryProgress(
         (name, own) -> {
           Set<String> items =
               new TreeSet<>(evidence.applications().getOrDefault(name, new TreeSet<>()));
-          Map<String, Result> clients = new TreeMap<>();
-          for (Member member : ofSeveral) {
-            Result result = deliveries.result(member.client(), items);
-            if (result != null) {
-              clients.put(member.client(), result);
-            }
-          }
+          Map<String, Use> clients = new TreeMap<>();
+          ofSeveral.forEach(member -> addUse(clients, member.run(), trial.revisionsOf(items)));
           for (Member member : own) {
             items.addAll(member.items());
-            if (member.exposure().result() != null) {
-              clients.put(member.client(), member.exposure().result());
-            }
+            addUse(clients, member.run(), trial.revisionsOf(member.items()));
           }
-          List<Member> running =
-              own.stream().filter(each -> !each.isEnded() && !each.isLeaseExpired()).toList();
+          List<Member> running = own.stream().filter(CanaryProgress::isRunning).toList();
+          Predicate<Member> isManaged = trial.restarts()::manages;
           applications.add(
               new ApplicationProgress(
                   name,
                   items,
                   clients,
-                  processes.instances(name).size(),
+                  runs.instanceCount(name),
                   canaries(own, Condition.HEALTHY),
                   canaries(own, Condition.CRITICAL),
                   running.size(),
@@ -133,15 +127,27 @@ public record CanaryProgress(
                       running.stream()
                           .filter(each -> each.isCanary() && each.use().isInUse())
                           .count(),
-                  running.stream()
-                      .filter(
-                          each -> needsRestart(each, rollout) && !trial.restarts().manages(each))
-                      .map(Member::name)
-                      .sorted()
-                      .toList()));
+                  names(running, isManaged.negate().and(each -> needsRestart(each, rollout))),
+                  names(
+                      running,
+                      isManaged.and(each -> each.keepsChange() && rollout.first().isHalted()))));
         });
     SortedSet<String> untried = evidence.untried(tried);
     return new CanaryProgress(applications, untried, !tried.isEmpty() && untried.isEmpty());
+  }
+
+  private static void addUse(Map<String, Use> clients, Run run, Map<String, Long> revisions) {
+    run.countedUse(revisions).ifPresent(use -> clients.put(run.client(), use));
+  }
+
+  /** A start that has not shown a sign of life may have crashed, and been replaced already. */
+  private static boolean isRunning(Member member) {
+    return member.run().isAlive()
+        && (member.condition() != Condition.UNREPORTED || member.ranBefore());
+  }
+
+  private static List<String> names(List<Member> members, Predicate<Member> filter) {
+    return members.stream().filter(filter).map(Member::name).sorted().toList();
   }
 
   /** A client that names no application is listed under the owner of each file that it has got. */
@@ -161,7 +167,7 @@ public record CanaryProgress(
    */
   private static boolean needsRestart(Member member, ChangeRollout rollout) {
     if (member.keepsChange()) {
-      return rollout.first().isHalted() || rollout.plan().why().has(ReasonKind.RESTART_WITHOUT);
+      return rollout.first().isHalted() || rollout.plan().has(RolloutCondition.START_WITHOUT);
     }
     return member.isCanary()
         && member.use() == Use.NEEDS_RESTART
@@ -171,14 +177,13 @@ public record CanaryProgress(
   private static int canaries(List<Member> members, Condition condition) {
     return members.stream()
         .filter(each -> each.use() != Use.NONE && each.condition() == condition)
-        .mapToInt(each -> each.instances().size())
+        .mapToInt(each -> each.run().health().instanceCount())
         .sum();
   }
 
   /** Returns the failures that clients have reported, by item and client. */
   public static List<CanaryFailure> failures(State state, ChangeRollout rollout) {
-    return Evidence.rejections(state, rollout.namespace(), Trial.of(state, rollout).revisions())
-        .stream()
+    return Runs.failures(state, rollout.namespace(), Trial.of(state, rollout).revisions()).stream()
         .map(each -> new CanaryFailure(each.client(), each.item(), each.detail()))
         .toList();
   }

@@ -3,12 +3,11 @@ package dev.muster.config.controller;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.controller.evidence.CohortFindings;
 import dev.muster.config.controller.evidence.Member;
-import dev.muster.config.controller.evidence.Member.Use;
 import dev.muster.config.controller.evidence.Observed;
-import dev.muster.config.controller.evidence.ProcessWatch;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.controller.evidence.TrialRestarts;
+import dev.muster.config.controller.evidence.TrialTimes;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
@@ -16,6 +15,7 @@ import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Roster;
+import dev.muster.config.run.Use;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,7 +46,8 @@ final class CanarySelection {
     // One that awaits a restart for an earlier change would report the same for this one.
     // A new process comes before old ones, which a deployment is about to replace.
     this.bestFirst =
-        Comparator.comparing(Observed::isUnreachable)
+        Comparator.comparing(Observed::hasMissedChange)
+            .thenComparing(each -> !mayBeCured(each))
             .thenComparing(each -> !each.isWell())
             .thenComparing(each -> !isRetested(each.member()))
             .thenComparing(each -> !restarts.manages(each.member()))
@@ -54,6 +55,14 @@ final class CanarySelection {
             .thenComparing(each -> !each.isNew())
             .thenComparingInt(each -> Audience.bucket(each.member().client(), seed))
             .thenComparing(each -> each.member().client());
+  }
+
+  /**
+   * Returns whether earlier values have broken a process, and the change may be their correction.
+   * Such a process goes first, because no healthy one may restart while it is down.
+   */
+  private boolean mayBeCured(Observed process) {
+    return restarts.isBroken(process.member()) && !process.member().use().isInUse();
   }
 
   private boolean isRetested(Member member) {
@@ -103,7 +112,7 @@ final class CanarySelection {
           || process.member().use() == Use.REJECTED) {
         keepIfListed(
             process); // Its configuration should not change again, but it needs a successor.
-      } else if (process.member().traits().isEligible() || process.member().isCanary()) {
+      } else if (process.member().isEligible() || process.member().isCanary()) {
         pool.add(process);
       }
     }
@@ -127,7 +136,7 @@ final class CanarySelection {
     Set<String> started =
         cohort.startedWithChange().stream().map(Observed::client).collect(Collectors.toSet());
     boolean hasSubstitute =
-        !candidates.isEmpty() && !candidates.get(0).isUnreachable() && candidates.get(0).isWell();
+        !candidates.isEmpty() && !candidates.get(0).hasMissedChange() && candidates.get(0).isWell();
     for (Observed process :
         pool.stream()
             .filter(this::isListed)
@@ -153,12 +162,12 @@ final class CanarySelection {
         quota - (int) chosen.stream().filter(each -> each.standing().isActive()).count();
     // If no running process takes the change, it may be the cure for starts that fail.
     boolean isUntaken =
-        cohort.idleMillis() >= ProcessWatch.CONFIRM_MILLIS
+        cohort.idleMillis() >= TrialTimes.CONFIRM_MILLIS
             && (cohort.count(Observed::isWell) == 0 || cohort.count(each -> !each.isNew()) == 0);
     // If it is no cure, the next starts are left to a change that may be one.
     boolean givesWay =
         cohort.turnover().hasFailedToStart()
-            && cohort.idleMillis() < ProcessWatch.START_MILLIS_MAX
+            && cohort.idleMillis() < TrialTimes.START_MILLIS_MAX
             && cohort.turnover().unrelated().contains(Cause.NOT_STARTED);
     if ((cohort.needsStart() || isUntaken)
         && !givesWay
@@ -193,9 +202,10 @@ final class CanarySelection {
       case TRYING -> process.member().readsOnce() || better < share(running, RoundingMode.CEILING);
       case UNWELL ->
           mayAwaitItsRecord(process.member())
+              || mayBeCured(process)
               || (!hasSubstitute && better < share(running, RoundingMode.FLOOR));
       case SILENT ->
-          !(process.isUnreachable() && hasSubstitute)
+          !(process.hasMissedChange() && hasSubstitute)
               && better < share(running, RoundingMode.FLOOR);
       default -> better < share(running, RoundingMode.FLOOR);
     };

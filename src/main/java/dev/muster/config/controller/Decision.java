@@ -1,6 +1,9 @@
 package dev.muster.config.controller;
 
 import dev.muster.config.reason.Reason;
+import dev.muster.config.rollout.RolloutCondition;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SortedSet;
 
 /** What a rollout does next. */
@@ -9,13 +12,25 @@ sealed interface Decision {
   /**
    * Takes no step.
    *
-   * @param reason what is missing; empty if only time has to pass
+   * @param reason what is missing
+   * @param conditions empty if only time has to pass
    */
-  record Wait(Reason reason, Pace pace) implements Decision {
-    static final Wait FOR_TIME = new Wait(Reason.NONE, Pace.RUNNING);
+  record Wait(Reason reason, Pace pace, Set<RolloutCondition> conditions) implements Decision {
+    static final Wait FOR_TIME = new Wait(Reason.NONE, Pace.RUNNING, Set.of());
 
+    /** Waits for something that may never come. */
     Wait(Reason reason) {
-      this(reason, Pace.STALLED);
+      this(reason, Pace.STALLED, Set.of(RolloutCondition.BLOCKED));
+    }
+
+    static Wait forTurn(Reason reason, Pace pace) {
+      return new Wait(reason, pace, Set.of(RolloutCondition.QUEUED));
+    }
+
+    Wait and(RolloutCondition condition) {
+      Set<RolloutCondition> all = new HashSet<>(conditions);
+      all.add(condition);
+      return new Wait(reason, pace, all);
     }
   }
 
@@ -38,5 +53,6 @@ sealed interface Decision {
    *
    * @param suspects the items that may be the cause; never empty
    */
-  record Halt(Reason reason, SortedSet<String> suspects) implements Decision {}
+  record Halt(Reason reason, SortedSet<String> suspects, Set<RolloutCondition> conditions)
+      implements Decision {}
 }

@@ -2,13 +2,14 @@ package dev.muster.config.controller;
 
 import dev.muster.config.controller.evidence.CohortFindings;
 import dev.muster.config.controller.evidence.Observed;
-import dev.muster.config.controller.evidence.ProcessWatch;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.controller.evidence.TrialTimes;
 import dev.muster.config.controller.signal.Objection;
 import dev.muster.config.controller.signal.Wording;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.restart.Progress;
 import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.rollout.Retest.Cause;
 import java.util.List;
@@ -64,16 +65,16 @@ record Passing(Trial trial, Policy policy, long stepMillis, List<Verdict> verdic
   private static @Nullable Objection trouble(Verdict verdict, Trend trend) {
     long millis = trend.trouble().millis();
     Objection.Kind kind;
-    if (millis < Verdict.WORSE_MILLIS) {
+    if (millis < TrialTimes.WORSE_MILLIS) {
       kind = trend.isFailing() ? Objection.Kind.PENDING : null;
-    } else if (millis < Verdict.LASTING_MILLIS || !trend.isFailing()) {
+    } else if (millis < TrialTimes.LASTING_MILLIS || !trend.isFailing()) {
       kind = Objection.Kind.UNSTABLE;
     } else if (failsMost(verdict.cohort(), trend)) {
       kind = Objection.Kind.MOST_FAILING;
     } else {
       // In a large cohort, unrelated failures of single processes can follow each other.
       kind =
-          millis < 2 * Verdict.LASTING_MILLIS
+          millis < 2 * TrialTimes.LASTING_MILLIS
               ? Objection.Kind.UNSTABLE
               : Objection.Kind.SOME_FAILING;
     }
@@ -89,12 +90,13 @@ record Passing(Trial trial, Policy policy, long stepMillis, List<Verdict> verdic
 
   /** A cohort cannot pass while Muster still has processes to restart for the change. */
   private @Nullable Objection restarts(CohortFindings cohort) {
-    RestartRecord.Progress progress = trial.restarts().progress(cohort.cohort());
-    if (progress != null
-        && trial.judgesRequests()
-        && trial.restarts().areInconclusive(cohort.cohort())) {
+    Progress progress = trial.restarts().progress(cohort.cohort());
+    if (progress != null && trial.judgesRequests() && progress.inconclusive()) {
       return Objection.Kind.INCONCLUSIVE.because(
-          progress.reason().without(ReasonKind.CONTINUE_RESTARTS));
+          progress
+              .reason()
+              .without(ReasonKind.CONTINUE_RESTARTS)
+              .without(ReasonKind.AWAITS_RETEST));
     }
     Objection.Kind kind =
         switch (progress == null ? RestartRecord.Stage.IDLE : progress.stage()) {
@@ -114,7 +116,7 @@ record Passing(Trial trial, Policy policy, long stepMillis, List<Verdict> verdic
   /** The restarter notices a need a moment after the trial does. */
   private boolean isAboutToRestart(Observed process) {
     return process.standing() == Standing.NEEDS_RESTART
-        && process.member().exposure().millis() < ProcessWatch.CONFIRM_MILLIS
+        && process.member().exposure().millis() < TrialTimes.CONFIRM_MILLIS
         && trial.restarts().manages(process.member());
   }
 
@@ -127,7 +129,7 @@ record Passing(Trial trial, Policy policy, long stepMillis, List<Verdict> verdic
     long plannedMillis = trial.plan().stepMillis();
     boolean mayConfirm =
         !cohort.needsStart()
-            && cohort.idleMillis() < Math.min(plannedMillis, ProcessWatch.CONFIRM_MILLIS);
+            && cohort.idleMillis() < Math.min(plannedMillis, TrialTimes.CONFIRM_MILLIS);
     if (cohort.turnover().unrelated().contains(Cause.EXITED)) {
       return Objection.Kind.MISSING.because(ReasonKind.KEEP_ENDING.of(name));
     } else if (cohort.has(Standing.TRYING) || mayConfirm) {
@@ -140,14 +142,16 @@ record Passing(Trial trial, Policy policy, long stepMillis, List<Verdict> verdic
       // The live part of the change may have ended the process, so its successor is never waived.
       boolean isRestarting =
           cohort.awaitsSuccessor()
-              && cohort.turnover().restartMillis() < ProcessWatch.START_MILLIS_MAX;
+              && cohort.turnover().restartMillis() < TrialTimes.START_MILLIS_MAX;
       return new Objection(
           isRestarting ? Objection.Kind.DOUBTFUL : Objection.Kind.UNUSED,
           policy.describeUnused(cohort, false));
     }
     boolean isLate =
-        stepMillis >= plannedMillis && cohort.idleMillis() >= ProcessWatch.CONFIRM_MILLIS;
-    return Objection.Kind.UNUSED.because(isLate ? ReasonKind.NOT_CONFIRMED.of(name) : Reason.NONE);
+        stepMillis >= plannedMillis && cohort.idleMillis() >= TrialTimes.CONFIRM_MILLIS;
+    return isLate
+        ? Objection.Kind.UNUSED.because(ReasonKind.NOT_CONFIRMED.of(name))
+        : Objection.Kind.NOT_YET_USED.because(Reason.NONE);
   }
 
   /** Returns whether clients have read once and never registered, unlike their application. */

@@ -2,19 +2,16 @@ package dev.muster.config.controller;
 
 import dev.muster.config.controller.evidence.CohortFindings;
 import dev.muster.config.controller.evidence.EvidenceRules;
-import dev.muster.config.controller.evidence.Rejection;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
+import dev.muster.config.run.Failure;
 
 /**
  * What the {@link Verdict} asks of a kind of trial. Taking a change from a canary costs only a
  * delay, while taking a published one from a process may bring back a revoked password.
  */
 interface Policy extends EvidenceRules {
-  /** How long a retest waits for a recovery. */
-  long PATIENCE_MILLIS = 600_000;
-
   /** Returns whether the cohort has lasted long enough for a result. */
   boolean isDue(CohortFindings cohort);
 
@@ -34,7 +31,7 @@ interface Policy extends EvidenceRules {
   Reason describeUnused(CohortFindings cohort, boolean isUnwell);
 
   /** Describes a client's rejection of some items. */
-  Reason describe(Rejection rejection, String items);
+  Reason describe(Failure rejection, String items);
 
   /** Returns whether enough processes are back to risk the change again. */
   boolean hasCapacity(CohortFindings cohort, Retest retest);

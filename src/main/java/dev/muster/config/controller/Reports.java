@@ -2,11 +2,12 @@ package dev.muster.config.controller;
 
 import dev.muster.config.controller.Decision.Halt;
 import dev.muster.config.controller.evidence.Evidence;
-import dev.muster.config.controller.evidence.Rejection;
 import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.controller.signal.Wording;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Cohort;
+import dev.muster.config.rollout.RolloutCondition;
+import dev.muster.config.run.Failure;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +29,13 @@ final class Reports {
    * cohort do.
    */
   static @Nullable Halt halt(Trial trial, Policy policy, Evidence evidence) {
-    List<Rejection> failures = evidence.rejections();
-    Set<String> clients = failures.stream().map(Rejection::client).collect(Collectors.toSet());
+    List<Failure> failures = evidence.rejections();
+    Set<String> clients = failures.stream().map(Failure::client).collect(Collectors.toSet());
     Map<Cohort, Boolean> allReject = new HashMap<>();
     evidence.members().stream()
         .filter(
             each ->
-                each.traits().isEligible()
+                each.isEligible()
                     && !each.isEnded()
                     && !each.cohort().application().equals(Cohort.UNKNOWN_APPLICATION))
         .forEach(
@@ -44,7 +45,7 @@ final class Reports {
     if (clients.size() <= trial.plan().failuresMax() && !allReject.containsValue(true)) {
       return null;
     }
-    Rejection first = failures.get(0);
+    Failure first = failures.get(0);
     SortedSet<String> suspects = new TreeSet<>();
     failures.forEach(each -> suspects.add(each.item()));
     String items = trial.revisions().size() == 1 ? "" : " (" + reportedItems(first, failures) + ")";
@@ -52,15 +53,16 @@ final class Reports {
         ReasonKind.REJECTED
             .of(Wording.processes(clients.size()))
             .and(policy.describe(first, items)),
-        suspects);
+        suspects,
+        Set.of(new RolloutCondition(RolloutCondition.Type.REJECTED_BY, first.client())));
   }
 
   /** Lists the items that a client has rejected. It may not know which one is at fault. */
-  private static String reportedItems(Rejection failure, List<Rejection> all) {
+  private static String reportedItems(Failure failure, List<Failure> all) {
     List<String> items =
         all.stream()
             .filter(each -> each.client().equals(failure.client()))
-            .map(Rejection::item)
+            .map(Failure::item)
             .toList();
     return items.size() > Wording.LISTED_MAX ? items.size() + " items" : String.join(" or ", items);
   }

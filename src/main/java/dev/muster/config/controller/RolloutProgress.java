@@ -46,6 +46,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A leader task that watches each rollout's canaries, selects them, and carries out the {@link
@@ -250,7 +251,7 @@ public final class RolloutProgress implements LeaderTask {
       if (broken.isPresent()) {
         Reason reason = ReasonKind.NO_LONGER_LOADS.of(broken.get());
         return updates.halt(
-            List.of(fence), state, rollout, new Decision.Halt(reason, trial.items()));
+            List.of(fence), state, rollout, new Decision.Halt(reason, trial.items(), Set.of()));
       }
       var policy = new CanaryPolicy(trial);
       Evidence evidence =
@@ -260,9 +261,9 @@ public final class RolloutProgress implements LeaderTask {
       Findings findings =
           canaries.observe(
               state, trial, policy, evidence, claims.busyFor(rollout, pace, spare), elapsedMillis);
-      Reason obstacle =
+      Decision.Wait obstacle =
           plan.promotesNext() && claims.isReserved(applications)
-              ? ReasonKind.EARLIER_STEP.of()
+              ? Decision.Wait.forTurn(ReasonKind.EARLIER_STEP.of(), Pace.STALLED)
               : obstacle(state, rollout);
       Decision decision =
           new CanaryDecider(trial, policy, evidence, findings)
@@ -285,11 +286,11 @@ public final class RolloutProgress implements LeaderTask {
         claims.hold(rollout, roster);
         if (pace == Pace.QUEUED) {
           claims.want(findings);
-        } else if (wait.reason().isEmpty() && pace == Pace.RUNNING && goesFirst(findings)) {
+        } else if (wait.conditions().isEmpty() && pace == Pace.RUNNING && goesFirst(findings)) {
           claims.reserve(applications);
         }
         return updates.hold(
-            fence, state, rollout, roster, wait.reason(), !announced.contains(wait.reason()));
+            fence, state, rollout, roster, wait, !announced.contains(wait.reason()));
       }
       claims.reserve(applications); // Their other changes have not been tried on top of this one.
       Set<Cohort> passed = findings.passed();
@@ -322,7 +323,9 @@ public final class RolloutProgress implements LeaderTask {
       RolloutPlan plan = rollout.plan();
       Stat stat = rollout.first().node().stat();
       boolean onlyWaits =
-          !plan.equals(lastPlan) && plan.withStatus(plan.status(), lastPlan.why()).equals(lastPlan);
+          !plan.equals(lastPlan)
+              && plan.withStatus(plan.status(), lastPlan.why(), lastPlan.conditions())
+                  .equals(lastPlan);
       boolean restarts = stat.modifiedRevision() != planRevision && !onlyWaits;
       planRevision = stat.modifiedRevision();
       lastPlan = plan;
@@ -338,16 +341,16 @@ public final class RolloutProgress implements LeaderTask {
     }
   }
 
-  /** Returns why no step can be taken whatever the canaries show; may be empty. */
-  private Reason obstacle(State state, ChangeRollout rollout) {
+  /** Returns why no step can be taken whatever the canaries show, or null. */
+  private Decision.@Nullable Wait obstacle(State state, ChangeRollout rollout) {
     Rejected rejection = ChangeRule.rejection(state, rollout.namespace(), rollout.plan());
     if (rejection != null) {
-      return Reason.of(rejection.detail());
+      return new Decision.Wait(Reason.of(rejection.detail()));
     } else if (DeliveryQuota.dropsCanaries(state, store.capacityBytes())) {
-      return ReasonKind.DELIVERIES_DROPPED.of();
+      return new Decision.Wait(ReasonKind.DELIVERIES_DROPPED.of());
     }
     return Processes.freeBytes(state, store.capacityBytes()) > 0
-        ? Reason.NONE
-        : ReasonKind.PROCESSES_DROPPED.of();
+        ? null
+        : new Decision.Wait(ReasonKind.PROCESSES_DROPPED.of());
   }
 }

@@ -90,8 +90,12 @@ public final class RolloutUpdates {
 
   CompletableFuture<Reply> halt(
       List<Guard> fences, State state, ChangeRollout rollout, Decision.Halt halt) {
-    RolloutPlan plan = rollout.plan().withStatus(RolloutStatus.HALTED, halt.reason());
-    Notification event = ConfigEvents.halted(rollout.namespace(), halt.suspects().first(), plan);
+    RolloutPlan now =
+        rollout.plan().withStatus(RolloutStatus.HALTED, halt.reason(), halt.conditions());
+    Notification event = ConfigEvents.halted(rollout.namespace(), halt.suspects().first(), now);
+    // The rollout's progress names the processes that still run the change, for as long as they do.
+    RolloutPlan plan =
+        now.withStatus(now.status(), now.why().withoutRestartRequests(), now.conditions());
     return updatePlan(
         fences,
         rollout,
@@ -123,13 +127,14 @@ public final class RolloutUpdates {
       State state,
       ChangeRollout rollout,
       Roster roster,
-      Reason reason,
+      Decision.Wait wait,
       boolean announces) {
     List<Change> changes = new ArrayList<>();
     if (state.settings().has(Feature.CANARY_EVIDENCE) && !roster.equals(rollout.first().roster())) {
       changes.addAll(rollout.setRoster(roster));
     }
-    RolloutPlan plan = rollout.plan().withStatus(RolloutStatus.RUNNING, reason);
+    RolloutPlan plan =
+        rollout.plan().withStatus(RolloutStatus.RUNNING, wait.reason(), wait.conditions());
     if (rollout.plan().status() == RolloutStatus.RUNNING && !plan.equals(rollout.plan())) {
       if (announces && plan.isWaiting() && state.settings().has(Feature.CANARY_EVIDENCE)) {
         changes.addAll(Outbox.emit(state, RolloutEvents.waiting(rollout, plan)));

@@ -2,6 +2,7 @@ package dev.muster.config.controller;
 
 import dev.muster.config.controller.evidence.CohortFindings;
 import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.controller.evidence.TrialTimes;
 import dev.muster.config.controller.signal.Measurement;
 import dev.muster.config.controller.signal.Signal;
 import dev.muster.config.rollout.Cohort;
@@ -17,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the signals of one cohort from round to round. Not thread-safe. */
 final class SignalWatch {
-  /** By then, the first counts of a canary have arrived. */
-  private static final long FIRST_RESULT_MILLIS = 10_000;
-
   private final List<Signal> signals;
   private final TermMemory memory;
   private final Map<Cause, Trend> trends = new LinkedHashMap<>();
@@ -69,10 +67,11 @@ final class SignalWatch {
     if (trends.values().stream().anyMatch(Trend::isFailing)
         || cohort.count(
                 each ->
-                    each.runsChange() && each.member().exposure().millis() <= FIRST_RESULT_MILLIS)
+                    each.runsChange()
+                        && each.member().exposure().millis() <= TrialTimes.FIRST_COUNTS_MILLIS)
             > 0) {
       memory.keepBaselines(round.trial().namespace(), cohort.cohort(), baselines());
-    } else if (cohort.phaseMillis() >= Verdict.RECOVERY_MILLIS
+    } else if (cohort.phaseMillis() >= TrialTimes.RECOVERY_MILLIS
         && trends.values().stream()
             .anyMatch(each -> !each.latest().failing(round::isRetested).isEmpty())) {
       memory.forgetBaselines(round.trial().namespace(), cohort.cohort());

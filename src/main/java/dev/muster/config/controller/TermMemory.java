@@ -1,6 +1,7 @@
 package dev.muster.config.controller;
 
 import dev.muster.config.application.process.ProcessLimits;
+import dev.muster.config.controller.evidence.TrialTimes;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.store.replicated.ClusterClock;
@@ -10,9 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What a leader carries from one trial of a cohort to the next. Not thread-safe. */
 final class TermMemory {
-  /** How long the failures of a canary still show in the latest requests and metrics. */
-  private static final long AFTERMATH_MILLIS = 60_000;
-
   private record Key(String namespace, Cohort cohort) {}
 
   private record Baselines(long millis, Map<Cause, String> byCause) {}
@@ -56,6 +54,6 @@ final class TermMemory {
     registeredMillis
         .values()
         .removeIf(seen -> clock.ageMillis(seen) > ProcessLimits.UNOBSERVED_MILLIS);
-    baselines.values().removeIf(kept -> clock.ageMillis(kept.millis) > AFTERMATH_MILLIS);
+    baselines.values().removeIf(kept -> clock.ageMillis(kept.millis) > TrialTimes.AFTERMATH_MILLIS);
   }
 }

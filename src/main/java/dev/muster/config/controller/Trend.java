@@ -1,12 +1,13 @@
 package dev.muster.config.controller;
 
 import dev.muster.config.controller.evidence.CohortFindings;
-import dev.muster.config.controller.evidence.Member.Use;
 import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.TrialTimes;
 import dev.muster.config.controller.signal.Measurement;
 import dev.muster.config.controller.signal.Signal;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.rollout.Retest.Cause;
+import dev.muster.config.run.Use;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +27,13 @@ record Trend(Cause cause, Measurement latest, Trouble trouble, Recovery recovery
       List<Observed> failing = latest.failing(Observed::hasChange);
       if (Verdict.isTolerated(round.trial(), round.cohort(), latest, failing)) {
         long calm = calmMillis + elapsedMillis;
-        return new Trouble(calm < Verdict.CALM_MILLIS ? millis : 0, calm, reason);
+        return new Trouble(calm < TrialTimes.CALM_MILLIS ? millis : 0, calm, reason);
       }
       // The reason is stored, so its numbers must not change in every round.
       return new Trouble(
           millis + elapsedMillis,
           0,
-          millis < Verdict.WORSE_MILLIS ? latest.wording().failure().apply(failing) : reason);
+          millis < TrialTimes.WORSE_MILLIS ? latest.wording().failure().apply(failing) : reason);
     }
   }
 

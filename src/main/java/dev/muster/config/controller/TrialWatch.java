@@ -170,8 +170,7 @@ final class TrialWatch {
                 cohort,
                 registers,
                 wasDue && !identifies,
-                member -> signals.run(namespace, member),
-                member -> signals.failsOrHangs(namespace, cohort.application(), member.client())));
+                signals.recentRequests(namespace, cohort)));
       }
     }
   }

@@ -4,6 +4,7 @@ import dev.muster.config.controller.evidence.CohortFindings;
 import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.evidence.Trial;
+import dev.muster.config.controller.evidence.TrialTimes;
 import dev.muster.config.controller.signal.Measurement;
 import dev.muster.config.controller.signal.Wording;
 import dev.muster.config.reason.Reason;
@@ -37,21 +38,6 @@ import org.jspecify.annotations.Nullable;
  */
 record Verdict(
     Trial trial, Policy policy, CohortFindings cohort, List<Trend> trends, long nowMillis) {
-  /** How long a process must be well to have recovered, if other processes serve as a control. */
-  static final long RECOVERY_MILLIS = 15_000;
-
-  /** The same without a control. Outages often come back, and mostly within this time. */
-  static final long CALM_MILLIS = 120_000;
-
-  /** How long processes must fail for the cohort to be worse. */
-  static final long WORSE_MILLIS = 30_000;
-
-  /** How long most of them must fail before nobody waits for a recovery any more. */
-  static final long LASTING_MILLIS = 150_000;
-
-  /** How much longer than the first time a process must stay well to clear the change. */
-  private static final long PROBATION_MILLIS = 60_000;
-
   private static final int CLIENTS_MAX = 20;
 
   /**
@@ -162,7 +148,7 @@ record Verdict(
         cohort.count(isSuspect.and(each -> !each.hasChange() && each.isWell())) > 0
             ? isSuspect
             : isWithout;
-    List<Observed> recovered = measured.wellFor(RECOVERY_MILLIS, isWitness);
+    List<Observed> recovered = measured.wellFor(TrialTimes.RECOVERY_MILLIS, isWitness);
     // If another rollout has borrowed all processes, this one learns no more by waiting.
     boolean isBorrowed = cohort.processes().isEmpty();
     boolean needsAnotherStart =
@@ -170,17 +156,17 @@ record Verdict(
     // A canary that keeps the change must itself be seen to be well, unless it stays idle.
     Predicate<Observed> isKeeping = isSuspect.and(each -> each.member().keepsChange());
     boolean isUndecided =
-        cohort.count(isKeeping) > measured.wellFor(RECOVERY_MILLIS, isKeeping).size()
+        cohort.count(isKeeping) > measured.wellFor(TrialTimes.RECOVERY_MILLIS, isKeeping).size()
             && !retest.cause().endsProcess()
-            && cohort.phaseMillis() < CALM_MILLIS;
+            && cohort.phaseMillis() < TrialTimes.CALM_MILLIS;
     boolean hasRecovered =
-        cohort.phaseMillis() >= RECOVERY_MILLIS
+        cohort.phaseMillis() >= TrialTimes.RECOVERY_MILLIS
             && !isUndecided
             && (isBorrowed
                 || (!recovered.isEmpty()
                     && (hasControl
                         || needsAnotherStart
-                        || raising.recovery().millis() >= CALM_MILLIS)))
+                        || raising.recovery().millis() >= TrialTimes.CALM_MILLIS)))
             && measured.objection() == null
             && measured.failing(isSuspect).isEmpty()
             && policy.hasCapacity(cohort, retest);
@@ -205,7 +191,7 @@ record Verdict(
    * outage it gets more time, because it may only be the last to recover.
    */
   private boolean failsBesideWellPeers(Retest retest, Measurement measured) {
-    long millis = retest.hadControl() ? WORSE_MILLIS : CALM_MILLIS;
+    long millis = retest.hadControl() ? TrialTimes.WORSE_MILLIS : TrialTimes.CALM_MILLIS;
     return !retest.cause().endsProcess()
         && cohort.phaseMillis() >= millis
         && !measured.failing(retested(retest).and(each -> each.member().keepsChange())).isEmpty()
@@ -225,7 +211,7 @@ record Verdict(
     boolean wasOutage =
         !retest.hadControl()
             || (!retest.cause().endsProcess()
-                && raising.recovery().unrelatedMillis() >= PROBATION_MILLIS);
+                && raising.recovery().unrelatedMillis() >= TrialTimes.PROBATION_MILLIS);
     return needsStart && !wasOutage;
   }
 
@@ -254,7 +240,7 @@ record Verdict(
     Predicate<Observed> hasKept =
         each ->
             each.hasChange() && !(retest.phase() == Phase.REPEATED && retested(retest).test(each));
-    long outlastMillis = retest.onsetMillis() + RECOVERY_MILLIS;
+    long outlastMillis = retest.onsetMillis() + TrialTimes.RECOVERY_MILLIS;
     int well =
         measured
             .well(
@@ -278,7 +264,8 @@ record Verdict(
                 each ->
                     each.usesChange()
                         && each.isNew()
-                        && each.onsetMillis() < Math.min(cohort.phaseMillis(), PROBATION_MILLIS))
+                        && each.onsetMillis()
+                            < Math.min(cohort.phaseMillis(), TrialTimes.PROBATION_MILLIS))
             .map(Observed::client)
             .limit(1)
             .toList();
@@ -303,7 +290,7 @@ record Verdict(
       return retest.with(successors, retest.hadControl());
     }
     Measurement measured = raising.latest();
-    long millis = retest.onsetMillis() + PROBATION_MILLIS;
+    long millis = retest.onsetMillis() + TrialTimes.PROBATION_MILLIS;
     boolean staysWell =
         cohort.phaseMillis() >= millis
             && !cohort.isInDoubt()

@@ -191,6 +191,14 @@ public final class Deliveries {
             .toList());
   }
 
+  /** Returns one client's records, newest first, without reading those of the others. */
+  public static List<DeliveryRecord> ofClient(
+      State state, String namespace, String item, String client) {
+    List<DeliveryRecord> records = new ArrayList<>();
+    pages(state, namespace, item, 0).forEach(page -> records.addAll(page.recordsOf(client)));
+    return records.isEmpty() ? List.of() : groupByClient(records).get(0).records();
+  }
+
   /** Returns the records of one revision, sorted by client name. */
   public static List<DeliveryRecord> of(State state, String namespace, String item, long revision) {
     return latestPerClient(pages(state, namespace, item, revision), revision, ParsedPage::records);

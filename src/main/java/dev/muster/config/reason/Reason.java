@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
- * Why a change waits, halts or passes, as a list of statements. Code decides by their kinds and
- * values, and never by their words. Immutable.
+ * Why a change waits, halts or passes, as a list of statements. It is for people: no decision
+ * depends on it. Immutable.
  *
  * <p>A reason is stored twice: as its {@link #evidence}, and as its {@link #text} for members that
  * do not know one of its kinds.
@@ -81,6 +81,11 @@ public record Reason(List<Statement> statements) {
             .filter(each -> each.kind != kind)
             .map(each -> ReleasedText.without(kind, each))
             .toList());
+  }
+
+  /** Removes the statements that name processes to restart, which the next restart makes untrue. */
+  public Reason withoutRestartRequests() {
+    return without(ReasonKind.RESTART_WITHOUT).without(ReasonKind.MUSTER_RESTARTS);
   }
 
   /** Returns the words, without the output of any health check. */

@@ -1,7 +1,6 @@
 package dev.muster.config.restart;
 
 import dev.muster.error.MusterException;
-import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -38,13 +37,6 @@ public record Consent(
    * @param readinessMillis when its readiness last changed, or else when it first consented
    */
   public record Stored(Consent consent, boolean isRerun, boolean wasReady, long readinessMillis) {
-    /** How long an application that has started may take to become ready. */
-    private static final long WARM_UP_MILLIS = 120_000;
-
-    public boolean warmsUp(LongUnaryOperator ageMillis) {
-      return !wasReady && ageMillis.applyAsLong(readinessMillis) < WARM_UP_MILLIS;
-    }
-
     Stored then(Consent next, long nowMillis) {
       return new Stored(
           next,

@@ -1,13 +1,13 @@
 package dev.muster.config.restart;
 
-import dev.muster.config.reason.Reason;
 import dev.muster.config.rollout.Cohort;
+import dev.muster.config.rollout.Roster;
+import dev.muster.store.core.Feature;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,21 +15,23 @@ import org.jspecify.annotations.Nullable;
  * the first process consents. It has all that a new leader needs to go on.
  *
  * @param profiles comma-separated
+ * @param update null until the leader has taken the application as it is
  * @param past null while no process needs a restart
- * @param misses the target's revision for each of the latest restarts that did not reach it
  * @param confirmedRevision a person has agreed to restarts for the changes up to this revision
- * @param excusedMillis failures that began before this time hold nothing
+ * @param permit that of release 0.7.0, until {@link Feature#ROLLING_RESTARTS} is enabled
+ * @param misses only a leader of release 0.7.0 reads this
+ * @param excusedMillis when a person last continued the restarts
  */
 public record RestartRecord(
     String application,
     String profiles,
     Progress progress,
-    @Nullable Permit permit,
+    @Nullable Update update,
     @Nullable Past past,
-    List<Long> misses,
     long confirmedRevision,
+    @Nullable ReleasedPermit permit,
+    List<Long> misses,
     long excusedMillis) {
-  private static final int MISSES_KEPT = 16;
 
   /** The names are stored. */
   public enum Stage {
@@ -50,40 +52,6 @@ public record RestartRecord(
   }
 
   /**
-   * What operators and trials see.
-   *
-   * @param account the text of the {@link #reason}
-   * @param left how many processes still wait for a permit
-   * @param revisions those of the changes that the restarts are for, or last were
-   */
-  public record Progress(
-      Stage stage, String account, @Nullable String evidence, int left, SortedSet<Long> revisions) {
-    static Progress of(Stage stage, Reason reason, int left, SortedSet<Long> revisions) {
-      return new Progress(stage, reason.text(), reason.evidence(), left, revisions);
-    }
-
-    /** Returns the next progress. It stays equal while only the numbers of a failure grow. */
-    public Progress then(Stage next, Reason why, int nextLeft, SortedSet<Long> awaited) {
-      return of(
-          next,
-          subjects(why).equals(subjects(reason())) ? reason() : why,
-          nextLeft,
-          awaited.isEmpty() ? revisions : awaited);
-    }
-
-    private static List<String> subjects(Reason reason) {
-      return reason.statements().stream()
-          .map(each -> each.kind() + each.values().stream().findFirst().orElse(""))
-          .toList();
-    }
-
-    /** Returns what the restarts wait for. */
-    public Reason reason() {
-      return Reason.decode(account, evidence);
-    }
-  }
-
-  /**
    * How the processes did before the change of a revision.
    *
    * @param baselines by signal, each in its own format
@@ -91,58 +59,73 @@ public record RestartRecord(
   public record Past(long revision, long untilMillis, SortedMap<String, String> baselines) {}
 
   public static RestartRecord first(String application, String profiles) {
-    return new RestartRecord(
-        application,
-        profiles,
-        Progress.of(Stage.IDLE, Reason.NONE, 0, new TreeSet<>()),
-        null,
-        null,
-        List.of(),
-        0,
-        0);
+    Progress idle = Progress.of(Stage.IDLE, new TreeSet<>(), 0);
+    return new RestartRecord(application, profiles, idle, null, null, 0, null, List.of(), 0);
   }
 
   public Cohort cohort() {
     return new Cohort(application, profiles, "");
   }
 
-  public RestartRecord withProgress(Progress other) {
+  /** Returns the open permits and the pending exits, whichever release has granted them. */
+  public List<Permit> permits() {
+    if (update != null) {
+      return update.permits();
+    }
+    return permit == null ? List.of() : permit.toPermits();
+  }
+
+  /** Returns what the {@link #permits} were granted for, or null if there are none. */
+  public @Nullable Target target() {
+    if (update != null) {
+      return update.goal() == null || update.permits().isEmpty() ? null : update.goal().target();
+    }
+    return permit == null ? null : permit.target();
+  }
+
+  /** Returns how many of the permits' successors have yet to take their seat in a rollout. */
+  public int seatsNeeded(Roster roster) {
+    List<Permit> permits = permits();
+    List<String> credited = update == null ? List.of() : update.credited();
+    long taken =
+        roster.canaries().entrySet().stream()
+            .filter(each -> !permits.isEmpty() && !credited.contains(each.getKey()))
+            .map(Map.Entry::getValue)
+            .filter(each -> cohort().equals(each.startedIn()))
+            .filter(each -> each.sinceMillis() >= permits.get(0).millis())
+            .count();
+    return permits.size() - (int) taken;
+  }
+
+  /**
+   * Returns the record after a round of the rolling update, which has taken over any old permit.
+   */
+  public RestartRecord with(Progress next, Update nextUpdate, @Nullable Past nextPast) {
     return new RestartRecord(
-        application, profiles, other, permit, past, misses, confirmedRevision, excusedMillis);
+        application,
+        profiles,
+        next,
+        nextUpdate,
+        nextPast,
+        confirmedRevision,
+        null,
+        List.of(),
+        excusedMillis);
   }
 
-  public RestartRecord withPermit(@Nullable Permit other) {
+  /** Returns the record after a round in which a member of release 0.7.0 may still read it. */
+  public RestartRecord with(Progress next, @Nullable ReleasedPermit kept) {
     return new RestartRecord(
-        application, profiles, progress, other, past, misses, confirmedRevision, excusedMillis);
+        application, profiles, next, null, past, confirmedRevision, kept, misses, excusedMillis);
   }
 
-  public RestartRecord withPast(@Nullable Past other) {
-    return new RestartRecord(
-        application, profiles, progress, permit, other, misses, confirmedRevision, excusedMillis);
-  }
-
-  public RestartRecord withMiss(Target target) {
-    List<Long> more =
-        Stream.concat(Stream.of(target.revision()), misses.stream()).limit(MISSES_KEPT).toList();
-    return new RestartRecord(
-        application, profiles, progress, permit, past, more, confirmedRevision, excusedMillis);
-  }
-
-  /** Returns the record once no process needs a restart. */
-  public RestartRecord idle() {
-    return withProgress(Progress.of(Stage.IDLE, Reason.NONE, 0, progress.revisions)).withPast(null);
-  }
-
-  /** Frees the permit, and takes the current failures as the normal state. */
-  public RestartRecord excusingFailures(long nowMillis) {
-    return new RestartRecord(
-        application, profiles, progress, null, null, misses, confirmedRevision, nowMillis);
-  }
-
-  /** Returns the record after a person has overridden all that held the restarts. */
+  /**
+   * Returns the record after a person has confirmed the changes, and taken the application as it
+   * is.
+   */
   RestartRecord continued(long revision, long nowMillis) {
-    var running = Progress.of(Stage.RUNNING, Reason.NONE, progress.left, progress.revisions);
+    Progress running = Progress.of(Stage.RUNNING, progress.revisions(), nowMillis);
     return new RestartRecord(
-        application, profiles, running, null, null, List.of(), revision, nowMillis);
+        application, profiles, running, null, null, revision, null, List.of(), nowMillis);
   }
 }

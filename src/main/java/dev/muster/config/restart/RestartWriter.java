@@ -2,7 +2,6 @@ package dev.muster.config.restart;
 
 import dev.muster.config.JsonRecords;
 import dev.muster.config.application.process.ProcessRecord;
-import dev.muster.config.restart.RestartRecord.Stage;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
@@ -106,18 +105,16 @@ public final class RestartWriter {
   }
 
   /**
-   * Overrides what has stopped or holds an application's restarts, and completes with whether there
-   * was anything. A restart that is going well keeps its permit, so repeating this does no harm.
+   * Takes an application as it is and confirms its changes, if that is what its restarts wait for.
+   * Completes with whether it was. A restart that is going well keeps its permit, so repeating this
+   * does no harm.
    */
   public CompletableFuture<Boolean> resume(String namespace, String application) {
     return update(
         namespace,
         restarts ->
             restarts.records(application).stream()
-                .filter(
-                    each ->
-                        each.progress().stage() == Stage.STOPPED
-                            || each.progress().stage() == Stage.WAITING)
+                .filter(each -> each.progress().yieldsToContinue())
                 .flatMap(each -> resume(restarts, each).stream())
                 .toList());
   }
@@ -126,10 +123,11 @@ public final class RestartWriter {
     List<Change> changes =
         restarts.store(record.continued(restarts.state().revision(), store.clock().millis()));
     // A holder may have returned under its name without opting in. Any other consents again.
-    for (Permit.Holder holder :
-        record.permit() == null ? List.<Permit.Holder>of() : record.permit().holders()) {
+    for (Permit holder : record.permits()) {
       Consent.Stored stored = restarts.consent(record.application(), holder.client());
-      if (stored != null && stored.consent().run().equals(holder.run())) {
+      if (stored != null
+          && stored.consent().run().equals(holder.run())
+          && !stored.consent().exiting()) {
         changes.add(new Change.Delete(restarts.consentPath(record.application(), holder.client())));
       }
     }

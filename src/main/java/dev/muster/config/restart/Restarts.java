@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -162,7 +161,7 @@ public record Restarts(State state, String namespace) {
   public boolean permits(String application, String client, String run) {
     return paused() == null
         && records(application).stream()
-            .flatMap(each -> Stream.ofNullable(each.permit()))
+            .flatMap(each -> each.permits().stream())
             .anyMatch(permit -> permit.covers(client, run));
   }
 

@@ -30,8 +30,8 @@ public record Target(Purpose purpose, long revision, SortedSet<Long> revisions, 
     return purpose == other;
   }
 
-  /** Returns whether both targets are the same content. */
-  public boolean matches(Target other) {
-    return revision == other.revision && is(Purpose.RETEST) == other.is(Purpose.RETEST);
+  /** Returns whether its restarts bring a change to further processes. */
+  public boolean spreadsChange() {
+    return purpose == Purpose.CANARY || purpose == Purpose.PUBLICATION;
   }
 }

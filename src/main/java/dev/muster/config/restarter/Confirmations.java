@@ -4,6 +4,7 @@ import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.restart.Hold;
 import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.Restarts;
 import dev.muster.config.restart.Target;
@@ -26,12 +27,14 @@ record Confirmations(Restarts restarts) {
         record == null || target.revision() <= record.confirmedRevision()
             ? null
             : risk(process, target, record);
-    return risk == null ? null : Status.stopped(risk.of(), process.cohort().application());
+    return risk == null
+        ? null
+        : Status.stopped(Hold.CONFIRMATION, risk.of(), process.cohort().application());
   }
 
   private @Nullable ReasonKind risk(Needs.Subject process, Target target, RestartRecord record) {
     // A later write to an item must not hide what an earlier one has done.
-    long sinceRevision = Math.max(process.startRevision(), record.confirmedRevision());
+    long sinceRevision = Math.max(process.run().start().revision(), record.confirmedRevision());
     boolean isReviewed = true;
     for (Served change : process.pending()) {
       Rollout canary =
@@ -41,6 +44,7 @@ record Confirmations(Restarts restarts) {
       // A plan does not list the keys of a secret.
       isReviewed &=
           canary == null
+              || change.isRollback()
               || (canary.plan().approvals() > 0
                   && !ItemMetadata.isSecret(canary.content().attributes()));
       for (Release release :
@@ -59,7 +63,7 @@ record Confirmations(Restarts restarts) {
     } else if (target.revisions().last() < restarts.stat(record).createdRevision()) {
       return ReasonKind.OLDER_THAN_OPT_IN;
     }
-    return process.consent().losesKeys() && process.consent().ready() && !isReviewed
+    return process.run().says(each -> each.losesKeys() && each.ready()) && !isReviewed
         ? ReasonKind.LOSES_KEYS
         : null;
   }

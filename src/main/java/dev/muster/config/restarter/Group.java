@@ -1,50 +1,58 @@
 package dev.muster.config.restarter;
 
 import dev.muster.config.controller.signal.Objection;
-import dev.muster.config.reason.Reason;
-import dev.muster.config.restart.Permit;
+import dev.muster.config.controller.signal.Wording;
 import dev.muster.config.restart.RestartRecord;
+import dev.muster.config.restart.Update;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One round's view of an application and profile. Immutable.
  *
- * @param record the stored one, with the latest baselines
- * @param gone the processes that have recently ended, or have committed their exit
- * @param doubt why the counts do not let the successors pass yet, or null
- * @param turnover what a further restart must wait for, because other processes come or go
+ * @param record the stored one
+ * @param runs including those that have recently ended
+ * @param leavers the runs that have left in order since the previous round, as they last were
+ * @param goal what its processes are to be restarted for; null if nothing
+ * @param past how they did before that; null if nothing is to be restarted
+ * @param objection why the counts do not let a successor pass yet, or null
  */
 record Group(
     RestartRecord record,
-    List<Seen> running,
-    List<Replica> gone,
-    @Nullable Objection doubt,
-    @Nullable Status turnover) {
+    GroupReader.Reading reading,
+    List<GroupRun> runs,
+    List<GroupRun> leavers,
+    Update.@Nullable Goal goal,
+    RestartRecord.@Nullable Past past,
+    @Nullable Objection objection) {
 
-  List<Seen> select(Predicate<Seen> filter) {
-    return running.stream().filter(filter).toList();
+  List<GroupRun> select(Predicate<GroupRun> filter) {
+    return runs.stream().filter(filter).toList();
   }
 
-  List<Seen> successors(Permit permit) {
-    return select(each -> each.replica().succeeds(permit));
+  int count(Predicate<GroupRun> filter) {
+    return (int) runs.stream().filter(filter).count();
   }
 
-  int well() {
-    return select(Seen::isWell).size();
+  /** Returns whether the counts show signs of harm, or are missing, and not merely due. */
+  boolean isInDoubt() {
+    return objection != null && objection.kind() != Objection.Kind.PENDING;
   }
 
-  Stream<Need> needs() {
-    return running.stream().flatMap(each -> Stream.ofNullable(each.need()));
+  /** Returns whether a run has started since the change, and uses it. */
+  boolean isUser(GroupRun run) {
+    return goal != null
+        && past != null
+        && run.run().start().millis() >= past.untilMillis()
+        && run.uptake().isUpdated(goal.target());
   }
 
-  Group with(RestartRecord other) {
-    return new Group(other, running, gone, doubt, turnover);
+  Group with(List<GroupRun> judged, RestartRecord.Past baselines, @Nullable Objection latest) {
+    return new Group(record, reading, judged, leavers, goal, baselines, latest);
   }
 
-  Status stopped(Reason reason) {
-    return Status.stopped(reason, record.application());
+  static String names(List<GroupRun> runs) {
+    return Wording.list(runs.stream().map(each -> each.run().name()).toList());
   }
 }

@@ -8,8 +8,10 @@ import dev.muster.config.restart.Permit;
 import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.RestartRecord.Stage;
 import dev.muster.config.restart.Restarts;
+import dev.muster.config.restart.Target;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Cohort;
+import dev.muster.config.rollout.Roster;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Path;
 import java.util.List;
@@ -29,37 +31,27 @@ record RestartUpdates(Restarts restarts) {
       return List.of();
     }
     List<Change> changes = restarts.store(next);
-    Permit before = stored.permit();
-    Permit permit = next.permit();
-    if (before != null && !before.equals(permit)) {
-      // A holder may have committed its exit, or given it up, since this state.
-      before
-          .holders()
-          .forEach(
-              holder ->
-                  changes.add(
-                      new Change.Require(
-                          restarts.unchanged(
-                              restarts.consentPath(next.application(), holder.client())))));
+    for (Permit permit : stored.permits()) {
+      // The holder may have committed its exit, or given it up, since this state.
+      if (!next.permits().contains(permit)) {
+        Path consent = restarts.consentPath(next.application(), permit.client());
+        changes.add(new Change.Require(restarts.unchanged(consent)));
+      }
     }
-    if (permit != null && step.granted() != null) {
-      changes.addAll(
-          audit(
-              "restart.permit",
-              next,
-              Map.of(
-                  "processes",
-                  Wording.list(permit.names()),
-                  "purpose",
-                  permit.target().purpose().text(),
-                  "change",
-                  Long.toString(permit.target().revision()))));
-      ChangeRollout rollout = step.granted().rollout();
+    Target target = next.target();
+    if (target != null && !step.granted().isEmpty()) {
+      Map<String, String> facts =
+          Map.of(
+              "processes", Wording.list(step.granted().stream().map(Permit::name).toList()),
+              "purpose", target.purpose().text(),
+              "change", Long.toString(target.revision()));
+      changes.addAll(audit("restart.permit", next, facts));
+      ChangeRollout rollout = step.rollout();
       if (rollout != null) {
+        Roster roster = rollout.first().roster();
+        int seats = Math.max(step.granted().size(), next.seatsNeeded(roster));
         changes.add(new Change.Require(rollout.unchangedWithRoster()));
-        changes.addAll(
-            rollout.setRoster(
-                rollout.first().roster().withSeats(next.cohort(), permit.holders().size())));
+        changes.addAll(rollout.setRoster(roster.withSeats(next.cohort(), seats)));
       }
     } else if (next.progress().stage() == Stage.STOPPED
         && stored.progress().stage() != Stage.STOPPED) {
@@ -73,15 +65,14 @@ record RestartUpdates(Restarts restarts) {
     return AuditOutbox.recordSuccess(new AuditedOperation(action, subject, "", "", "", facts));
   }
 
-  /** Creates, resets or deletes the record of an application and profile that needs no restart. */
-  List<Change> idle(Cohort cohort, boolean hasConsents) {
-    RestartRecord stored = restarts.find(cohort);
-    if (stored == null) {
-      return restarts.store(RestartRecord.first(cohort.application(), cohort.profiles()));
-    } else if (!hasConsents) {
-      return List.of(new Change.Delete(restarts.recordPath(cohort)));
-    }
-    return stored.equals(stored.idle()) ? List.of() : restarts.store(stored.idle());
+  /** Creates the record of an application and profile of which a process has just opted in. */
+  List<Change> create(Cohort cohort) {
+    return restarts.store(RestartRecord.first(cohort.application(), cohort.profiles()));
+  }
+
+  List<Change> delete(Cohort cohort) {
+    Path path = restarts.recordPath(cohort);
+    return List.of(new Change.Require(restarts.unchanged(path)), new Change.Delete(path));
   }
 
   /** Deletes the consents whose processes are forgotten. */

@@ -1,262 +1,217 @@
 package dev.muster.config.restarter;
 
-import dev.muster.config.controller.signal.Wording;
+import dev.muster.config.controller.evidence.TrialTimes;
 import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.restart.Consent;
+import dev.muster.config.restart.Hold;
 import dev.muster.config.restart.Permit;
-import dev.muster.config.restart.Permit.Ground;
+import dev.muster.config.restart.Progress;
 import dev.muster.config.restart.RestartRecord;
-import dev.muster.config.restart.RestartRecord.Past;
-import dev.muster.config.restart.RestartRecord.Stage;
-import dev.muster.config.restart.Restarts;
-import dev.muster.config.restart.Target.Purpose;
-import dev.muster.config.rollout.Cohort;
-import dev.muster.store.replicated.ClusterClock;
+import dev.muster.config.restart.Target;
+import dev.muster.config.restart.Update.Goal;
+import dev.muster.config.restarter.RollingUpdate.Replica;
+import dev.muster.config.restarter.RollingUpdate.Service;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.run.Run;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who in a namespace may be restarted now. It is pure.
- *
- * <pre>
- * free -> granted -> holders exit -> successors are well and settle -> free
- *            |                              |
- *   a safeguard fails: revoked     they fail: the permit stays taken, until other content reuses it
- * </pre>
- *
- * @param revision that of the state which the groups were read from
+ * Withdraws and grants the permits of one application and profile in one round. A process needs the
+ * agreement of the {@link Gates} and of the {@link RollingUpdate} from its permit until its exit,
+ * and the first one for a change also that of the {@link Spread}.
  */
-record Restarter(
-    Restarts.@Nullable Pause pause,
-    @Nullable Long freezeMillis,
-    long revision,
-    ClusterClock clock) {
-  /** The applications and profiles of a namespace that restart at one time. */
-  static final int PERMITS_MAX = 4;
+final class Restarter {
 
   /** The part of a change that needs no restart gets this time to fail first. */
-  private static final long FIRST_DELAY_MILLIS = 10_000;
-
-  /** Proven content restarts one process in this many at a time. */
-  private static final int BATCH_DIVISOR = 10;
+  private static final long FIRST_DELAY_MILLIS = TrialTimes.FIRST_COUNTS_MILLIS;
 
   /**
    * The next record of a group.
    *
-   * @param granted what a new permit in the record is for, or null
+   * @param granted the new permits in the record
+   * @param rollout the one in which their successors need a seat, or null
    */
-  record Step(RestartRecord record, @Nullable Need granted) {}
+  record Step(RestartRecord record, List<Permit> granted, @Nullable ChangeRollout rollout) {}
 
-  /** Takes the groups in the order in which they have begun to wait. */
-  List<Step> decide(List<Group> observed) {
-    List<Group> groups = new ArrayList<>();
-    Map<Long, Cohort> failed = new HashMap<>();
-    int taken = 0;
-    for (Group group : observed) {
-      Permit permit = group.record().permit();
-      RestartRecord record =
-          permit == null ? group.record() : new Succession(group, permit, clock).next();
-      groups.add(group.with(record));
-      if (permit != null && record.permit() != null) {
-        // A permit that is stuck does not count, or a few broken applications would block all
-        // others.
-        if (new Succession(group, permit, clock).status().stage() != Stage.STOPPED) {
-          taken++;
-        } else if (permit.ground() != Ground.FAILING) {
-          permit.target().revisions().forEach(each -> failed.putIfAbsent(each, record.cohort()));
-        }
+  private final Ledger ledger;
+  private final Group group;
+  private final Gates gates;
+  private final Spread spread;
+  private final int pending;
+  private final List<Permit> permits;
+  private final Map<String, GroupRun> outdated = new LinkedHashMap<>();
+  private @Nullable Goal goal;
+
+  Restarter(Ledger ledger, Gates gates, Spread spread) {
+    this.ledger = ledger;
+    this.group = ledger.group();
+    this.gates = gates;
+    this.spread = spread;
+    this.pending = ledger.pending();
+    this.permits = new ArrayList<>(ledger.update().permits());
+    this.goal = ledger.update().goal();
+    group.select(each -> each.need() != null).stream()
+        .sorted(order(ledger.update().broken()))
+        .forEach(each -> outdated.put(each.client(), each));
+  }
+
+  /** The oldest process has the longest proof that it works, so it stays until the end. */
+  private static Comparator<GroupRun> order(List<String> broken) {
+    return Comparator.comparing(Restarter::need, Need.ORDER)
+        .thenComparing(each -> !broken.contains(each.client()))
+        .thenComparing(GroupRun::serves)
+        .thenComparing(each -> each.run().says(Consent::holdsLocks))
+        .thenComparing(each -> -each.run().start().revision())
+        .thenComparing(GroupRun::client);
+  }
+
+  private static Need need(GroupRun outdated) {
+    return Objects.requireNonNull(outdated.need());
+  }
+
+  /** Decides in the state of a revision. */
+  Step decide(long revision) {
+    withdraw();
+    List<Permit> granted = new ArrayList<>();
+    ChangeRollout rollout = null;
+    for (GroupRun next = next(); next != null; next = next()) {
+      Need need = need(next);
+      if (!hasEntered()) {
+        spread.enter(need.target());
+      }
+      Run run = next.run();
+      String id = Objects.requireNonNull(run.consent()).run();
+      long nowMillis = ledger.clock().millis();
+      granted.add(
+          new Permit(run.client(), id, run.name(), revision, nowMillis, run.isRegistered(), false));
+      permits.add(granted.get(granted.size() - 1));
+      goal = new Goal(need.target(), group.reading().values(), need.judgesRequests());
+      rollout = need.rollout();
+    }
+    var after = new Ledger(group, ledger.update().withPermits(goal, permits), ledger.clock());
+    Set<String> holders = holders();
+    List<GroupRun> waiting =
+        outdated.values().stream().filter(each -> !holders.contains(each.client())).toList();
+    Progress progress =
+        new ProgressReport(after, gates, policy())
+            .of(waiting, waiting.isEmpty() ? null : obstacle(waiting.get(0)));
+    return new Step(group.record().with(progress, after.update(), group.past()), granted, rollout);
+  }
+
+  /** Withdraws the newest permits first, because each one that goes may justify the others. */
+  private void withdraw() {
+    RollingUpdate policy = policy();
+    for (int i = permits.size() - 1; i >= 0; i--) {
+      Permit permit = permits.get(i);
+      if (!permit.used() && !mayExit(group.select(each -> each.holds(permit)).get(0), policy)) {
+        permits.remove(i);
+        policy = policy();
       }
     }
-    var safeguards = new Safeguards(pause, freezeMillis, failed);
-    groups.sort(
-        Comparator.comparing(
-            group ->
-                group
-                    .needs()
-                    .map(need -> need.target().purpose())
-                    .min(Comparator.naturalOrder())
-                    .orElse(Purpose.PUBLICATION)));
-    List<Step> steps = new ArrayList<>();
-    for (Group group : groups) {
-      Permit permit = group.record().permit();
-      Step step =
-          permit == null
-              ? begin(group, safeguards, taken < PERMITS_MAX)
-              : follow(group, permit, safeguards);
-      taken += permit == null && step.granted != null ? 1 : 0;
-      steps.add(step);
-    }
-    return steps;
   }
 
-  private Step begin(Group group, Safeguards safeguards, boolean hasRoom) {
-    List<Candidate> candidates = Candidate.all(group).sorted(Candidate.ORDER).toList();
-    if (group.needs().findAny().isEmpty()) {
-      return new Step(group.record().idle(), null);
-    } else if (candidates.isEmpty()) {
-      return report(group, Objects.requireNonNullElse(group.turnover(), Status.IDLE));
-    }
-    List<Candidate> batch = batch(group, candidates, safeguards);
-    if (batch.isEmpty()) {
-      return report(group, Objects.requireNonNull(safeguards.obstacle(group, candidates.get(0))));
-    }
-    Candidate first = batch.get(0);
-    Past past = group.record().past();
-    if (!first.isCure() && group.turnover() != null) {
-      return report(group, group.turnover());
-    } else if (!first.isCure()
-        && (past == null || clock.ageMillis(past.untilMillis()) < FIRST_DELAY_MILLIS)) {
-      return report(group, Status.running(ReasonKind.RESTARTS_SOON.of()));
-    }
-    return hasRoom
-        ? grant(group, batch)
-        : report(group, Status.running(ReasonKind.AWAITS_PERMIT.of()));
+  private boolean mayExit(GroupRun holder, RollingUpdate policy) {
+    Need need = holder.need();
+    // Its report on a further change may be under way.
+    boolean isWanted =
+        need == null
+            ? holder.uptake().result() == Uptake.Result.UNREPORTED && gates.paused() == null
+            : sharesGoal(need) && gates.hold(group, holder, need) == null;
+    return isWanted && policy.hold(replica(holder, true)) == null;
   }
 
-  /** Revokes the permit of holders that may no longer exit, or reuses it for other content. */
-  private Step follow(Group group, Permit permit, Safeguards safeguards) {
-    var succession = new Succession(group, permit, clock);
-    List<Seen> holders = group.select(each -> each.replica().holds(permit));
-    if (!holders.isEmpty()) {
-      Set<String> revoked =
-          holders.stream()
-              .filter(each -> !mayExit(group, permit, each, safeguards))
-              .map(each -> each.replica().client())
-              .collect(Collectors.toSet());
-      Permit rest = permit.retaining(each -> !revoked.contains(each.client()));
-      return report(
-          group.with(group.record().withPermit(rest)),
-          rest == null ? Status.running(ReasonKind.RESTARTS_SOON.of()) : succession.status());
+  /** All permits have one purpose, and a canary's belongs to the rollout that has its seat. */
+  private boolean sharesGoal(Need need) {
+    Target granted = permits.isEmpty() || goal == null ? need.target() : goal.target();
+    return granted.is(need.target().purpose())
+        && (need.rollout() == null || granted.revision() == need.target().revision());
+  }
+
+  /** Returns the run that gets the next permit, or null. */
+  private @Nullable GroupRun next() {
+    Set<String> holders = holders();
+    List<Replica> allowed =
+        outdated.values().stream()
+            .filter(each -> !holders.contains(each.client()) && gate(each) == null)
+            .map(each -> replica(each, false))
+            .toList();
+    List<Replica> next = allowed.isEmpty() ? allowed : policy().next(allowed);
+    return next.isEmpty() ? null : outdated.get(next.get(0).client());
+  }
+
+  /** Returns what keeps a run from a permit, apart from the rules of the rolling update. */
+  private @Nullable Status gate(GroupRun run) {
+    Need need = need(run);
+    Status gate = gates.hold(group, run, need);
+    if (gate == null && !hasEntered()) {
+      gate = spread.hold(group.record(), run, need);
     }
-    List<Candidate> heirs = heirs(group, permit, succession.isRestored());
-    List<Candidate> batch = batch(group, heirs, safeguards);
-    if (!batch.isEmpty()) {
-      return grant(group, batch);
+    RestartRecord.Past past = group.past();
+    boolean isEarly =
+        run.serves()
+            && past != null
+            && ledger.clock().ageMillis(past.untilMillis()) < FIRST_DELAY_MILLIS;
+    return gate == null && (isEarly || !sharesGoal(need))
+        ? Status.running(null, ReasonKind.RESTARTS_SOON.of())
+        : gate;
+  }
+
+  private boolean hasEntered() {
+    return !permits.isEmpty() || pending > 0 || ledger.hasPassed();
+  }
+
+  /** Returns what holds a run. A single process is left to a person, whatever else holds it. */
+  private ProgressReport.Obstacle obstacle(GroupRun run) {
+    Hold rule = policy().hold(replica(run, false));
+    return new ProgressReport.Obstacle(rule == Hold.CONSENT ? null : gate(run), rule);
+  }
+
+  private Set<String> holders() {
+    return permits.stream()
+        .filter(each -> !each.used())
+        .map(Permit::client)
+        .collect(Collectors.toSet());
+  }
+
+  private RollingUpdate policy() {
+    Set<String> holders = holders();
+    int size = ledger.update().size();
+    return new RollingUpdate(
+        size,
+        pending,
+        RollingUpdate.tenthOf(size),
+        group.select(GroupRun::isRunning).stream()
+            .map(each -> replica(each, holders.contains(each.client())))
+            .toList());
+  }
+
+  private Replica replica(GroupRun run, boolean hasPermit) {
+    Goal current = group.goal();
+    Service service;
+    if (current != null
+        && ledger.hasPassed()
+        && !group.isInDoubt()
+        && run.mayPass(current.target())) {
+      service = Service.PASSED;
+    } else if (run.isAvailable()) {
+      service = Service.AVAILABLE;
+    } else {
+      service = run.serves() ? Service.SERVING : Service.DOWN;
     }
-    Status status = succession.status();
-    Status obstacle = heirs.isEmpty() ? null : safeguards.obstacle(group, heirs.get(0));
-    return report(group, obstacle == null || obstacle.stage() == Stage.RUNNING ? status : obstacle);
-  }
-
-  private static boolean mayExit(Group group, Permit permit, Seen holder, Safeguards safeguards) {
-    Need need =
-        permit.ground() == Ground.BROKEN_SUCCESSOR ? needOfBroken(group, holder) : holder.need();
-    if (need == null) {
-      // Its report on a further change may be under way.
-      return !holder.replica().uptake().isReported() && safeguards.pause() == null;
-    }
-    boolean hasSeat = need.rollout() == null || need.target().matches(permit.target());
-    // A holder that has recovered has something to lose again.
-    Ground ground = holder.isHealthy() ? Ground.WELL : permit.ground();
-    return hasSeat && safeguards.obstacle(group, new Candidate(holder, need, ground)) == null;
-  }
-
-  /**
-   * Returns who can take over a permit whose successors are now meant to run other content. Without
-   * this, a rollback would wait for the process that it must cure.
-   */
-  private static List<Candidate> heirs(Group group, Permit permit, boolean isRestored) {
-    List<Candidate> broken = new ArrayList<>();
-    boolean isUndone = false;
-    for (Seen successor : group.successors(permit)) {
-      boolean isBroken = !successor.isHealthy() || successor.replica().uptake().isRejected();
-      Need need = isBroken ? needOfBroken(group, successor) : successor.need();
-      if (need == null || need.target().matches(permit.target())) {
-        continue;
-      }
-      isUndone |= need.target().is(Purpose.UNDO);
-      boolean cannotSettle =
-          group.doubt() != null || (permit.needsInstance() && !successor.replica().isRegistered());
-      if (isBroken || cannotSettle) {
-        broken.add(
-            new Candidate(successor, need, isBroken ? Ground.BROKEN_SUCCESSOR : Ground.WELL));
-      }
-    }
-    // A well successor need not settle on content that it is about to lose.
-    return (broken.isEmpty() && isUndone && isRestored ? Candidate.all(group) : broken.stream())
-        .sorted(Candidate.ORDER)
-        .toList();
-  }
-
-  /**
-   * A rollout selects well processes. A broken successor takes their turn, since it has the permit.
-   */
-  private static @Nullable Need needOfBroken(Group group, Seen successor) {
-    return successor.need() != null || successor.replica().stored() == null
-        ? successor.need()
-        : group
-            .needs()
-            .filter(
-                need ->
-                    need.rollout() != null
-                        && need.target().revision() > successor.replica().start().createdRevision())
-            .findFirst()
-            .orElse(null);
-  }
-
-  /** Returns the first candidate that may be restarted, with those that can share its permit. */
-  private static List<Candidate> batch(
-      Group group, List<Candidate> candidates, Safeguards safeguards) {
-    Predicate<Candidate> isSafe = each -> safeguards.obstacle(group, each) == null;
-    Candidate first = candidates.stream().filter(isSafe).findFirst().orElse(null);
-    if (first == null) {
-      return List.of();
-    }
-    int size =
-        first.need().isProven()
-            ? (first.isCure() ? group.running().size() : group.well()) / BATCH_DIVISOR
-            : 1;
-    return candidates.stream()
-        .filter(
-            each ->
-                each.ground() == first.ground()
-                    && each.need().target().equals(first.need().target()))
-        .filter(isSafe)
-        .limit(Math.max(1, size))
-        .toList();
-  }
-
-  private Step grant(Group group, List<Candidate> batch) {
-    Candidate first = batch.get(0);
-    Permit reused = group.record().permit();
-    var permit =
-        new Permit(
-            batch.stream().map(each -> each.process().replica().asHolder()).toList(),
-            first.need().target(),
-            first.ground(),
-            revision,
-            clock.millis(),
-            group.well(),
-            batch.stream().allMatch(each -> each.process().replica().isRegistered())
-                || (reused != null && reused.needsInstance()));
-    Status status = Status.running(ReasonKind.RESTARTING.of(Wording.list(permit.names())));
-    return new Step(
-        report(group.with(group.record().withPermit(permit)), status).record, first.need());
-  }
-
-  private static Step report(Group group, Status status) {
-    RestartRecord record = group.record();
-    Permit permit = record.permit();
-    SortedSet<Long> revisions =
-        new TreeSet<>(permit == null ? Set.of() : permit.target().revisions());
-    group.needs().forEach(need -> revisions.addAll(need.target().revisions()));
-    int left =
-        group
-            .select(
-                each -> each.need() != null && (permit == null || !each.replica().holds(permit)))
-            .size();
-    return new Step(
-        record.withProgress(
-            record.progress().then(status.stage(), status.reason(), left, revisions)),
-        null);
+    return new Replica(
+        run.client(),
+        service,
+        run.isReady() && run.serves(),
+        hasPermit,
+        run.run().says(Consent::single),
+        run.run().isRegistered());
   }
 }

@@ -2,22 +2,29 @@ package dev.muster.config.restarter;
 
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.restart.Hold;
 import dev.muster.config.restart.RestartRecord.Stage;
+import org.jspecify.annotations.Nullable;
 
-/** What an application's restarts are doing, or why they cannot go on. */
-record Status(Stage stage, Reason reason) {
-  static final Status IDLE = new Status(Stage.IDLE, Reason.NONE);
+/**
+ * What an application's restarts are doing, or why they cannot go on.
+ *
+ * @param hold null if the next restart only waits for a moment
+ */
+record Status(Stage stage, @Nullable Hold hold, Reason reason) {
 
-  static Status running(Reason reason) {
-    return new Status(Stage.RUNNING, reason);
+  static Status running(@Nullable Hold hold, Reason reason) {
+    return new Status(Stage.RUNNING, hold, reason);
   }
 
-  static Status waiting(Reason reason) {
-    return new Status(Stage.WAITING, reason);
+  static Status waiting(Hold hold, Reason reason) {
+    return new Status(Stage.WAITING, hold, reason);
   }
 
-  static Status stopped(Reason reason, String application) {
-    return new Status(Stage.STOPPED, reason.and(override(application)));
+  /** Returns a status that alerts, with the command that overrides it if there is one. */
+  static Status stopped(Hold hold, Reason reason, String application) {
+    return new Status(
+        Stage.STOPPED, hold, hold.yieldsToContinue() ? reason.and(override(application)) : reason);
   }
 
   /** People paste a command, so it contains no name that a shell would interpret. */

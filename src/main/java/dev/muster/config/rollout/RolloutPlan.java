@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
@@ -22,6 +23,7 @@ import org.pcollections.PSortedMap;
  * @param service the application of the clients that do not reveal theirs; may be empty
  * @param why the reason for a pause or a halt or, if the rollout runs, what it waits for; may be
  *     empty
+ * @param conditions what code may know of that reason
  * @param approvals the approval count of the change request that started it, valid for all steps
  * @param isForced whether its steps go on during a freeze
  * @param isCounted whether its percentage selects clients through a {@link Roster}. Otherwise it
@@ -35,6 +37,7 @@ public record RolloutPlan(
     RolloutChecks checks,
     RolloutStatus status,
     Reason why,
+    Set<RolloutCondition> conditions,
     int approvals,
     boolean isForced,
     boolean isCounted) {
@@ -46,6 +49,7 @@ public record RolloutPlan(
   private static final String SERVICE = "service";
   private static final String STATUS_ATTRIBUTE = "pace";
   private static final String REASON_ATTRIBUTE = "why";
+  private static final String CONDITIONS = "conditions";
   private static final String APPROVALS = "approvals";
   private static final String FORCED = "forced";
   private static final String COUNTED = "counted";
@@ -76,6 +80,7 @@ public record RolloutPlan(
         RolloutChecks.NONE,
         RolloutStatus.RUNNING,
         Reason.NONE,
+        Set.of(),
         0,
         false,
         false);
@@ -116,6 +121,7 @@ public record RolloutPlan(
         newChecks,
         status,
         why,
+        conditions,
         approvals,
         isForced,
         isCounted);
@@ -128,10 +134,10 @@ public record RolloutPlan(
 
   /** Returns a copy with another status. A long message is truncated. */
   public RolloutPlan withStatus(RolloutStatus other, String message) {
-    return withStatus(other, Reason.of(message));
+    return withStatus(other, Reason.of(message), Set.of());
   }
 
-  public RolloutPlan withStatus(RolloutStatus other, Reason reason) {
+  public RolloutPlan withStatus(RolloutStatus other, Reason reason, Set<RolloutCondition> facts) {
     return new RolloutPlan(
         audience,
         steps,
@@ -140,6 +146,7 @@ public record RolloutPlan(
         checks,
         other,
         reason,
+        Set.copyOf(facts),
         approvals,
         isForced,
         isCounted);
@@ -188,7 +195,17 @@ public record RolloutPlan(
 
   private RolloutPlan with(int newApprovals, boolean forced, boolean counted) {
     return new RolloutPlan(
-        audience, steps, failuresMax, service, checks, status, why, newApprovals, forced, counted);
+        audience,
+        steps,
+        failuresMax,
+        service,
+        checks,
+        status,
+        why,
+        conditions,
+        newApprovals,
+        forced,
+        counted);
   }
 
   public boolean hasSteps() {
@@ -213,7 +230,11 @@ public record RolloutPlan(
 
   /** Returns whether the rollout runs, but lacks something that its {@link #reason} names. */
   public boolean isWaiting() {
-    return status == RolloutStatus.RUNNING && !why.isEmpty();
+    return status == RolloutStatus.RUNNING && !conditions.isEmpty();
+  }
+
+  public boolean has(RolloutCondition condition) {
+    return conditions.contains(condition);
   }
 
   /** Returns whether this plan only pauses the previous one. */
@@ -251,15 +272,22 @@ public record RolloutPlan(
   }
 
   public static RolloutPlan of(PSortedMap<String, String> attributes) {
+    var status =
+        RolloutStatus.valueOf(
+            attributes.getOrDefault(STATUS_ATTRIBUTE, RolloutStatus.RUNNING.name()));
+    Reason why = Reason.read(attributes, REASON_ATTRIBUTE);
+    String conditions = attributes.get(CONDITIONS);
     return new RolloutPlan(
         Audience.of(attributes),
         RolloutSteps.parse(attributes.getOrDefault(STEPS, "")),
         Integer.parseInt(attributes.getOrDefault(FAILURES, "0")),
         attributes.getOrDefault(SERVICE, ""),
         RolloutChecks.of(attributes),
-        RolloutStatus.valueOf(
-            attributes.getOrDefault(STATUS_ATTRIBUTE, RolloutStatus.RUNNING.name())),
-        Reason.read(attributes, REASON_ATTRIBUTE),
+        status,
+        why,
+        conditions == null
+            ? RolloutCondition.ofReleased(status == RolloutStatus.RUNNING, why)
+            : RolloutCondition.decode(conditions),
         Integer.parseInt(attributes.getOrDefault(APPROVALS, "0")),
         attributes.containsKey(FORCED),
         attributes.containsKey(COUNTED));
@@ -273,6 +301,10 @@ public record RolloutPlan(
             .plus(FAILURES, Integer.toString(failuresMax))
             .plus(STATUS_ATTRIBUTE, status.name());
     all = service.isEmpty() ? all.minus(SERVICE) : all.plus(SERVICE, service);
+    all =
+        why.isEmpty() && conditions.isEmpty()
+            ? all.minus(CONDITIONS)
+            : all.plus(CONDITIONS, RolloutCondition.encode(conditions));
     all = isForced ? all.plus(FORCED, "true") : all;
     all = isCounted ? all.plus(COUNTED, "true") : all;
     return approvals == 0 ? all : all.plus(APPROVALS, Integer.toString(approvals));

@@ -2,18 +2,11 @@ package dev.muster.service.problem;
 
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.ProcessRecord.Kind;
-import dev.muster.config.application.process.ProcessStatuses;
-import dev.muster.config.application.process.ProcessStatuses.ItemStatus;
-import dev.muster.config.application.process.ProcessStatuses.ProcessStatus;
-import dev.muster.config.application.process.Processes;
-import dev.muster.config.application.process.RegisteredInstance;
-import dev.muster.config.application.process.Status;
-import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.reason.Reason;
-import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.restart.Hold;
 import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.Restarts;
 import dev.muster.config.rollout.Bake;
@@ -24,6 +17,12 @@ import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.rollout.Roster;
 import dev.muster.config.rollout.Withdrawals;
+import dev.muster.config.run.ProcessStatuses;
+import dev.muster.config.run.ProcessStatuses.ItemStatus;
+import dev.muster.config.run.ProcessStatuses.ProcessStatus;
+import dev.muster.config.run.Run;
+import dev.muster.config.run.Runs;
+import dev.muster.config.run.Status;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -62,12 +61,12 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
   private List<Finding> find() {
     List<Finding> found = new ArrayList<>();
     for (String namespace : state.tree().children(NamespaceNodes.PROCESSES).keySet()) {
-      Processes processes = Processes.of(state, namespace, new RegisteredInstances());
-      var statuses = new ProcessStatuses(state, namespace, processes, configs);
+      var runs = new Runs(state, namespace, new RegisteredInstances());
+      var statuses = new ProcessStatuses(state, namespace, runs, configs);
       var restarts = new Restarts(state, namespace);
       restarts.records().forEach(record -> ofRecord(namespace, record).ifPresent(found::add));
 
-      for (String application : candidates(namespace, processes)) {
+      for (String application : candidates(namespace, runs)) {
         List<String> names =
             statuses.of(application, List.of()).stream()
                 .filter(row -> isLeftToPerson(restarts, application, row))
@@ -85,16 +84,11 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
   /**
    * Returns the applications in which a restart may be due. The statuses of all would take long.
    */
-  private List<String> candidates(String namespace, Processes processes) {
+  private List<String> candidates(String namespace, Runs runs) {
     boolean hasRetest = !Withdrawals.items(state, namespace).isEmpty();
     Map<String, Boolean> known = new HashMap<>();
-    Predicate<String> wasPutOff =
-        item ->
-            known.computeIfAbsent(
-                item,
-                first ->
-                    Deliveries.mayHave(state, namespace, item, Deliveries.Result.NEEDS_RESTART));
-    return processes.all().stream()
+    Predicate<String> wasPutOff = item -> known.computeIfAbsent(item, runs::mayBePutOff);
+    return runs.processes().all().stream()
         .filter(
             each ->
                 hasRetest
@@ -116,7 +110,7 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
           case IDLE, MANUAL, RUNNING -> null;
         };
     // The failing application has the problem, and its name may be hidden from this one's team.
-    return kind == null || reason.has(ReasonKind.FAILS_ELSEWHERE)
+    return kind == null || record.progress().hold() == Hold.FAILED_ELSEWHERE
         ? Optional.empty()
         : Optional.of(kind.at(namespace, record.application(), reason.text()));
   }
@@ -127,19 +121,16 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
     RestartRecord record = restarts.find(cohort);
     return record == null
         || row.process() == null
-        || (record.permit() == null && !restarts.manages(cohort, row.process().client()));
+        || (record.permits().isEmpty() && !restarts.manages(cohort, row.process().client()));
   }
 
   private Optional<String> nameIfDue(String namespace, String application, ProcessStatus row) {
-    ClientProcess process = row.process();
-    RegisteredInstance instance = row.instance();
-    if (process == null
-        || process.isEnded()
-        || (instance != null && (instance.isLeaseExpired() || instance.isDrained()))) {
+    Run run = row.run();
+    if (run.process() == null || !run.isAlive() || run.phase() == Run.Phase.DRAINING) {
       return Optional.empty();
     }
     // A client that has read once and never registered may have ended long ago.
-    boolean readsOnce = process.identity().kind() == Kind.READS_ONCE && instance != null;
+    boolean readsOnce = run.readsOnce() && run.isRegistered();
     boolean isDue = false;
     for (ItemStatus item : row.items()) {
       boolean isOutdated =
@@ -160,7 +151,7 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
             retested.isEmpty()
                 ? isOutdated && !isSuspected(namespace, application, item.item())
                 : retested.stream()
-                    .anyMatch(cohort -> isAwaited(roster, cohort, process.client(), isOutdated));
+                    .anyMatch(cohort -> isAwaited(roster, cohort, run.client(), isOutdated));
         if (isOutdated && !isWanted) {
           return Optional.empty();
         }
@@ -168,7 +159,7 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
       }
     }
     return isDue
-        ? Optional.of(instance == null ? process.client() : instance.id())
+        ? Optional.of(row.instance() == null ? run.client() : row.instance().id())
         : Optional.empty();
   }
 

@@ -72,7 +72,10 @@ public enum Feature {
    */
   STARTUP_VALUES(18),
   /** Allows the consents and permits with which Muster restarts processes. */
-  RESTARTS(19);
+  RESTARTS(19),
+
+  /** Allows restarts by the rules of a rolling update, with a permit for each process. */
+  ROLLING_RESTARTS(20);
 
   private final int number;
 

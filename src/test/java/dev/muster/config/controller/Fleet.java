@@ -71,6 +71,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -123,12 +124,14 @@ final class Fleet implements AutoCloseable {
 
   boolean dropsCounts;
 
+  /** Runs after each round of the leader. */
+  Runnable afterTick = () -> {};
+
   /** Who approves the change requests, if anybody. */
   String approver;
 
-  final OptIns optIns = new OptIns(this);
-
   private final ManualProcesses processes = new ManualProcesses(store);
+  final OptIns optIns = new OptIns(this, processes.contacts);
   private final StartupValues startupValues = new StartupValues();
   private final CanarySeats seats = new CanarySeats(store);
   private final DeliveryRecorder deliveries =
@@ -253,18 +256,15 @@ final class Fleet implements AutoCloseable {
    * Starts the rollout of a change request that gives items an effect, or deletes them for null.
    */
   long commit(RolloutPlan plan, @Nullable Effect effect, String... items) {
+    return propose(plan, () -> effect == null ? null : content(effect), items);
+  }
+
+  long propose(RolloutPlan plan, Supplier<Content> content, String... items) {
     now++;
     var requests = new ChangeRequests(store, new Secrets(MasterKeys.NONE));
     List<Proposal> proposals =
         Stream.of(items)
-            .map(
-                item ->
-                    new Proposal(
-                        item,
-                        effect == null ? null : content(effect),
-                        MetadataChange.NONE,
-                        null,
-                        plan))
+            .map(item -> new Proposal(item, content.get(), MetadataChange.NONE, null, plan))
             .toList();
     WriteResult created = requests.create(NS, proposals, "ann", Publication.ANONYMOUS).join();
     long number =
@@ -488,6 +488,7 @@ final class Fleet implements AutoCloseable {
         .filter(pod -> pod.startup == null)
         .forEach(this::load);
     loadedRevision = revision;
+    afterTick.run();
   }
 
   /** Lets time pass in which the leader's requests get no response. */
@@ -638,7 +639,7 @@ final class Fleet implements AutoCloseable {
         new Change.Put(path, data, attributes));
   }
 
-  private long submit(Change... changes) {
+  long submit(Change... changes) {
     Reply reply = store.submit(new Command.Transact(List.of(), List.of(changes))).join();
     return assertInstanceOf(Reply.Done.class, reply).revision();
   }

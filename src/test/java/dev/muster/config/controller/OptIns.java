@@ -2,6 +2,7 @@ package dev.muster.config.controller;
 
 import static dev.muster.config.controller.HostileWorld.SECOND;
 
+import dev.muster.config.application.process.Contacts;
 import dev.muster.config.controller.signal.Signals;
 import dev.muster.config.restart.Consent;
 import dev.muster.config.restart.RestartWriter;
@@ -28,7 +29,7 @@ final class OptIns {
   private final Fleet fleet;
   private final Map<Pod, Long> exitMillis = new HashMap<>();
 
-  OptIns(Fleet fleet) {
+  OptIns(Fleet fleet, Contacts contacts) {
     this.fleet = fleet;
     this.writer = new RestartWriter(fleet.store);
     var signals =
@@ -37,7 +38,8 @@ final class OptIns {
             (namespace, application, client) -> fleet.traffic.of(namespace, application, client),
             fleet::now);
     this.restarter =
-        new RestartProgress(fleet.store, new RegisteredInstances(), signals, Runnable::run);
+        new RestartProgress(
+            fleet.store, new RegisteredInstances(), signals, contacts, Runnable::run);
   }
 
   Restarts restarts() {
@@ -49,6 +51,7 @@ final class OptIns {
   }
 
   void tick(long termMillis) {
+    exitMillis.keySet().removeIf(pod -> !fleet.pods.contains(pod));
     fleet.pods.stream().filter(pod -> pod.optsIn && pod.isUp).toList().forEach(this::poll);
     restarter.tick(termMillis);
   }
@@ -83,7 +86,7 @@ final class OptIns {
     return writer.consent(Fleet.NS, pod.application, pod.client(), consent).join();
   }
 
-  private void setDraining(Pod pod, Long sinceMillis) {
+  void setDraining(Pod pod, Long sinceMillis) {
     Node node = fleet.store.local().tree().find(pod.instance().path());
     if (node != null && InstanceStatus.isDrained(node) != (sinceMillis != null)) {
       fleet.put(

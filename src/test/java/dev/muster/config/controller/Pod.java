@@ -65,6 +65,9 @@ final class Pod {
   final String address;
   Identity identity;
 
+  /** The name under which it registers. */
+  String service;
+
   /** The revisions that it last received, by item. */
   SortedMap<String, Long> revisions = new TreeMap<>();
 
@@ -149,6 +152,7 @@ final class Pod {
 
   Pod(String application, String profile, Style style, int number, Map<String, String> labels) {
     this.application = application;
+    this.service = application;
     this.profile = profile;
     this.style = style;
     this.address = "10." + number / 62_500 + "." + number / 250 % 250 + "." + (number % 250 + 1);
@@ -188,6 +192,6 @@ final class Pod {
   }
 
   InstanceKey instance() {
-    return new InstanceKey(Fleet.NS, application, "pod-" + address);
+    return new InstanceKey(Fleet.NS, service, "pod-" + address);
   }
 }

@@ -11,6 +11,7 @@ import dev.muster.config.controller.Pod.Effect;
 import dev.muster.config.controller.Pod.Style;
 import dev.muster.config.item.Content;
 import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.restart.Hold;
 import dev.muster.config.restart.RestartRecord.Stage;
 import dev.muster.config.restart.Restarts;
 import dev.muster.config.review.ChangeRule;
@@ -19,7 +20,6 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Feature;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,27 +60,26 @@ class RestartRuleTest extends SupervisedFleet {
   }
 
   @Test
-  void aSharedFileRestartsAFewApplicationsAtATimeAndUndosFirst() {
+  void aSharedFileIsTriedInFourApplicationsAndAnUndoDoesNotQueue() {
     deploy(2, "a", "b", "c", "d", "e", "f", "cart");
     awaitAll(10, write("cart.yml").or(pod -> !pod.application.equals("cart")));
     fleet.optIns.exited.clear();
     Predicate<Pod> change = write("application.yml");
     fleet.rollBack("cart.yml");
-
+    run(MINUTE);
+    assertEquals(List.of("a", "b", "c", "cart", "d"), restartedApplications());
+    assertProgress("f", Stage.RUNNING, Hold.OTHER_APPLICATIONS);
     awaitAll(15, change);
-
-    assertEquals(4, applicationsDownMax);
     assertEquals(1, downMax);
-    assertEquals(2, restarted().subList(0, 8).stream().filter(slot -> slot >= 12).count());
   }
 
   @Test
-  void aLargeApplicationRestartsInTenthsOnceItsCanaryHasPassed() {
+  void aLargeApplicationRestartsInTenthsOnceAProcessHasPassed() {
     deploy(30, "cart");
     Predicate<Pod> change = commit("cart.yml");
-    await(10, () -> fleet.rollout().plan().audience().percent() == 50);
+    await(5, () -> slots.stream().anyMatch(change.and(this::serves)));
+    run(25 * SECOND);
     assertEquals(1, downMax);
-
     awaitAll(30, change);
     assertEquals(3, downMax);
     assertRestarts(30);
@@ -100,8 +99,7 @@ class RestartRuleTest extends SupervisedFleet {
     "UNREADY,true,160",
     "ERRORS,true,160"
   })
-  void aDatabasesPauseHoldsTheRestartsUntilItEnds(
-      Symptom symptom, boolean hasCanary, int afterSeconds) {
+  void aDatabasesPauseCostsAtMostOneExit(Symptom symptom, boolean hasCanary, int afterSeconds) {
     deploy(3, "cart");
     Predicate<Pod> change = change(hasCanary);
     run(afterSeconds * SECOND);
@@ -109,7 +107,7 @@ class RestartRuleTest extends SupervisedFleet {
     afflict(symptom, any -> true);
     cannotStart = any -> true;
     run(4 * MINUTE);
-    assertRestarts(before);
+    assertTrue(restarted().size() <= before + 1, this::describe);
 
     afflict(symptom, any -> false);
     cannotStart = any -> false;
@@ -117,30 +115,39 @@ class RestartRuleTest extends SupervisedFleet {
   }
 
   @Test
-  void aPersonContinuesBesideANewFailure() {
+  void aPersonContinuesBesideAProcessThatHasJustFallenSick() {
     deploy(3, "cart");
     Predicate<Pod> change = write("cart.yml");
-    run(5 * SECOND);
-    isUnready = slots.get(0)::equals;
+    isUnready = pod -> pod.slot == 0;
     run(10 * MINUTE);
-    assertRestarts(0);
-
+    assertEquals(List.of(0), restarted());
+    assertProgress("cart", Stage.STOPPED, Hold.SUCCESSOR);
     runNamedCommand();
-    awaitAll(10, change);
+    await(10, () -> slots.stream().allMatch(change));
+    assertRestarts(3);
   }
 
   @Test
-  void aSickPodGoesFirstAndHoldsNothing() {
+  void aProcessThatHasBeenSickForTenMinutesGoesLastAndHoldsNothing() {
     deploy(3, "cart");
     isUnready = pod -> pod.slot == 1;
-    run(MINUTE);
+    run(11 * MINUTE);
     Predicate<Pod> change = write("cart.yml");
-
     await(12, () -> slots.stream().allMatch(change));
-
-    assertEquals(1, restarted().get(0));
+    assertEquals(1, restarted().get(2));
     assertRestarts(3);
-    assertEquals(2, downMax);
+  }
+
+  @Test
+  void anUnreadyProcessThatAnswersRequestsIsNotRestartedWithoutASpare() {
+    deploy(2, "cart");
+    staysInTraffic = isUnready = pod -> pod.slot == 0;
+    run(MINUTE);
+    isSupervising = false;
+    fleet.kill(slots.get(1));
+    write("cart.yml");
+    run(5 * MINUTE);
+    assertRestarts(0);
   }
 
   @Test
@@ -153,7 +160,10 @@ class RestartRuleTest extends SupervisedFleet {
     fleet.optIns.writer.resume(Fleet.NS, "cart").join();
     run(5 * MINUTE);
     assertEquals(1, downMax);
-    assertProgress("cart", Stage.WAITING, ReasonKind.NO_SPARE);
+    assertProgress("cart", Stage.WAITING, Hold.SPARE);
+    run(6 * MINUTE);
+    assertProgress("cart", Stage.STOPPED, Hold.SPARE);
+    assertFalse(fleet.optIns.writer.resume(Fleet.NS, "cart").join(), "it would not help");
 
     isUnready = pod -> false;
     awaitAll(5, change);
@@ -189,14 +199,15 @@ class RestartRuleTest extends SupervisedFleet {
   }
 
   @Test
-  void aFailingSuccessorStopsItsChangeInAllApplications() {
-    deploy(3, "cart", "stock");
+  void aFailingSuccessorKeepsItsChangeFromFurtherApplications() {
+    deploy(3, "cart", "d", "e", "f", "stock");
     Predicate<Pod> change = write("application.yml");
     failsRequests = change.and(pod -> pod.application.equals("cart"));
-    run(15 * MINUTE);
-    assertRestarts(2);
-    assertProgress("stock", Stage.STOPPED, ReasonKind.FAILS_ELSEWHERE);
-
+    run(5 * MINUTE);
+    comment("application.yml");
+    run(10 * MINUTE);
+    assertEquals(List.of("cart", "d", "e", "f"), restartedApplications());
+    assertProgress("stock", Stage.STOPPED, Hold.FAILED_ELSEWHERE);
     Pod failing = slots.stream().filter(failsRequests).findFirst().orElseThrow();
     failsRequests = failing::equals;
     runNamedCommand();
@@ -222,14 +233,15 @@ class RestartRuleTest extends SupervisedFleet {
   }
 
   @Test
-  void aValueThatEndsItsProcessLateDoesNotReachTheLastOne() {
+  void aValueThatCrashesItsProcessLateReachesNoFurtherOnes() {
     deploy(4, "cart");
     Predicate<Pod> bad = write("cart.yml");
     for (int i = 0; i < 240; i++) {
       run(5 * SECOND);
       slots.stream()
           .filter(bad.and(pod -> fleet.now() - pod.readyMillis > 60 * SECOND))
-          .forEach(fleet::stop);
+          .filter(fleet.pods::contains)
+          .forEach(fleet::kill);
     }
     assertTrue(restarted().size() <= 2, describe());
 
@@ -239,15 +251,15 @@ class RestartRuleTest extends SupervisedFleet {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void twoStartsFromTheCacheStopTheRestarts(boolean hasCanary) {
+  void aStartFromTheCacheStopsTheRestarts(boolean hasCanary) {
     deploy(3, "cart");
     template = pod -> pod.startsFromCache = true;
     Predicate<Pod> change = change(hasCanary);
     run(3 * MINUTE);
     fleet.electLeader();
     run(15 * MINUTE);
-    assertRestarts(2);
-    assertEquals(1, Set.copyOf(restarted()).size());
+    assertRestarts(1);
+    assertProgress("cart", Stage.STOPPED, ReasonKind.SUCCESSOR_OUTDATED);
 
     template = pod -> {};
     runNamedCommand();

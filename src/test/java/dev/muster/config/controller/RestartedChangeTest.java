@@ -81,6 +81,7 @@ class RestartedChangeTest extends SupervisedFleet {
     deploy(2, "cart");
     Predicate<Pod> change = commit("cart.yml");
     isUnready = change.and(pod -> isBad || fleet.now() - pod.readyMillis < 10 * SECOND);
+    staysInTraffic = any -> true;
     failsRequests = isUnready.and(pod -> !hangs);
     await(3, () -> slots.stream().anyMatch(change.and(pod -> pod.isUp)));
     slots.stream().filter(change).forEach(pod -> pod.latencyMillis = hangs ? 30 * SECOND : 0);

@@ -125,7 +125,8 @@ class StartupValueTest {
     }
     run(MINUTE);
     assertRollout(RolloutStatus.HALTED, ReasonKind.PEERS_WELL, ReasonKind.NO_RETEST);
-    assertTrue(fleet.rollout().plan().why().has(ReasonKind.RESTART_WITHOUT, name(canary)));
+    assertTrue(fleet.events().get(0).contains("Restart " + name(canary)), fleet.events()::toString);
+    assertFalse(fleet.outcome().contains("Restart "), "the next restart would make that untrue");
     assertEquals(!isHealthy, fleet.outcome().contains("db is down"));
     assertFalse(fleet.events().toString().contains("db is down"));
     assertEquals(List.of(name(canary)), progress().restart());

@@ -14,7 +14,8 @@ final class StartupValues {
   private final Map<String, Bytes> published = new HashMap<>();
 
   /** Returns a file's startup value, which is identified by the content that has set it. */
-  Bytes of(String item, Bytes content, boolean isPublished) {
+  Bytes of(String item, Bytes written, boolean isPublished) {
+    Bytes content = Bytes.utf8(written.utf8().replaceAll("\n#.*", ""));
     Effect effect = Effect.of(content);
     Bytes value =
         effect.actsAtStart()

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.controller.Pod.Effect;
 import dev.muster.config.controller.Pod.Style;
+import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.restart.Hold;
+import dev.muster.config.restart.Progress;
 import dev.muster.config.restart.RestartRecord.Stage;
 import dev.muster.config.restart.RestartWriter;
 import dev.muster.config.review.ChangeRule;
@@ -17,10 +20,13 @@ import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.service.problem.ProblemScans;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Feature;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -46,7 +52,7 @@ abstract class SupervisedFleet {
     REPORTED_CRASH
   }
 
-  final Fleet fleet = new Fleet(TICK_MILLIS);
+  final Fleet fleet;
 
   /** The latest process in each place of a deployment, which may have ended. */
   final List<Pod> slots = new ArrayList<>();
@@ -56,18 +62,26 @@ abstract class SupervisedFleet {
   Predicate<Pod> cannotStart = pod -> false;
   Predicate<Pod> getsNoTraffic = pod -> false;
 
+  /** Those that get requests while they are unready, because their probe ignores the cause. */
+  Predicate<Pod> staysInTraffic = pod -> false;
+
   /** Adjusts each process before its start. */
   Consumer<Pod> template = pod -> {};
 
   boolean isSupervising = true;
+  double errorShare = 0.9;
   boolean keepsNames;
+  long startupMillis = 20 * SECOND;
+  long firstBackoffMillis = 10 * SECOND;
 
-  /** The most processes of one application, and the most applications, that were down at once. */
+  /** The most processes of one application that were down at once. */
   long downMax;
 
-  long applicationsDownMax;
-
   private final Map<Pod, Long> dueMillis = new HashMap<>();
+
+  SupervisedFleet(Feature... missing) {
+    this.fleet = new Fleet(TICK_MILLIS, missing);
+  }
 
   @AfterEach
   void close() {
@@ -87,7 +101,6 @@ abstract class SupervisedFleet {
     }
     run(3 * MINUTE);
     downMax = 0;
-    applicationsDownMax = 0;
   }
 
   void add(String application, Style style) {
@@ -98,7 +111,7 @@ abstract class SupervisedFleet {
     pod.slot = slot;
     pod.optsIn = true;
     pod.registersOnceReady = true;
-    pod.startupMillis = 20 * SECOND;
+    pod.startupMillis = startupMillis;
     template.accept(pod);
     return fleet.start(pod);
   }
@@ -115,6 +128,12 @@ abstract class SupervisedFleet {
     fleet.commit(PLAN, Effect.RESTART, item);
     Bytes content = fleet.rollout().first().content().data();
     return pod -> pod.uses(content);
+  }
+
+  /** Writes a file again, with a further comment and the same values. */
+  void comment(String item) {
+    Bytes before = Configs.find(fleet.store.local(), Fleet.NS, item).data();
+    fleet.publish(item, new Content("application/yaml", Bytes.utf8(before.utf8() + "\n# why")));
   }
 
   Predicate<Pod> change(boolean hasCanary) {
@@ -164,13 +183,15 @@ abstract class SupervisedFleet {
   }
 
   private void tick() {
-    slots.replaceAll(this::supervise);
+    Set<Pod> running = new HashSet<>(fleet.pods);
+    slots.replaceAll(pod -> supervise(pod, running));
     for (Pod pod : fleet.pods) {
       pod.isBadBuild = cannotStart.test(pod);
       pod.isUnready = isUnready.test(pod);
-      double rate = getsNoTraffic.test(pod) ? 1e-6 : 5; // At zero, it would send no counts.
+      boolean isIdle = getsNoTraffic.test(pod) || (pod.isUnready && !staysInTraffic.test(pod));
+      double rate = isIdle ? 1e-6 : 5; // At zero, it would send no counts.
       pod.requestsPerSecond = pod.style == Style.OWN ? rate : 0;
-      pod.serverErrorShare = failsRequests.test(pod) ? 0.9 : 0;
+      pod.serverErrorShare = failsRequests.test(pod) ? errorShare : 0;
       if (pod.isUp) {
         fleet.setUnready(pod, pod.isUnready);
       }
@@ -181,12 +202,14 @@ abstract class SupervisedFleet {
             .filter(pod -> !serves(pod))
             .collect(Collectors.groupingBy(pod -> pod.application, Collectors.counting()));
     downMax = down.values().stream().reduce(downMax, Math::max);
-    applicationsDownMax = Math.max(applicationsDownMax, down.size());
   }
 
-  private Pod supervise(Pod pod) {
-    long backoffMillis = pod.isUp ? 10 * SECOND : Math.min(5 * MINUTE, 2 * pod.backoffMillis);
-    if (fleet.pods.contains(pod)
+  private Pod supervise(Pod pod, Set<Pod> running) {
+    long backoffMillis =
+        pod.isUp
+            ? firstBackoffMillis
+            : Math.min(5 * MINUTE, Math.max(10 * SECOND, 2 * pod.backoffMillis));
+    if (running.contains(pod)
         || !isSupervising
         || fleet.now() < dueMillis.computeIfAbsent(pod, first -> fleet.now() + backoffMillis)) {
       return pod;
@@ -208,6 +231,15 @@ abstract class SupervisedFleet {
   /** Returns the place of each process that Muster has restarted, in order. */
   List<Integer> restarted() {
     return fleet.optIns.exited.stream().map(pod -> pod.slot).toList();
+  }
+
+  List<String> restartedApplications() {
+    return fleet.optIns.exited.stream().map(pod -> pod.application).distinct().sorted().toList();
+  }
+
+  void assertProgress(String application, Stage stage, Hold hold) {
+    Progress progress = fleet.optIns.restarts().records(application).get(0).progress();
+    assertEquals(stage + " " + hold, progress.stage() + " " + progress.hold(), this::describe);
   }
 
   void assertRestarts(int count) {

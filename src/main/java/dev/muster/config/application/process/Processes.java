@@ -132,7 +132,7 @@ public final class Processes {
   }
 
   /** Returns the processes whose application is unknown. */
-  List<ClientProcess> unattributed() {
+  public List<ClientProcess> unattributed() {
     return ofApplication("");
   }
 

@@ -47,7 +47,7 @@ public record Reading(
   }
 
   /** Returns a text that is equal for two readings of the same thing at any revision. */
-  String key() {
+  public String key() {
     return labels.isEmpty() ? request : request + labels;
   }
 }

@@ -12,10 +12,10 @@ import dev.muster.config.history.Origin;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutCondition;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.store.core.Node;
@@ -61,13 +61,12 @@ public final class Overtaking {
 
   /** Returns whether a plan still cannot overtake the change to an item after the whole step. */
   static boolean isBlockedBy(RolloutPlan plan, String item) {
-    return plan.why().has(ReasonKind.CANNOT_OVERTAKE, item);
+    return plan.has(new RolloutCondition(RolloutCondition.Type.CANNOT_OVERTAKE, item));
   }
 
   /** Returns whether a waiting rollout needs nothing but its turn. */
   public static boolean awaitsItsTurn(RolloutPlan plan) {
-    return Set.of(ReasonKind.EARLIER_STEP, ReasonKind.PROCESSES_BUSY)
-        .containsAll(plan.why().kinds());
+    return !plan.has(RolloutCondition.BLOCKED);
   }
 
   /** Returns the revision since which a change's canary cannot overtake another one, or 0. */
@@ -78,7 +77,8 @@ public final class Overtaking {
             : null;
     return part != null
             && part.plan().isWaiting()
-            && part.plan().why().has(ReasonKind.CANNOT_OVERTAKE)
+            && part.plan().conditions().stream()
+                .anyMatch(each -> each.type() == RolloutCondition.Type.CANNOT_OVERTAKE)
         ? part.node().stat().modifiedRevision()
         : 0;
   }

@@ -29,12 +29,6 @@ public record CohortFindings(
     long idleMillis,
     boolean needsStart,
     boolean isExcused) {
-  /** Returns the findings of some running processes, whose starts and ends are judged elsewhere. */
-  public static CohortFindings of(Cohort cohort, List<Observed> processes) {
-    var none = new Turnover.Summary(List.of(), 0, 0, 0, 0, false, false, false, Set.of());
-    return new CohortFindings(cohort, Set.of(), processes, List.of(), none, 0, 0, 0, true, false);
-  }
-
   /** Returns whether a process with the change has a standing. */
   public boolean has(Standing standing) {
     return count(each -> each.standing() == standing && each.hasChange()) > 0;

@@ -1,9 +1,7 @@
 package dev.muster.config.controller.evidence;
 
-import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.rollout.Cohort;
-import dev.muster.store.core.State;
-import java.util.ArrayList;
+import dev.muster.config.run.Failure;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -19,19 +17,8 @@ import java.util.TreeSet;
  */
 public record Evidence(
     List<Member> members,
-    List<Rejection> rejections,
+    List<Failure> rejections,
     SortedMap<String, SortedSet<String>> applications) {
-
-  /** Returns all failures that clients have reported on some revisions. */
-  public static List<Rejection> rejections(
-      State state, String namespace, SortedMap<String, Long> revisions) {
-    List<Rejection> failures = new ArrayList<>();
-    revisions.forEach(
-        (item, revision) ->
-            Deliveries.failures(state, namespace, item, revision)
-                .forEach(each -> failures.add(Rejection.of(each, item))));
-    return failures;
-  }
 
   /** Returns the applications none of whose processes, or not all of whose cohorts, are tried. */
   public SortedSet<String> untried(Set<Cohort> tried) {

@@ -1,41 +1,36 @@
 package dev.muster.config.controller.evidence;
 
-import dev.muster.config.application.process.RegisteredInstance;
-import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.rollout.Cohort;
-import java.util.List;
+import dev.muster.config.run.Run;
+import dev.muster.config.run.Use;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the replicated state shows about one process that a change affects.
+ * A run that a change affects, as its trial sees it in one state.
  *
- * @param client its name or, for an instance without a known client, the instance's id
  * @param items the changed items that it reads
+ * @param isEligible whether the plan's selector lets a step select it
+ * @param origin what it ran before the change
+ * @param criticalMillis how long it has been critical or unready, or 0
  */
 public record Member(
-    String client,
+    Run run,
     Cohort cohort,
     SortedSet<String> items,
-    Traits traits,
+    boolean isEligible,
+    Origin origin,
     Exposure exposure,
-    Vitals vitals) {
-  /**
-   * What kind of process it is.
-   *
-   * @param isEligible whether the plan's selector lets a step select it
-   * @param readsOnce whether it loads its configuration only when it starts
-   * @param isReader whether it lacks the right to register, as on a developer's laptop
-   * @param ranBefore whether its record is older than the change
-   * @param runsAbandonedCanary whether it uses an earlier canary that was never published
-   */
-  public record Traits(
-      boolean isEligible,
-      boolean readsOnce,
-      boolean isReader,
-      boolean ranBefore,
-      boolean runsAbandonedCanary,
-      String address) {}
+    Condition condition,
+    long criticalMillis) {
+
+  public enum Origin {
+    /** It has started since the change was made. */
+    NEW,
+    PUBLISHED,
+    /** It uses an earlier canary that was never published. */
+    ABANDONED_CANARY
+  }
 
   /**
    * How the change has reached it.
@@ -43,7 +38,6 @@ public record Member(
    * @param isCanary whether it is served the change, or runs it
    * @param millis the time since it was selected, or else since the trial began
    * @param startMillis when it started with the change, or null if it ran before it got it
-   * @param result the worst that is recorded for its items, or null
    * @param restart what a restart would do for it
    * @param hasNewerChange whether it got a later change before it turned critical, if it has
    * @param publishedAgeMillis the time since any of its items was published; known only in a retest
@@ -52,11 +46,18 @@ public record Member(
       boolean isCanary,
       long millis,
       @Nullable Long startMillis,
-      @Nullable Result result,
       Use use,
       Restart restart,
       boolean hasNewerChange,
       long publishedAgeMillis) {
+
+    /** Returns the exposure of a run without a record, whose other items are unknown. */
+    static Exposure ofUnrecorded(
+        boolean isCanary, long millis, @Nullable Long startMillis, Use use) {
+      return new Exposure(
+          isCanary, millis, startMillis, use, Restart.UNNEEDED, false, Long.MAX_VALUE);
+    }
+
     /** Returns whether it has put off what it is served now. */
     public boolean awaitsRestart() {
       return restart != Restart.UNNEEDED;
@@ -74,39 +75,11 @@ public record Member(
     INSUFFICIENT
   }
 
-  /**
-   * How it is doing.
-   *
-   * @param criticalMillis how long it has been critical, or 0
-   */
-  public record Vitals(
-      Condition condition,
-      long criticalMillis,
-      boolean isEnded,
-      List<RegisteredInstance> instances) {}
-
-  /** What it has made of the change. */
-  public enum Use {
-    NONE,
-    /** It has received the change, and its report is outstanding. */
-    UNCONFIRMED,
-    NEEDS_RESTART,
-    /** It has applied the change or, if it cannot report, received it. */
-    RECEIVED,
-    APPLIED,
-    /** It has accepted the change, but a higher source overrides the changed keys. */
-    OVERRIDDEN,
-    REJECTED;
-
-    public boolean isInUse() {
-      return this == RECEIVED || this == APPLIED || this == OVERRIDDEN;
-    }
-  }
-
-  /** The state of its instances, from best to worst. */
+  /** Its phase, with any failure dated against the change. From best to worst. */
   public enum Condition {
+    /** It has no health check. */
     UNREGISTERED,
-    /** It has no instance, and has yet to send the report that follows its start. */
+    /** It has no health check, and has yet to report that it has started. */
     UNREPORTED,
     HEALTHY,
     /** It was critical before it got the change, which may be the cure. */
@@ -120,6 +93,19 @@ public record Member(
     CRITICAL
   }
 
+  public String client() {
+    return run.client();
+  }
+
+  /** Returns the name by which operators know it. */
+  public String name() {
+    return run.name();
+  }
+
+  public boolean ranBefore() {
+    return origin != Origin.NEW;
+  }
+
   public boolean isCanary() {
     return exposure.isCanary;
   }
@@ -129,47 +115,34 @@ public record Member(
     return exposure.restart == Restart.REMOVES_CHANGE;
   }
 
+  /** Returns what it has made of the change. */
   public Use use() {
     return exposure.use;
   }
 
   public boolean readsOnce() {
-    return traits.readsOnce;
-  }
-
-  public Condition condition() {
-    return vitals.condition;
+    return run.readsOnce();
   }
 
   public boolean isEnded() {
-    return vitals.isEnded;
+    return run.isEnded();
   }
 
-  public List<RegisteredInstance> instances() {
-    return vitals.instances;
-  }
-
+  /** Returns whether it has an instance, or a consent whose readiness stands in for one. */
   public boolean isRegistered() {
-    return condition() != Condition.UNREGISTERED && condition() != Condition.UNREPORTED;
+    return condition != Condition.UNREGISTERED && condition != Condition.UNREPORTED;
   }
 
   public boolean isCritical() {
-    return condition() == Condition.ALREADY_CRITICAL
-        || condition().compareTo(Condition.SETTLING) >= 0;
+    return condition == Condition.ALREADY_CRITICAL || condition.compareTo(Condition.SETTLING) >= 0;
   }
 
   /** Returns whether it was critical before the change reached it, and still is. */
   public boolean hasOlderFailure() {
-    return vitals.criticalMillis > exposure.millis;
+    return criticalMillis > exposure.millis;
   }
 
-  /** Returns whether an instance has stopped sending heartbeats without deregistering. */
   public boolean isLeaseExpired() {
-    return instances().stream().anyMatch(each -> each.isLeaseExpired() && !each.isDrained());
-  }
-
-  /** Returns the name by which operators know it. */
-  public String name() {
-    return instances().size() == 1 ? instances().get(0).id() : client;
+    return run.phase() == Run.Phase.SILENT;
   }
 }

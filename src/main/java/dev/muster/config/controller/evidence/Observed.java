@@ -1,6 +1,6 @@
 package dev.muster.config.controller.evidence;
 
-import dev.muster.config.controller.evidence.Member.Use;
+import dev.muster.config.run.Use;
 
 /**
  * A process, with what the leader has seen of it over time.
@@ -8,7 +8,7 @@ import dev.muster.config.controller.evidence.Member.Use;
  * @param wellMillis how long it has been well since it got or lost the change
  * @param onsetMillis how long a failure has taken to show, if there is one
  * @param isNew whether it started during the trial
- * @param isUnreachable whether it was selected once, and did not fetch the change
+ * @param hasMissedChange whether it was selected once, and did not fetch the change
  */
 public record Observed(
     Member member,
@@ -16,7 +16,7 @@ public record Observed(
     long wellMillis,
     long onsetMillis,
     boolean isNew,
-    boolean isUnreachable) {
+    boolean hasMissedChange) {
   /** Returns whether it is well with the change, or with the part that needs no restart. */
   public boolean runsChange() {
     return standing == Standing.TRYING

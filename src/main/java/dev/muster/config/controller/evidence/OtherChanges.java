@@ -1,17 +1,13 @@
 package dev.muster.config.controller.evidence;
 
-import dev.muster.config.application.process.ClientProcess;
-import dev.muster.config.application.process.RegisteredInstance;
-import dev.muster.config.delivery.Deliveries;
-import dev.muster.config.delivery.Deliveries.DeliveryRecord;
-import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Roster;
+import dev.muster.config.run.Run;
+import dev.muster.config.run.RunItem;
 import dev.muster.store.core.State;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,9 +22,9 @@ final class OtherChanges {
   private final Trial trial;
   private final EvidenceRules rules;
   private final Map<String, Optional<Release>> laterReleases = new HashMap<>();
-  private final Map<String, List<DeliveryRecord>> earlierRejections = new HashMap<>();
+  private final Map<String, Long> earlierRevisions = new HashMap<>();
 
-  /** When each client got a later canary. */
+  /** The revisions of later canaries, by item. */
   private final Map<String, Long> laterCanaries = new HashMap<>();
 
   OtherChanges(State state, Trial trial, EvidenceRules rules) {
@@ -37,11 +33,7 @@ final class OtherChanges {
     this.trial = trial;
     for (ChangeRollout rollout : ChangeRollout.list(state, trial.namespace())) {
       if (rules.yieldsToLaterChanges() && rollout.first().revision() > trial.revision()) {
-        rollout.items().stream()
-            .flatMap(
-                part ->
-                    Deliveries.of(state, trial.namespace(), part.item(), part.revision()).stream())
-            .forEach(record -> laterCanaries.merge(record.client(), record.millis(), Math::min));
+        rollout.items().forEach(part -> laterCanaries.put(part.item(), part.revision()));
       }
     }
   }
@@ -49,42 +41,54 @@ final class OtherChanges {
   /**
    * Returns whether a process got a later change than a published one, before any failure began.
    */
-  boolean hasNewer(ClientProcess process) {
-    long failedMillis =
-        process.instances().stream()
-            .map(RegisteredInstance::criticalSinceMillis)
-            .filter(Objects::nonNull)
-            .reduce(Long.MAX_VALUE, Math::min);
-    Stream<Long> released =
-        process
-            .items()
-            .flatMap(item -> laterReleases.computeIfAbsent(item, this::firstLater).stream())
-            .map(Release::millis);
-    return rules.yieldsToLaterChanges()
-        && Stream.concat(released, Stream.ofNullable(laterCanaries.get(process.client())))
-            .anyMatch(millis -> millis <= failedMillis);
+  boolean hasNewer(Run run) {
+    if (!rules.yieldsToLaterChanges()) {
+      return false;
+    }
+    long failedMillis = Objects.requireNonNullElse(run.health().unreadyMillis(), Long.MAX_VALUE);
+    return run.items().values().stream()
+        .flatMap(this::laterMillis)
+        .anyMatch(millis -> millis <= failedMillis);
   }
 
-  /** Returns when each of a process's items was last published. */
-  LongStream publicationMillis(ClientProcess process) {
-    return process
-        .items()
+  /** Returns when an item was next published, and when a run got its later canary. */
+  private Stream<Long> laterMillis(RunItem item) {
+    return Stream.concat(
+        laterReleases.computeIfAbsent(item.name(), this::firstLater).map(Release::millis).stream(),
+        item
+            .find(laterCanaries.getOrDefault(item.name(), 0L))
+            .map(RunItem.Receipt::millis)
+            .stream());
+  }
+
+  /** Returns when each of a run's items was last published. */
+  LongStream publicationMillis(Run run) {
+    return run.items().keySet().stream()
         .flatMap(item -> Stream.ofNullable(Releases.latest(state, trial.namespace(), item)))
         .mapToLong(Release::millis);
   }
 
+  /** Returns whether a run has last applied an earlier canary, which was never published. */
+  boolean runsAbandonedCanary(Run run) {
+    return run.has(
+        trial.revisions().keySet(),
+        item -> {
+          Release published = Releases.latest(state, trial.namespace(), item.name());
+          return item.applied() < trial.revision()
+              && item.applied() > (published == null ? 0 : published.revision());
+        });
+  }
+
   /** Returns whether a process lacks a source's change that was published during a canary. */
-  boolean isOutdated(ClientProcess process) {
+  boolean isOutdated(Run run) {
     return rules.needsLatestFiles()
-        && process
-            .readings()
-            .flatMap(reading -> reading.revisions().entrySet().stream())
+        && run.items().values().stream()
             .anyMatch(
-                held -> {
-                  Release latest = Releases.latest(state, trial.namespace(), held.getKey());
+                item -> {
+                  Release latest = Releases.latest(state, trial.namespace(), item.name());
                   return latest != null
                       && latest.kind().isSource()
-                      && latest.revision() > Math.max(held.getValue(), trial.revision());
+                      && latest.revision() > Math.max(item.inUse(), trial.revision());
                 });
   }
 
@@ -95,42 +99,27 @@ final class OtherChanges {
   }
 
   /** Returns whether a process rejects content that was published before the trial. */
-  boolean rejectsEarlier(ClientProcess process) {
-    // A canary that is meant to correct a rejected item is judged by that item.
-    return process
-        .items()
-        .filter(item -> rules.needsProof() || !trial.revisions().containsKey(item))
+  boolean rejectsEarlier(Run run) {
+    Roster.Entry entry = trial.roster().canaries().get(run.client());
+    long sinceMillis = entry == null ? trial.sinceMillis() : entry.sinceMillis();
+    return run.items().values().stream()
+        // A canary that is meant to correct a rejected item is judged by that item.
+        .filter(item -> rules.needsProof() || !trial.revisions().containsKey(item.name()))
         .flatMap(
             item ->
-                earlierRejections.computeIfAbsent(item, this::rejectionsBefore).stream()
-                    .filter(
-                        report ->
-                            report.client().equals(process.client())
-                                && !usedUntilTrial(item, report)))
-        .findAny()
-        .isPresent();
+                item
+                    .find(earlierRevisions.computeIfAbsent(item.name(), this::revisionBefore))
+                    .map(RunItem.Receipt::failure)
+                    .stream())
+        // A client that gets several items at once rejects them all, even one that it has used.
+        .anyMatch(failure -> !failure.wasAcceptedAt(sinceMillis));
   }
 
-  /**
-   * A client that gets several items at once rejects them all, even one that it has used before.
-   */
-  private boolean usedUntilTrial(String item, DeliveryRecord rejection) {
-    Roster.Entry entry = trial.roster().canaries().get(rejection.client());
-    long sinceMillis = entry == null ? trial.sinceMillis() : entry.sinceMillis();
-    List<Result> before =
-        Deliveries.history(state, trial.namespace(), item, rejection.revision(), rejection.client())
-            .filter(record -> record.millis() < sinceMillis)
-            .map(DeliveryRecord::result)
-            .toList();
-    return !before.contains(Result.FAILED)
-        && (before.contains(Result.APPLIED) || before.contains(Result.NEEDS_RESTART));
-  }
-
-  private List<DeliveryRecord> rejectionsBefore(String item) {
+  private long revisionBefore(String item) {
     return Releases.newestFirst(state, trial.namespace(), item)
-        .filter(release -> release.revision() < trial.revision())
+        .mapToLong(Release::revision)
+        .filter(revision -> revision < trial.revision())
         .findFirst()
-        .map(release -> Deliveries.failures(state, trial.namespace(), item, release.revision()))
-        .orElse(List.of());
+        .orElse(0);
   }
 }

@@ -126,23 +126,17 @@ public record Trial(
         new TrialRestarts(new Restarts(state, bake.namespace()), revisions.values()));
   }
 
-  /** Returns a trial that only compares counts: it has neither items, steps nor retests. */
-  public static Trial withoutPlan(Restarts restarts, long sinceMillis, boolean judgesRequests) {
-    return new Trial(
-        restarts.namespace(),
-        RolloutPlan.NONE,
-        new TreeMap<>(),
-        sinceMillis,
-        Set.of(),
-        Set.of(),
-        Roster.EMPTY,
-        judgesRequests,
-        null,
-        new TrialRestarts(restarts, Set.of()));
-  }
-
   public SortedSet<String> items() {
     return new TreeSet<>(revisions.keySet());
+  }
+
+  /** Returns the revisions that deliver some of the items. */
+  public Map<String, Long> revisionsOf(Set<String> items) {
+    return items.containsAll(revisions.keySet())
+        ? revisions
+        : items.stream()
+            .filter(revisions::containsKey)
+            .collect(Collectors.toMap(item -> item, revisions::get));
   }
 
   public long revision() {
@@ -156,6 +150,10 @@ public record Trial(
 
   /** Returns whether a leader has seen that a cohort uses the change only after a start. */
   boolean needsStart(Cohort cohort) {
+    return needsStart(roster, cohort);
+  }
+
+  public static boolean needsStart(Roster roster, Cohort cohort) {
     return roster.baselines().containsKey(new Roster.BaselineKey(cohort, NEEDS_START));
   }
 

@@ -11,6 +11,7 @@ import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Rollout;
+import dev.muster.config.run.Runs;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
 import dev.muster.error.MusterException;
@@ -85,7 +86,7 @@ final class TrialReaders {
   }
 
   /** Returns the changed items that a process reads, or would read if it got the change. */
-  SortedSet<String> changedItems(ClientProcess process, TrialDeliveries deliveries) {
+  SortedSet<String> changedItems(ClientProcess process, Runs runs) {
     SortedSet<String> items = new TreeSet<>();
     for (ProcessRecord record : process.records()) {
       for (Reading reading : record.readings().values()) {
@@ -96,7 +97,7 @@ final class TrialReaders {
         }
       }
       if (record.isPartial()) { // It lacks some of what the process reads.
-        items.addAll(deliveries.items(process.client()));
+        items.addAll(runs.received(process.client(), trial.items()));
       }
     }
     Set<String> ofApplication =
@@ -109,7 +110,7 @@ final class TrialReaders {
     return items;
   }
 
-  Stream<ClientSpec> specs(ClientProcess process) {
+  private Stream<ClientSpec> specs(ClientProcess process) {
     return process
         .readings()
         .filter(Reading::isEffective)

@@ -1,11 +1,10 @@
 package dev.muster.config.controller.evidence;
 
-import dev.muster.config.reason.ReasonKind;
-import dev.muster.config.restart.Permit;
+import dev.muster.config.restart.Progress;
 import dev.muster.config.restart.RestartRecord;
-import dev.muster.config.restart.RestartRecord.Progress;
 import dev.muster.config.restart.RestartRecord.Stage;
 import dev.muster.config.restart.Restarts;
+import dev.muster.config.restart.Target;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Roster;
 import java.util.Collection;
@@ -19,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param revisions those that deliver the trial's change
  */
 public record TrialRestarts(Restarts all, Collection<Long> revisions) {
-  /** How long a restarted application may slow its callers down. */
-  private static final long WARM_UP_MILLIS = 60_000;
-
   /** Returns whether Muster restarts a process if it needs that. */
   public boolean manages(Member member) {
     return all.manages(member.cohort(), member.client());
@@ -33,31 +29,18 @@ public record TrialRestarts(Restarts all, Collection<Long> revisions) {
     return progress != null && progress.stage() == Stage.RUNNING;
   }
 
-  /** Returns whether Muster has asked a process to exit, for whatever change. */
-  boolean hasAskedToExit(Member member) {
+  /** Returns whether a process has failed with the values that Muster has restarted it for. */
+  public boolean isBroken(Member member) {
     RestartRecord record = all.find(member.cohort());
     return record != null
-        && record.permit() != null
-        && record.permit().holders().stream()
-            .anyMatch(each -> each.client().equals(member.client()));
+        && record.update() != null
+        && record.update().broken().contains(member.client());
   }
 
   /** Returns the progress of a cohort's restarts for this change, or null if it has had none. */
   public @Nullable Progress progress(Cohort cohort) {
     RestartRecord record = all.find(cohort);
     return record != null && isForChange(record) ? record.progress() : null;
-  }
-
-  /**
-   * Returns whether a cohort's restarts have stopped for a lasting doubt about a successor with
-   * this change.
-   */
-  public boolean areInconclusive(Cohort cohort) {
-    RestartRecord record = all.find(cohort);
-    return record != null
-        && record.permit() != null
-        && record.progress().reason().has(ReasonKind.INCONCLUSIVE)
-        && !Collections.disjoint(record.permit().target().revisions(), revisions);
   }
 
   private boolean isForChange(RestartRecord record) {
@@ -67,16 +50,12 @@ public record TrialRestarts(Restarts all, Collection<Long> revisions) {
   /** Returns whether a canary has a permit, and its successor has yet to take the seat. */
   public boolean reservesSeat(Cohort cohort, Roster roster) {
     RestartRecord record = all.find(cohort);
-    Permit permit = record == null ? null : record.permit();
-    return permit != null
+    Target target = record == null ? null : record.target();
+    return record != null
+        && target != null
         && roster.seats().containsKey(cohort)
-        && !Collections.disjoint(permit.target().revisions(), revisions)
-        && roster.canaries().values().stream()
-                .filter(
-                    each ->
-                        cohort.equals(each.startedIn()) && each.sinceMillis() >= permit.millis())
-                .count()
-            < permit.holders().size();
+        && !Collections.disjoint(target.revisions(), revisions)
+        && record.seatsNeeded(roster) > 0;
   }
 
   /** Returns the time since restarts for this change last went on; -1 while they do. */
@@ -87,7 +66,7 @@ public record TrialRestarts(Restarts all, Collection<Long> revisions) {
             each ->
                 each.progress().stage() == Stage.RUNNING
                     ? -1
-                    : ageMillis.applyAsLong(all.stat(each).modifiedMillis()))
+                    : ageMillis.applyAsLong(each.progress().millis()))
         .reduce(Long.MAX_VALUE, Math::min);
   }
 
@@ -98,6 +77,9 @@ public record TrialRestarts(Restarts all, Collection<Long> revisions) {
   public boolean warmsUpOthers(Cohort cohort, LongUnaryOperator ageMillis) {
     return all.records().stream()
         .filter(each -> isForChange(each) && !each.application().equals(cohort.application()))
-        .anyMatch(each -> ageMillis.applyAsLong(all.stat(each).modifiedMillis()) < WARM_UP_MILLIS);
+        .anyMatch(
+            each ->
+                (each.progress().stage() == Stage.RUNNING && !each.permits().isEmpty())
+                    || ageMillis.applyAsLong(each.progress().millis()) < TrialTimes.WARM_UP_MILLIS);
   }
 }

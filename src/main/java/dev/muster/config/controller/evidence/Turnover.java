@@ -15,20 +15,6 @@ import org.jspecify.annotations.Nullable;
  * speaks against the change until another process has done better with it. Not thread-safe.
  */
 public final class Turnover {
-  /** How much longer than a lost process another one must run to have done better. */
-  public static final long OUTLIVE_MILLIS = 15_000;
-
-  /**
-   * How long the end of a process still keeps a bake time from passing. It reveals a crash loop in
-   * a few processes, which the others outlive at once.
-   */
-  public static final long AFTERMATH_MILLIS = 60_000;
-
-  /**
-   * How long a supervisor may take to replace a process: Kubernetes' longest delay, and a start.
-   */
-  private static final long BACKOFF_MILLIS_MAX = 600_000;
-
   /**
    * A process that has failed to start or has ended, with the change.
    *
@@ -92,7 +78,7 @@ public final class Turnover {
   private long lastStartMillis = -1;
   private long unrelatedStartMillis;
   private long restartedMillis = -1;
-  private long lastExitMillis = -BACKOFF_MILLIS_MAX;
+  private long lastExitMillis = -TrialTimes.BACKOFF_MILLIS_MAX;
   private long startWithoutMillis = -1;
   private long failedStartMillis;
 
@@ -114,7 +100,7 @@ public final class Turnover {
 
   void startRound(long elapsedMillis) {
     watchedMillis += elapsedMillis;
-    if (watchedMillis - unrelatedStartMillis > ProcessWatch.START_MILLIS_MAX) {
+    if (watchedMillis - unrelatedStartMillis > TrialTimes.START_MILLIS_MAX) {
       unrelated.remove(Cause.NOT_STARTED);
     }
   }
@@ -146,7 +132,7 @@ public final class Turnover {
     losses.add(new Loss(cause, process, watchedMillis, true));
     if (cause == Cause.EXITED) {
       isCrashLoop =
-          watchedMillis - lastExitMillis < BACKOFF_MILLIS_MAX
+          watchedMillis - lastExitMillis < TrialTimes.BACKOFF_MILLIS_MAX
               && (isCrashLoop || lastStartMillis > lastExitMillis);
       lastExitMillis = watchedMillis;
     }
@@ -178,7 +164,7 @@ public final class Turnover {
         isNew
             && retest != null
             && ageMillis >= retest.onsetMillis() / 2
-            && ageMillis <= retest.onsetMillis() + OUTLIVE_MILLIS;
+            && ageMillis <= retest.onsetMillis() + TrialTimes.OUTLIVE_MILLIS;
     shortLives += endsAlike ? 1 : 0;
     // A deployment ends each process once, which must not clear a suspected change.
     boolean mayBeDeployment = isRetesting() && departures <= wellBefore;
@@ -191,7 +177,7 @@ public final class Turnover {
           loss ->
               loss.cause == Cause.EXITED
                   && (!loss.hasStartedWithChange()
-                      || watchedMillis - loss.atMillis < ProcessWatch.CONFIRM_MILLIS));
+                      || watchedMillis - loss.atMillis < TrialTimes.CONFIRM_MILLIS));
     }
   }
 
@@ -202,11 +188,14 @@ public final class Turnover {
   /** Returns whether a running process has used the change for longer than a lost one could. */
   public static boolean isOutlived(Observed lost, List<Observed> running) {
     return running.stream()
-        .filter(each -> each.standing() == Standing.TRYING && each.wellMillis() >= OUTLIVE_MILLIS)
+        .filter(
+            each ->
+                each.standing() == Standing.TRYING
+                    && each.wellMillis() >= TrialTimes.OUTLIVE_MILLIS)
         .anyMatch(
             each ->
                 Math.max(each.wellMillis(), each.isNew() ? 0 : each.onsetMillis())
-                    >= lost.onsetMillis() + OUTLIVE_MILLIS);
+                    >= lost.onsetMillis() + TrialTimes.OUTLIVE_MILLIS);
   }
 
   /**
@@ -223,7 +212,7 @@ public final class Turnover {
         loss ->
             unrelated.contains(loss.cause)
                 || (loss.cause == Cause.EXITED
-                    && idleMillis >= ProcessWatch.START_MILLIS_MAX
+                    && idleMillis >= TrialTimes.START_MILLIS_MAX
                     && (rules.othersKeepChange() || !loss.hasStartedWithChange()))
                 || (isOutlived.test(loss) && !(rules.remembersLosses() && lingers(loss, well))));
     if (losses.isEmpty() && !isRetesting() && well == running.size() && well > 0) {
@@ -266,9 +255,10 @@ public final class Turnover {
     boolean awaitsBackoff =
         isCrashLoop
             && lastStartMillis < loss.atMillis
-            && watchedMillis - loss.atMillis < BACKOFF_MILLIS_MAX;
+            && watchedMillis - loss.atMillis < TrialTimes.BACKOFF_MILLIS_MAX;
     return awaitsBackoff
-        || watchedMillis - loss.atMillis < (loss.cause == Cause.EXITED ? 3 : 1) * AFTERMATH_MILLIS
+        || watchedMillis - loss.atMillis
+            < (loss.cause == Cause.EXITED ? 3 : 1) * TrialTimes.AFTERMATH_MILLIS
         || (loss.process.member().isLeaseExpired() && !isReplaced);
   }
 }

@@ -1,6 +1,6 @@
 package dev.muster.config.controller.signal;
 
-import dev.muster.config.controller.evidence.Member;
+import dev.muster.config.controller.signal.CountRound.Subject;
 import dev.muster.config.traffic.Interval;
 import dev.muster.store.replicated.ClusterClock;
 import java.util.HashMap;
@@ -50,14 +50,14 @@ final class Baseline<T> {
       Type<T> type,
       ClusterClock clock,
       long untilMillis,
-      List<Member> members,
-      Function<Member, List<Interval>> history) {
+      List<Subject> subjects,
+      Function<Subject, List<Interval>> history) {
     var baseline = new Baseline<>(type, clock, untilMillis, type.none);
     for (boolean isEnded : List.of(false, true)) {
       if (type.isEmpty.test(baseline.total)) {
         baseline.total =
-            members.stream()
-                .filter(each -> each.isEnded() == isEnded)
+            subjects.stream()
+                .filter(each -> each.run().isEnded() == isEnded)
                 .map(each -> baseline.past(history.apply(each)))
                 .filter(type.isEmpty.negate())
                 .limit(PROCESSES_MAX)

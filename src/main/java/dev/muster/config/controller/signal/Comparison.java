@@ -1,5 +1,6 @@
 package dev.muster.config.controller.signal;
 
+import dev.muster.config.controller.evidence.TrialTimes;
 import dev.muster.config.traffic.Interval;
 import dev.muster.config.traffic.Regression;
 import dev.muster.config.traffic.RequestCounts;
@@ -23,19 +24,13 @@ record Comparison(
     @Nullable Regression regression,
     boolean isRaised,
     long wellSinceMillis)
-    implements CountSignal.Compared<RequestCounts> {
+    implements CountJudge.Compared<RequestCounts> {
   /** Fewer requests do not show that a process is well. */
   static final int REQUESTS_MIN = 5;
 
-  /** How long a new process may be slow. */
-  static final long WARM_UP_MILLIS = 60_000;
-
-  /** How long any process may be slow after a change, while it rebuilds its pools and caches. */
-  private static final long REFRESH_MILLIS = 3_000;
-
-  /** Requests are forgotten once they are this old, and this many have followed them. */
-  private static final long WINDOW_MILLIS = 120_000;
-
+  /**
+   * Requests are forgotten once they are older than the window, and this many have followed them.
+   */
   private static final int WINDOW_REQUESTS = 200;
 
   /**
@@ -52,15 +47,15 @@ record Comparison(
     Interval newest = history.get(history.size() - 1);
     LongPredicate isSince =
         millis -> clock.ageMillis(millis) <= ageMillis + Baseline.TOLERANCE_MILLIS;
-    List<Interval> since = CountSignal.since(clock, history, ageMillis);
+    List<Interval> since = CountJudge.since(clock, history, ageMillis);
     Stretch stretch = latest(clock, since);
     Regression regression = Regression.find(before, stretch.counts());
     if (regression != null && regression.kind() == Regression.Kind.SLOW) {
-      long warmUpMillis = hasPast(history, isSince) ? 0 : WARM_UP_MILLIS;
+      long warmUpMillis = hasPast(history, isSince) ? 0 : TrialTimes.WARM_UP_MILLIS;
       List<Interval> warm =
           since.stream()
               .filter(each -> each.fromMillis() >= each.startedMillis() + warmUpMillis)
-              .filter(each -> each.fromMillis() >= each.appliedMillis() + REFRESH_MILLIS)
+              .filter(each -> each.fromMillis() >= each.appliedMillis() + TrialTimes.REFRESH_MILLIS)
               .toList();
       regression = Regression.find(before, latest(clock, warm).counts());
     }
@@ -88,7 +83,8 @@ record Comparison(
     long requests = 0;
     while (start > 0
         && (requests < WINDOW_REQUESTS
-            || clock.ageMillis(intervals.get(start - 1).fromMillis()) <= WINDOW_MILLIS)) {
+            || clock.ageMillis(intervals.get(start - 1).fromMillis())
+                <= TrialTimes.REQUESTS_WINDOW_MILLIS)) {
       requests += intervals.get(--start).counts().all();
     }
     return intervals.isEmpty()

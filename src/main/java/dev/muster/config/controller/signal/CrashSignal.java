@@ -1,13 +1,14 @@
 package dev.muster.config.controller.signal;
 
 import dev.muster.config.controller.evidence.CohortFindings;
-import dev.muster.config.controller.evidence.Member.Use;
 import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.controller.evidence.Standing;
+import dev.muster.config.controller.evidence.TrialTimes;
 import dev.muster.config.controller.evidence.Turnover;
 import dev.muster.config.controller.signal.Measurement.Sample;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest.Cause;
+import dev.muster.config.run.Use;
 import java.util.List;
 
 /** A process has failed if its lease expires, or if it ends unhealthy or without deregistering. */
@@ -33,7 +34,7 @@ final class CrashSignal implements Signal {
       boolean isOutlived =
           process.member().use() == Use.NONE || Turnover.isOutlived(process, cohort.processes());
       boolean lingers =
-          !isComplete || process.member().vitals().criticalMillis() < Turnover.AFTERMATH_MILLIS;
+          !isComplete || process.member().criticalMillis() < TrialTimes.AFTERMATH_MILLIS;
       if (!isOutlived || (lingers && round.rules().remembersLosses())) {
         samples.add(Sample.failing(process, process.standing() == Standing.FAILED));
       }

@@ -1,7 +1,8 @@
 package dev.muster.config.controller.signal;
 
-import dev.muster.config.controller.evidence.Member;
-import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.TrialTimes;
+import dev.muster.config.controller.signal.CountRound.Role;
+import dev.muster.config.controller.signal.CountRound.Subject;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.traffic.Interval;
@@ -25,12 +26,6 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class Doubts {
-  /** How long a result waits for a doubt to be settled. */
-  private static final long WAIT_MILLIS = 300_000;
-
-  /** The latest time in which traffic is compared. */
-  private static final long WINDOW_MILLIS = 120_000;
-
   /** If fewer requests were to be expected, their absence may be chance. */
   private static final int EXPECTED_REQUESTS_MIN = 10;
 
@@ -50,16 +45,16 @@ final class Doubts {
 
   /** Takes one round, and returns the doubt that stands in the way of its result, or null. */
   @Nullable Objection update(
-      Signal.Round round,
+      CountRound round,
       Map<String, Comparison> comparisons,
-      Function<Member, List<Interval>> history) {
-    List<Observed> users =
-        round.cohort().processes().stream()
+      Function<Subject, List<Interval>> history) {
+    List<Subject> users =
+        round.subjects().stream()
             .filter(each -> each.usesChange() && comparisons.containsKey(each.client()))
             .toList();
-    List<Observed> peers =
-        round.cohort().processes().stream()
-            .filter(each -> each.isWell() && !each.usesChange())
+    List<Subject> peers =
+        round.subjects().stream()
+            .filter(each -> each.role() != Role.NONE && !each.usesChange())
             .limit(Baseline.PROCESSES_MAX)
             .toList();
     earlierRates.keySet().retainAll(comparisons.keySet());
@@ -67,10 +62,10 @@ final class Doubts {
       users.forEach(
           each ->
               earlierRates.computeIfAbsent(
-                  each.client(), first -> earlierRate(each.member(), round, history)));
+                  each.client(), first -> earlierRate(each, round, history)));
     }
     ReasonKind kind;
-    if (!round.isDue() || users.isEmpty() || round.openRetest() != null) {
+    if (!round.isDue() || users.isEmpty() || round.retest() != null) {
       kind = null;
     } else if (mostFail(
         users.stream()
@@ -88,11 +83,17 @@ final class Doubts {
       return null;
     }
     waitedMillis += round.elapsedMillis();
-    Reason doubt = ReasonKind.ABOUT.of(round.name()).and(kind.of(Wording.names(users)));
-    return waitedMillis < WAIT_MILLIS
+    Reason doubt =
+        ReasonKind.ABOUT
+            .of(round.name())
+            .and(
+                kind.of(
+                    Wording.list(
+                        users.stream().map(each -> each.run().name()).distinct().toList())));
+    return waitedMillis < TrialTimes.DOUBT_MILLIS
         ? Objection.Kind.DOUBTFUL.because(doubt)
         : Objection.Kind.INCONCLUSIVE.because(
-            doubt.and(ReasonKind.INCONCLUSIVE.of(WAIT_MILLIS / 60_000)));
+            doubt.and(ReasonKind.INCONCLUSIVE.of(TrialTimes.DOUBT_MILLIS / 60_000)));
   }
 
   /**
@@ -112,20 +113,19 @@ final class Doubts {
   }
 
   private boolean hasLostTraffic(
-      Observed process, List<Observed> peers, Function<Member, List<Interval>> history) {
-    long millis = Math.min(WINDOW_MILLIS, process.wellMillis());
+      Subject process, List<Subject> peers, Function<Subject, List<Interval>> history) {
+    long millis = Math.min(TrialTimes.REQUESTS_WINDOW_MILLIS, process.wellMillis());
     Predicate<Interval> isRecent = each -> clock.ageMillis(each.fromMillis()) <= millis;
     // Peers report less often, so their latest interval may begin before the window.
     Predicate<Interval> overlaps = each -> clock.ageMillis(each.toMillis()) <= millis;
     double ofPeers =
         peers.stream()
-            .flatMapToDouble(each -> rate(history.apply(each.member()), overlaps).stream())
+            .flatMapToDouble(each -> rate(history.apply(each), overlaps).stream())
             .average()
             .orElse(0);
     double expected = Math.min(ofPeers, earlierRates.getOrDefault(process.client(), 0.0));
     return expected * millis >= EXPECTED_REQUESTS_MIN
-        && rate(history.apply(process.member()), isRecent).orElse(expected)
-            <= LOST_SHARE * expected;
+        && rate(history.apply(process), isRecent).orElse(expected) <= LOST_SHARE * expected;
   }
 
   /**
@@ -133,20 +133,18 @@ final class Doubts {
    * one replaces, so it expects no more than the least busy one had, which may be a standby.
    */
   private double earlierRate(
-      Member process, Signal.Round round, Function<Member, List<Interval>> history) {
-    long ageMillis = process.exposure().millis();
+      Subject process, CountRound round, Function<Subject, List<Interval>> history) {
+    long ageMillis = process.changeMillis();
     Predicate<Interval> isEarlier =
         each ->
             clock.ageMillis(each.appliedMillis()) > ageMillis + Baseline.TOLERANCE_MILLIS
-                && clock.ageMillis(each.toMillis()) < ageMillis + WINDOW_MILLIS;
+                && clock.ageMillis(each.toMillis()) < ageMillis + TrialTimes.REQUESTS_WINDOW_MILLIS;
     // A new process begins to count a moment before it is selected.
     OptionalDouble own =
-        process.exposure().startMillis() == null
-            ? rate(history.apply(process), isEarlier)
-            : OptionalDouble.empty();
+        process.isNew() ? OptionalDouble.empty() : rate(history.apply(process), isEarlier);
     return own.orElseGet(
         () ->
-            round.members().stream()
+            round.subjects().stream()
                 .filter(each -> showsUsualTraffic(each, round, history))
                 .flatMapToDouble(each -> rate(history.apply(each), any -> true).stream())
                 .limit(Baseline.PROCESSES_MAX)
@@ -159,12 +157,10 @@ final class Doubts {
    * earlier bad change would otherwise look like a standby, and let the same mistake pass.
    */
   private static boolean showsUsualTraffic(
-      Member process, Signal.Round round, Function<Member, List<Interval>> history) {
-    long sinceMillis = round.trial().sinceMillis();
-    return process.traits().ranBefore()
-        && !process.traits().runsAbandonedCanary()
-        && !process.use().isInUse()
-        && (!process.isEnded()
+      Subject process, CountRound round, Function<Subject, List<Interval>> history) {
+    long sinceMillis = round.sinceMillis();
+    return process.ranPublished()
+        && (!process.run().isEnded()
             || history.apply(process).stream().anyMatch(each -> each.toMillis() >= sinceMillis));
   }
 

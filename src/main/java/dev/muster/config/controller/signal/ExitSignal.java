@@ -2,9 +2,8 @@ package dev.muster.config.controller.signal;
 
 import dev.muster.config.controller.evidence.CohortFindings;
 import dev.muster.config.controller.evidence.Observed;
-import dev.muster.config.controller.evidence.ProcessWatch;
 import dev.muster.config.controller.evidence.Standing;
-import dev.muster.config.controller.evidence.Turnover;
+import dev.muster.config.controller.evidence.TrialTimes;
 import dev.muster.config.controller.signal.Measurement.Sample;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
@@ -17,12 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Processes are failing if they keep ending in an orderly way, and none outlives them. */
 final class ExitSignal implements Signal {
-  /** How long a canary's exit may leave its application without a process. */
-  private static final long DESERTED_MILLIS = 120_000;
-
-  /** The end of a process without an instance is noticed late. */
-  private static final long UNREGISTERED_MARGIN_MILLIS = 60_000;
-
   @Override
   public Cause cause() {
     return Cause.EXITED;
@@ -40,7 +33,9 @@ final class ExitSignal implements Signal {
     List<Sample> samples =
         Sample.ofLosses(cohort, cause(), each -> !needsProof || exits == 0 || !each.hasChange());
     boolean isDeserted =
-        !needsProof && cohort.processes().isEmpty() && cohort.idleMillis() >= DESERTED_MILLIS;
+        !needsProof
+            && cohort.processes().isEmpty()
+            && cohort.idleMillis() >= TrialTimes.DESERTED_MILLIS;
     int routineExits = exits == 1 && !isDeserted ? 1 : 0;
     return new Measurement(
         samples, routineExits, objection(round, exits), Wording.ofLoss(ReasonKind.EXITED));
@@ -53,11 +48,11 @@ final class ExitSignal implements Signal {
       return haveOutlived(cohort, retest) ? null : pending(round);
     } else if (exits > 0
         && !round.rules().needsProof()
-        && cohort.idleMillis() >= ProcessWatch.CONFIRM_MILLIS) {
+        && cohort.idleMillis() >= TrialTimes.CONFIRM_MILLIS) {
       Reason request =
           cohort.needsStart() ? ReasonKind.RESTART_TO_TRY.of(round.name()) : Reason.NONE;
       return new Objection(
-          cohort.idleMillis() < ProcessWatch.START_MILLIS_MAX
+          cohort.idleMillis() < TrialTimes.START_MILLIS_MAX
               ? Objection.Kind.MISSING
               : Objection.Kind.UNTRIED,
           ReasonKind.NOT_REPLACED.of(round.name()).and(request));
@@ -67,12 +62,12 @@ final class ExitSignal implements Signal {
 
   /** A value that ends every process late looks like a deployment, until the successors end too. */
   private static boolean mayExitAgain(CohortFindings cohort) {
-    long millis = Math.min(cohort.turnover().retiredMillis(), ProcessWatch.START_MILLIS_MAX);
+    long millis = Math.min(cohort.turnover().retiredMillis(), TrialTimes.START_MILLIS_MAX);
     return millis > 0
         && cohort.has(Standing.TRYING)
         && !cohort.isExcused()
         && cohort.count(
-                each -> !each.isNew() || each.wellMillis() >= millis + Turnover.OUTLIVE_MILLIS)
+                each -> !each.isNew() || each.wellMillis() >= millis + TrialTimes.OUTLIVE_MILLIS)
             == 0;
   }
 
@@ -84,8 +79,8 @@ final class ExitSignal implements Signal {
   private static boolean haveOutlived(CohortFindings cohort, Retest retest) {
     boolean registers = cohort.count(each -> each.member().isRegistered()) > 0;
     long millis =
-        Math.min(retest.onsetMillis(), ProcessWatch.START_MILLIS_MAX)
-            + (registers ? Turnover.OUTLIVE_MILLIS : UNREGISTERED_MARGIN_MILLIS);
+        Math.min(retest.onsetMillis(), TrialTimes.START_MILLIS_MAX)
+            + (registers ? TrialTimes.OUTLIVE_MILLIS : TrialTimes.UNREGISTERED_OUTLIVE_MILLIS);
     Predicate<Observed> isWithout = each -> !each.hasChange() && each.isWell();
     return cohort.count(isWithout) + cohort.busy().size() > 0
         && cohort.count(isWithout.and(each -> each.isNew() && each.wellMillis() < millis)) == 0;

@@ -2,7 +2,9 @@ package dev.muster.config.controller.signal;
 
 import dev.muster.config.controller.evidence.Member;
 import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.TrialTimes;
 import dev.muster.config.rollout.MetricCheck;
+import dev.muster.config.run.Run;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -13,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Repeats a trial's metric check for one group of processes. Not thread-safe. */
 final class MetricQuery {
-  private static final long INTERVAL_MILLIS = 10_000;
 
   /**
    * The outcome of a query.
@@ -61,7 +62,7 @@ final class MetricQuery {
     } else if (pending == null
         && (latest == null
             || round.isDue() != latest.isFinal
-            || sentAgoMillis >= INTERVAL_MILLIS)) {
+            || sentAgoMillis >= TrialTimes.METRIC_INTERVAL_MILLIS)) {
       sentAgoMillis = 0;
       pending = send(round, check, group, windowMillis);
     }
@@ -104,12 +105,9 @@ final class MetricQuery {
   }
 
   private static Stream<MetricCheck.Target> targets(Member member) {
-    return member.instances().isEmpty()
-        ? Stream.of(new MetricCheck.Target(member.client(), member.traits().address(), 0))
-        : member.instances().stream()
-            .flatMap(
-                each ->
-                    each.ports().stream()
-                        .map(port -> new MetricCheck.Target(each.id(), each.address(), port)));
+    Run run = member.run();
+    return run.isRegistered()
+        ? run.health().endpoints()
+        : Stream.of(new MetricCheck.Target(run.client(), run.address(), 0));
   }
 }

@@ -1,8 +1,8 @@
 package dev.muster.config.controller.signal;
 
-import dev.muster.config.controller.evidence.Member.Use;
 import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.controller.evidence.Standing;
+import dev.muster.config.controller.evidence.TrialTimes;
 import dev.muster.config.controller.signal.Measurement.Sample;
 import dev.muster.config.controller.signal.MetricQuery.Answer;
 import dev.muster.config.reason.Reason;
@@ -11,6 +11,7 @@ import dev.muster.config.rollout.MetricCheck;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
+import dev.muster.config.run.Use;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -26,14 +27,6 @@ import org.jspecify.annotations.Nullable;
  * During a retest, a second query measures the other processes.
  */
 final class MetricSignal implements Signal {
-  /** A rate needs several samples, and those of a few requests mean little. */
-  private static final long WINDOW_MILLIS_MIN = 30_000;
-
-  /** A longer window would dilute errors that have begun recently. */
-  private static final long WINDOW_MILLIS_MAX = 300_000;
-
-  /** For this long after a change, Prometheus has hardly scraped any of its effects. */
-  private static final long UNAFFECTED_MILLIS = 2_000;
 
   /** How many processes a query for comparison selects. */
   private static final int OTHERS_MAX = 20;
@@ -50,7 +43,7 @@ final class MetricSignal implements Signal {
   /** Whether the limit has been exceeded ever since a retest gave up. */
   private boolean isUnresolved;
 
-  private long exceededAgoMillis = WINDOW_MILLIS_MAX;
+  private long exceededAgoMillis = TrialTimes.METRIC_WINDOW_MILLIS_MAX;
 
   /** A lasting problem keeps its first wording, or each longer window would be a new reason. */
   private Reason problem = Reason.NONE;
@@ -143,12 +136,14 @@ final class MetricSignal implements Signal {
         retest != null
             || round.members().stream()
                 .anyMatch(
-                    each -> each.use() != Use.NONE && each.exposure().millis() > UNAFFECTED_MILLIS);
+                    each ->
+                        each.use() != Use.NONE
+                            && each.exposure().millis() > TrialTimes.UNAFFECTED_MILLIS);
     if (isTooLate || group.isEmpty()) {
       return CompletableFuture.completedFuture(Double.NaN);
     }
     return ofOthers
-        .send(round, check, group, WINDOW_MILLIS_MIN)
+        .send(round, check, group, TrialTimes.METRIC_WINDOW_MILLIS_MIN)
         .thenApply(answer -> answer.value() > check.max() ? answer.value() : Double.NaN);
   }
 
@@ -156,11 +151,14 @@ final class MetricSignal implements Signal {
   private @Nullable Answer query(
       MetricQuery query, Round round, MetricCheck check, List<Observed> group) {
     long stepMillis = round.trial().plan().stepMillis();
-    long minMillis = stepMillis == 0 ? WINDOW_MILLIS_MIN : Math.min(stepMillis, WINDOW_MILLIS_MIN);
+    long minMillis =
+        stepMillis == 0
+            ? TrialTimes.METRIC_WINDOW_MILLIS_MIN
+            : Math.min(stepMillis, TrialTimes.METRIC_WINDOW_MILLIS_MIN);
     long maxMillis =
         query == ofOthers
             ? minMillis
-            : Math.min(WINDOW_MILLIS_MAX, Math.max(minMillis, exceededAgoMillis));
+            : Math.min(TrialTimes.METRIC_WINDOW_MILLIS_MAX, Math.max(minMillis, exceededAgoMillis));
     List<Observed> ready = group.stream().filter(each -> each.wellMillis() >= minMillis).toList();
     return query.update(
         round,
@@ -235,8 +233,8 @@ final class MetricSignal implements Signal {
     if (!latest.equals(problem.without(ReasonKind.METRIC_QUERY))) {
       problem = latest.and(ReasonKind.METRIC_QUERY.of(answer.query()));
     }
-    return new Objection(
-        isOlder || error != null ? Objection.Kind.MISSING : Objection.Kind.UNTRIED, problem);
+    Objection.Kind withoutError = isOlder ? Objection.Kind.MISSING : Objection.Kind.UNTRIED;
+    return new Objection(error != null ? Objection.Kind.UNAVAILABLE : withoutError, problem);
   }
 
   /** A process that has just got a published change back is measured only a window later. */

@@ -1,7 +1,6 @@
 package dev.muster.config.controller.signal;
 
 import dev.muster.config.controller.evidence.CohortFindings;
-import dev.muster.config.controller.evidence.Member;
 import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.controller.evidence.Standing;
 import dev.muster.config.controller.evidence.Turnover;
@@ -10,6 +9,7 @@ import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
+import dev.muster.config.run.Use;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +37,7 @@ final class StartSignal implements Signal {
   }
 
   private static Reason failure(List<Observed> lost) {
-    return lost.get(0).member().isCritical() && lost.get(0).member().use() != Member.Use.REJECTED
+    return lost.get(0).member().isCritical() && lost.get(0).member().use() != Use.REJECTED
         ? ReasonKind.STARTED_UNHEALTHY.of(Wording.names(lost)).and(Wording.checkOutput(lost))
         : ReasonKind.NOT_STARTED.of(Wording.names(lost));
   }

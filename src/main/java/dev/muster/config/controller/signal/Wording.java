@@ -1,9 +1,9 @@
 package dev.muster.config.controller.signal;
 
-import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.run.RunHealth;
 import java.util.List;
 import java.util.function.Function;
 
@@ -47,13 +47,10 @@ public record Wording(
 
   /** Returns the output of the first process's failing health check, if there is one. */
   static Reason checkOutput(List<Observed> failing) {
-    for (RegisteredInstance instance : failing.get(0).member().instances()) {
-      String output = instance.output();
-      if (output != null) {
-        return ReasonKind.CHECK_OUTPUT.of(instance.service(), output);
-      }
-    }
-    return Reason.NONE;
+    RunHealth.CheckOutput output = failing.get(0).member().run().health().checkOutput();
+    return output == null
+        ? Reason.NONE
+        : ReasonKind.CHECK_OUTPUT.of(output.service(), output.text());
   }
 
   public static String processes(long count) {

@@ -1,10 +1,7 @@
 package dev.muster.service.config.application;
 
 import dev.muster.config.application.process.ClientProcess;
-import dev.muster.config.application.process.ProcessStatuses;
-import dev.muster.config.application.process.ProcessStatuses.ProcessStatus;
 import dev.muster.config.application.process.Processes;
-import dev.muster.config.application.process.Status;
 import dev.muster.config.change.ChangeTimeline;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.effective.EffectiveConfigs;
@@ -12,10 +9,15 @@ import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.Point;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
-import dev.muster.config.restart.Permit;
 import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.RestartRecord.Stage;
 import dev.muster.config.restart.Restarts;
+import dev.muster.config.restart.Target;
+import dev.muster.config.run.ProcessStatuses;
+import dev.muster.config.run.ProcessStatuses.ProcessStatus;
+import dev.muster.config.run.Runs;
+import dev.muster.config.run.Status;
+import dev.muster.config.run.Use;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Addresses;
@@ -58,8 +60,9 @@ final class AdoptionCheck {
     this.items = call.visibility(Addresses.configs(namespace));
     this.services = call.visibility(Addresses.services(namespace));
     this.applications = new VisibleApplications(call, state, namespace);
-    this.processes = Processes.of(state, namespace, new RegisteredInstances());
-    this.statuses = new ProcessStatuses(state, namespace, processes, configs);
+    var runs = new Runs(state, namespace, new RegisteredInstances());
+    this.processes = runs.processes();
+    this.statuses = new ProcessStatuses(state, namespace, runs, configs);
   }
 
   /** Fails unless the revision has published an item that the caller may read. */
@@ -111,10 +114,15 @@ final class AdoptionCheck {
                   .filter(each -> isUnfinished(each, revision))
                   .forEach(unfinished::add);
             });
+    String verdict = isRolledBack ? "rolled-back" : verdict(all, unfinished, revision);
+    boolean isOverridden =
+        verdict.equals("applied")
+            && revision != 0
+            && all.stream().allMatch(row -> overrides(row, changed));
     List<ProcessStatus> pending =
-        visible.stream().filter(row -> row.status() != Status.CURRENT).toList();
+        visible.stream().filter(row -> isOverridden || row.status() != Status.CURRENT).toList();
     return new Adoption(
-        isRolledBack ? "rolled-back" : verdict(all, unfinished, revision),
+        isOverridden ? "overridden" : verdict,
         visible.size(),
         visible.size() - pending.size(),
         pending.stream()
@@ -124,6 +132,11 @@ final class AdoptionCheck {
             .toList(),
         RestartList.of(restarts, unfinished, applications, null),
         items.isFiltered() ? items.flag() : services.flag());
+  }
+
+  /** Returns whether a process has its own value for a key that the change has edited. */
+  private static boolean overrides(ProcessStatus row, Set<String> changed) {
+    return row.run().has(changed, item -> item.last().use() == Use.OVERRIDDEN);
   }
 
   static String verdict(List<ProcessStatus> rows, List<RestartRecord> unfinished, long revision) {
@@ -145,10 +158,9 @@ final class AdoptionCheck {
   /** A successor that fails with an earlier change does not count: this one may be its fix. */
   private static boolean needsPerson(RestartRecord record, long revision) {
     Stage stage = record.progress().stage();
-    Permit permit = record.permit();
+    Target target = record.target();
     return stage == Stage.PAUSED
-        || (stage == Stage.STOPPED
-            && (permit == null || permit.target().revisions().last() >= revision));
+        || (stage == Stage.STOPPED && (target == null || target.revisions().last() >= revision));
   }
 
   /** Returns whether restarts are due for the change of a revision, or for a later one. */

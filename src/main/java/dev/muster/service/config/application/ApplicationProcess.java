@@ -1,11 +1,11 @@
 package dev.muster.service.config.application;
 
 import dev.muster.config.application.process.ClientProcess;
-import dev.muster.config.application.process.ProcessStatuses.ItemStatus;
-import dev.muster.config.application.process.ProcessStatuses.ProcessStatus;
 import dev.muster.config.application.process.RegisteredInstance;
-import dev.muster.config.application.process.Status;
 import dev.muster.config.delivery.UnreadKey;
+import dev.muster.config.run.ProcessStatuses.ItemStatus;
+import dev.muster.config.run.ProcessStatuses.ProcessStatus;
+import dev.muster.config.run.Status;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;

@@ -3,15 +3,15 @@ package dev.muster.service.config.application;
 import dev.muster.config.application.Application;
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.application.process.ProcessLimits;
-import dev.muster.config.application.process.ProcessStatuses;
-import dev.muster.config.application.process.ProcessStatuses.ProcessStatus;
-import dev.muster.config.application.process.Processes;
-import dev.muster.config.application.process.Status;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.Restarts;
 import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.run.ProcessStatuses;
+import dev.muster.config.run.ProcessStatuses.ProcessStatus;
+import dev.muster.config.run.Runs;
+import dev.muster.config.run.Status;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Visibility;
@@ -65,8 +65,8 @@ final class ApplicationView {
     this.services = call.visibility(Addresses.services(namespace));
     this.applications = new VisibleApplications(call, state, namespace);
     this.index = ApplicationIndex.of(state, namespace);
-    Processes processes = Processes.of(state, namespace, new RegisteredInstances());
-    this.statuses = new ProcessStatuses(state, namespace, processes, configs);
+    var runs = new Runs(state, namespace, new RegisteredInstances());
+    this.statuses = new ProcessStatuses(state, namespace, runs, configs);
     ChangeRollout.list(state, namespace).forEach(rollout -> addRollout(state, rollout));
   }
 

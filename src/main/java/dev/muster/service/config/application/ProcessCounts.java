@@ -1,7 +1,7 @@
 package dev.muster.service.config.application;
 
-import dev.muster.config.application.process.ProcessStatuses.ProcessStatus;
-import dev.muster.config.application.process.Status;
+import dev.muster.config.run.ProcessStatuses.ProcessStatus;
+import dev.muster.config.run.Status;
 import java.util.Collections;
 import java.util.List;
 

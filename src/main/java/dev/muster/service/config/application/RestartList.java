@@ -2,8 +2,10 @@ package dev.muster.service.config.application;
 
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.restart.Permit;
+import dev.muster.config.restart.Progress;
 import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.Restarts;
+import dev.muster.config.restart.Update;
 import dev.muster.service.config.VisibleApplications;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,15 +21,23 @@ public record RestartList(
   /**
    * The restarts of the processes that run an application with the same profiles.
    *
-   * @param restarting the processes that hold the permit, until their successors have settled
-   * @param left the number of processes that still wait for the permit
+   * @param hold the rule that holds the next restart, or null
+   * @param restarting the processes that have a permit, until their successors have passed
+   * @param left the number of processes that still wait for a permit
+   * @param updated null, like {@code available}, unless restarts are under way
+   * @param expected null until the leader has counted the processes
    */
   public record ApplicationRestarts(
       String name,
       List<String> profiles,
       String state,
+      @Nullable String hold,
       List<String> restarting,
       int left,
+      @Nullable Integer updated,
+      @Nullable Integer available,
+      @Nullable Integer expected,
+      boolean canContinue,
       @Nullable String why) {}
 
   /** Describes those of the records whose applications the caller may know of. */
@@ -47,9 +57,10 @@ public record RestartList(
   }
 
   private static ApplicationRestarts describe(RestartRecord record, VisibleApplications visible) {
-    RestartRecord.Progress progress = record.progress();
-    Permit permit = record.permit();
-    // The pause and the holders of the permit have fields of their own.
+    Progress progress = record.progress();
+    Update update = record.update();
+    boolean isCounted = update != null && update.goal() != null;
+    // The pause and the holders of permits have fields of their own.
     String why =
         progress.stage() == RestartRecord.Stage.PAUSED
             ? ""
@@ -58,8 +69,13 @@ public record RestartList(
         record.application(),
         record.profiles().isEmpty() ? List.of() : List.of(record.profiles().split(",", -1)),
         progress.stage().text(),
-        permit == null ? List.of() : permit.names(),
+        progress.hold() == null ? null : progress.hold().text(),
+        record.permits().stream().map(Permit::name).toList(),
         progress.left(),
+        isCounted ? progress.updated() : null,
+        isCounted ? progress.available() : null,
+        update == null ? null : update.size(),
+        progress.yieldsToContinue(),
         why.isEmpty() ? null : why);
   }
 }

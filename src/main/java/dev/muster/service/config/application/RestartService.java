@@ -4,7 +4,9 @@ import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.application.Application;
 import dev.muster.config.application.ApplicationIndex;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.restart.Consent;
+import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.RestartWriter;
 import dev.muster.config.restart.Restarts;
 import dev.muster.error.ErrorCode;
@@ -28,6 +30,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Takes the processes' consent to restarts, and lets operators see, pause and continue them. */
 @Singleton
@@ -44,8 +47,12 @@ public class RestartService {
 
   public record RestartDecision(boolean restart) {}
 
-  /** Whether an operator's command had an effect, and whether the namespace is now paused. */
-  public record RestartsChanged(boolean changed, boolean paused) {}
+  /**
+   * Whether an operator's command had an effect, and whether the namespace is now paused.
+   *
+   * @param why null unless continuing an application had no effect
+   */
+  public record RestartsChanged(boolean changed, boolean paused, @Nullable String why) {}
 
   /**
    * Stores a process's consent, and returns whether it should restart. In a missing namespace the
@@ -80,17 +87,23 @@ public class RestartService {
   public Uni<Versioned<RestartsChanged>> pause(Call call, String namespace) {
     return call.perform(
             Action.RESTART_PAUSE, Addresses.configs(NamespaceChecks.requireName(namespace)))
-        .run(() -> write(namespace, RestartService::requireSupport, () -> writer.pause(namespace)));
+        .run(
+            () ->
+                write(
+                    namespace,
+                    RestartService::requireSupport,
+                    () -> writer.pause(namespace),
+                    state -> null));
   }
 
   /** Ends a namespace's pause. Applications whose restarts have stopped stay stopped. */
   public Uni<Versioned<RestartsChanged>> resume(Call call, String namespace) {
     return call.perform(
             Action.RESTART_CONTINUE, Addresses.configs(NamespaceChecks.requireName(namespace)))
-        .run(() -> write(namespace, state -> {}, () -> writer.resume(namespace)));
+        .run(() -> write(namespace, state -> {}, () -> writer.resume(namespace), state -> null));
   }
 
-  /** Overrides what has stopped or holds an application's restarts. A pause stays. */
+  /** Takes an application as it is and confirms its changes, or says why that would not help. */
   public Uni<Versioned<RestartsChanged>> resume(Call call, String namespace, String application) {
     return call.perform(Action.RESTART_CONTINUE)
         .requiringWithin(Verb.PUBLISH, Addresses.configs(NamespaceChecks.requireName(namespace)))
@@ -99,7 +112,20 @@ public class RestartService {
                 write(
                     namespace,
                     state -> requireOwner(call, state, namespace, application),
-                    () -> writer.resume(namespace, application)));
+                    () -> writer.resume(namespace, application),
+                    state -> whyNotContinued(call, state, namespace, application)));
+  }
+
+  private static String whyNotContinued(Call call, State state, String namespace, String name) {
+    var visible = new VisibleApplications(call, state, namespace);
+    return new Restarts(state, namespace)
+        .records(name).stream()
+            .map(RestartRecord::progress)
+            .filter(each -> each.stage() != RestartRecord.Stage.IDLE)
+            .map(each -> each.reason().isEmpty() ? ReasonKind.RESTARTS_SOON.of() : each.reason())
+            .map(visible::describe)
+            .findFirst()
+            .orElse("No process that has opted in needs a restart.");
   }
 
   /**
@@ -127,9 +153,14 @@ public class RestartService {
     }
   }
 
-  /** Runs a check of the latest state on a worker, and then a write. */
+  /**
+   * Runs a check of the latest state on a worker, then a write, and explains one without effect.
+   */
   private Uni<Versioned<RestartsChanged>> write(
-      String namespace, Consumer<State> check, Supplier<CompletionStage<Boolean>> write) {
+      String namespace,
+      Consumer<State> check,
+      Supplier<CompletionStage<Boolean>> write,
+      Function<State, @Nullable String> explain) {
     return Uni.createFrom()
         .completionStage(store::linearizable)
         .invoke(state -> NamespaceChecks.requireExists(state, namespace))
@@ -141,11 +172,15 @@ public class RestartService {
                       return state;
                     }))
         .chain(() -> Uni.createFrom().completionStage(write))
-        .map(
-            changed -> {
-              State state = store.local();
-              boolean isPaused = new Restarts(state, namespace).paused() != null;
-              return Versioned.at(state.revision(), new RestartsChanged(changed, isPaused));
-            });
+        .chain(
+            changed ->
+                Workers.offload(
+                    () -> {
+                      State state = store.local();
+                      boolean isPaused = new Restarts(state, namespace).paused() != null;
+                      String why = changed ? null : explain.apply(state);
+                      return Versioned.at(
+                          state.revision(), new RestartsChanged(changed, isPaused, why));
+                    }));
   }
 }

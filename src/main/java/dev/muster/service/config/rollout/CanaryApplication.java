@@ -2,9 +2,10 @@ package dev.muster.service.config.rollout;
 
 import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.controller.CanaryProgress.ApplicationProgress;
-import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.run.Use;
 import dev.muster.service.config.VisibleApplications;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The canary's clients and instances in one application. */
 public record CanaryApplication(
@@ -19,7 +20,8 @@ public record CanaryApplication(
     int failedCanaries,
     int processes,
     int using,
-    List<String> restart) {
+    List<String> restart,
+    @Nullable List<String> restarting) {
   /** Returns those of a rollout's applications that the caller may know of. */
   public static List<CanaryApplication> allOf(
       CanaryProgress progress, VisibleApplications visible) {
@@ -34,15 +36,16 @@ public record CanaryApplication(
     return new CanaryApplication(
         application.name(),
         application.items().stream().filter(visible::includesItem).toList(),
-        application.count(Result.RECEIVED),
-        application.count(Result.APPLIED),
-        application.count(Result.NEEDS_RESTART),
-        application.count(Result.FAILED),
+        application.count(use -> !use.isReported()),
+        application.count(Use::isApplied),
+        application.count(Use.NEEDS_RESTART::equals),
+        application.count(Use.REJECTED::equals),
         application.instances(),
         application.healthy(),
         application.unhealthy(),
         application.processes(),
         application.using(),
-        application.restart());
+        application.restart(),
+        application.restarting().isEmpty() ? null : application.restarting());
   }
 }

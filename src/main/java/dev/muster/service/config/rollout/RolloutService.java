@@ -4,7 +4,6 @@ import dev.muster.config.WriteResult;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.delivery.CanaryKeys;
-import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.UnreadKey;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
@@ -16,6 +15,8 @@ import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.run.Runs;
+import dev.muster.config.run.Use;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -308,19 +309,18 @@ public class RolloutService {
         rollout.isDeletion() || (stored.isEncrypted() && !SecretAccess.tryReveal(call, key))
             ? Payload.NONE
             : Payload.of(secrets.decryptIfSecret(call, state, key, stored).data());
-    var results =
-        Deliveries.of(state, key.namespace(), key.name(), rollout.revision()).stream()
-            .map(Deliveries.DeliveryRecord::result)
-            .toList();
+    List<Use> uses =
+        new Runs(state, key.namespace(), new RegisteredInstances())
+            .uses(key.name(), rollout.revision());
     Audience.Targeting targeting = client == null ? null : rollout.evaluate(client);
     CanaryKeys keys = CanaryKeys.of(state, key.namespace(), List.of(rollout));
     return new RolloutDetail(
         key.namespace(),
         RolloutSummary.of(call, state, key.namespace(), rollout),
-        Collections.frequency(results, Deliveries.Result.RECEIVED),
-        Collections.frequency(results, Deliveries.Result.APPLIED),
-        Collections.frequency(results, Deliveries.Result.NEEDS_RESTART),
-        Collections.frequency(results, Deliveries.Result.FAILED),
+        (int) uses.stream().filter(use -> !use.isReported()).count(),
+        (int) uses.stream().filter(Use::isApplied).count(),
+        Collections.frequency(uses, Use.NEEDS_RESTART),
+        Collections.frequency(uses, Use.REJECTED),
         applications(call, state, key),
         keys.build(),
         keys.unread(),

@@ -2,9 +2,9 @@ package dev.muster.service.config.rollout;
 
 import dev.muster.config.item.Configs;
 import dev.muster.config.reason.Reason;
-import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutCondition;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.format.selector.AddressRange;
 import dev.muster.service.Call;
@@ -66,7 +66,7 @@ public record RolloutSummary(
         plan.status().text(),
         why == null ? null : String.join(" ", why),
         why,
-        plan.why().has(ReasonKind.IGNORE_REQUESTS) ? true : null,
+        plan.has(RolloutCondition.MAY_BE_INTENDED) ? true : null,
         plan.isWaiting() ? true : null,
         audience.percent(),
         audience.where().toString(),

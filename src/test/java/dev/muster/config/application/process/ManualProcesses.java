@@ -14,10 +14,12 @@ import java.util.concurrent.CompletableFuture;
 public final class ManualProcesses {
   private final ProcessRecorder recorder;
   private final ProcessReaper reaper;
+  public final Contacts contacts;
   private long nowMillis;
   private Collection<String> watching = List.of();
 
   public ManualProcesses(ReplicatedStore store) {
+    this.contacts = new Contacts(store.clock()::millis);
     this.recorder = new ProcessRecorder(store);
     this.reaper =
         new ProcessReaper(store, new RegisteredInstances(), this::presence, () -> nowMillis);
@@ -46,6 +48,6 @@ public final class ManualProcesses {
     Set<Integer> hashes = new HashSet<>();
     recorder.takeHeard().forEach(name -> hashes.add(name.hashCode()));
     watching.forEach(name -> hashes.add(name.hashCode()));
-    return CompletableFuture.completedFuture(new Presence(hashes, true));
+    return CompletableFuture.completedFuture(contacts.add(new Presence(hashes, true)));
   }
 }

@@ -12,6 +12,8 @@ import dev.muster.cluster.Await;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.restart.Consent;
+import dev.muster.config.restart.Hold;
+import dev.muster.config.restart.Progress;
 import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.Restarts;
 import dev.muster.protocol.rest.Http;
@@ -84,9 +86,20 @@ class RestartAccessTest extends AccessFixture {
     Reason why = ReasonKind.FAILS_ELSEWHERE.of("vault");
     for (String app : List.of("till", "vault")) {
       RestartRecord record = RestartRecord.first(app, "");
-      var stopped = record.progress().then(RestartRecord.Stage.STOPPED, why, 1, new TreeSet<>());
+      var stopped =
+          new Progress(
+              RestartRecord.Stage.STOPPED,
+              Hold.FAILED_ELSEWHERE,
+              false,
+              why.text(),
+              why.evidence(),
+              1,
+              0,
+              0,
+              new TreeSet<>(),
+              0);
       store
-          .submit(new Command.Transact(List.of(), restarts().store(record.withProgress(stopped))))
+          .submit(new Command.Transact(List.of(), restarts().store(record.with(stopped, null))))
           .join();
     }
     as(admin).get(base + "/restarts").then().body("applications.name", contains("till", "vault"));

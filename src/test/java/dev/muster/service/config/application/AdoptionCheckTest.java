@@ -2,14 +2,17 @@ package dev.muster.service.config.application;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.config.application.process.ProcessStatuses.ProcessStatus;
-import dev.muster.config.application.process.Status;
 import dev.muster.config.restart.Permit;
+import dev.muster.config.restart.Progress;
 import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.RestartRecord.Stage;
 import dev.muster.config.restart.Target;
+import dev.muster.config.restart.Update;
+import dev.muster.config.run.ProcessStatuses.ProcessStatus;
+import dev.muster.config.run.Status;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -29,9 +32,9 @@ class AdoptionCheckTest {
     "STOPPED, 4, applied"
   })
   void restartsForTheChangeOrALaterOneMustFinish(Stage stage, long revision, String expected) {
-    var progress = new RestartRecord.Progress(stage, "", null, 0, new TreeSet<>(Set.of(revision)));
+    var progress = Progress.of(stage, new TreeSet<>(Set.of(revision)), 0);
     List<RestartRecord> unfinished =
-        Stream.of(RestartRecord.first("cart", "").withProgress(progress))
+        Stream.of(RestartRecord.first("cart", "").with(progress, null))
             .filter(each -> AdoptionCheck.isUnfinished(each, 5))
             .toList();
     var process = new ProcessStatus(null, null, List.of(), List.of(), Status.CURRENT);
@@ -41,11 +44,12 @@ class AdoptionCheckTest {
   @Test
   void aFailingSuccessorStopsItsOwnChangeButNotTheFix() {
     var target = new Target(Target.Purpose.PUBLICATION, 4, new TreeSet<>(Set.of(4L)), 0);
-    var permit = new Permit(List.of(), target, Permit.Ground.WELL, 4, 0, 2, true);
-    var progress =
-        new RestartRecord.Progress(Stage.STOPPED, "", null, 1, new TreeSet<>(Set.of(4L, 5L)));
-    var records =
-        List.of(RestartRecord.first("cart", "").withPermit(permit).withProgress(progress));
+    var permit = new Permit("cart-1", "1", "cart-1", 4, 0, true, true);
+    Update update =
+        Update.ofSize(2)
+            .withPermits(new Update.Goal(target, new TreeMap<>(), true), List.of(permit));
+    var progress = Progress.of(Stage.STOPPED, new TreeSet<>(Set.of(4L, 5L)), 0);
+    var records = List.of(RestartRecord.first("cart", "").with(progress, update, null));
     assertEquals("stopped", AdoptionCheck.verdict(List.of(), records, 4));
     assertEquals("pending", AdoptionCheck.verdict(List.of(), records, 5));
   }

@@ -81,6 +81,10 @@ final class Balancer implements AutoCloseable {
     excluded.remove(pod);
   }
 
+  synchronized List<Pod> unready() {
+    return pods.stream().filter(pod -> !ready.contains(pod)).toList();
+  }
+
   synchronized boolean allReady() {
     return ready.size() == pods.size();
   }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
@@ -78,7 +79,9 @@ final class Ledgers implements AutoCloseable {
     this.settings = new ArrayList<>(settings);
     List<Integer> ports = Stream.generate(Servers::freePort).limit(size).toList();
     this.name = kind.module() + "-" + ports.get(0);
-    this.pods = ports.stream().map(port -> new Pod(port, process -> start(port, process))).toList();
+    this.pods =
+        new CopyOnWriteArrayList<>(
+            ports.stream().map(port -> new Pod(port, process -> start(port, process))).toList());
     this.balancer = new Balancer(pods);
     this.database = new Postgres(servers);
   }
@@ -154,6 +157,13 @@ final class Ledgers implements AutoCloseable {
               return counts.failures() == 0 && balancer.allReady();
             });
     pods.forEach(Pod::resetExitCodes);
+  }
+
+  /** Removes a pod for good, as an autoscaler does. Its process gets SIGTERM. */
+  void scaleDown(Pod pod) {
+    balancer.exclude(pod);
+    pod.remove();
+    pods.remove(pod);
   }
 
   /** Returns the last values that all processes have served. */

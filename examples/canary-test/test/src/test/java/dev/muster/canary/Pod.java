@@ -46,6 +46,12 @@ final class Pod implements AutoCloseable {
     running.onExit().join();
   }
 
+  /** Like {@link #terminate}, without a successor. */
+  synchronized void remove() {
+    isClosed = true;
+    terminate();
+  }
+
   private synchronized void launch() {
     if (!isClosed) {
       starts++;

@@ -62,9 +62,14 @@ final class Postgres implements AutoCloseable {
     return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?socketTimeout=5&sslmode=disable";
   }
 
+  /** Changes the password. Open sessions keep working. */
+  void changePassword(String password) {
+    execute("ALTER USER ledger PASSWORD '" + password + "'");
+  }
+
   /** Changes the password, and ends the sessions that have used the old one. */
   void rotatePassword(String password) {
-    execute("ALTER USER ledger PASSWORD '" + password + "'");
+    changePassword(password);
     execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'ledger'");
   }
 

@@ -1,8 +1,10 @@
 package dev.muster.canary;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.canary.Application.Kind;
 import dev.muster.canary.Ledgers.Values;
@@ -53,7 +55,9 @@ class RestartsIT {
               true,
               List.of(
                   new Scenario("pool-3", this::goodPoolSize),
-                  new Scenario("pause", this::pausedDatabase))),
+                  new Scenario("pause", this::pausedDatabase),
+                  new Scenario("rotation", this::rotatedPassword),
+                  new Scenario("scale-down", this::scaleDown))),
           new Lane(
               2,
               true,
@@ -175,8 +179,36 @@ class RestartsIT {
         () ->
             ledgers.holds(
                 NEXT_RESTART.plusSeconds(30),
-                () -> assertEquals(List.of(List.of(REQUESTED)), ledgers.exits())));
+                () -> assertTrue(ledgers.exits().size() <= 2, "the pause may cost one exit")));
     ledgers.log("the database is back");
+    ledgers.awaitAllServe(larger);
+    // A successor's start may have failed during the pause.
+    for (List<Integer> codes : ledgers.exits()) {
+      assertEquals(1, Collections.frequency(codes, REQUESTED), codes::toString);
+    }
+  }
+
+  /** The old password is revoked once one process has the new one, so the others stop serving. */
+  private void rotatedPassword(Ledgers ledgers) {
+    Values next = ledgers.inUse().withLargerPool().withPassword("next");
+    ledgers.database.changePassword(next.password());
+    ledgers.write(next);
+    ledgers.until("the first successor serves", () -> ledgers.serving(next) == 1);
+    ledgers.log("the old password is revoked");
+    ledgers.database.rotatePassword(next.password());
+    assertArrives(ledgers, next);
+  }
+
+  /** A ReplicaSet removes an unready pod first, which is the one that drains for its restart. */
+  private void scaleDown(Ledgers ledgers) {
+    Values larger = ledgers.inUse().withLargerPool();
+    ledgers.write(larger);
+    await("a pod drains")
+        .pollInterval(Duration.ofMillis(100))
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> !ledgers.balancer.unready().isEmpty());
+    ledgers.log("the draining pod is removed");
+    ledgers.scaleDown(ledgers.balancer.unready().get(0));
     assertArrives(ledgers, larger);
   }
 

@@ -1,4 +1,4 @@
-package dev.muster.config.application.process;
+package dev.muster.config.run;
 
 import java.util.Locale;
 

@@ -1,11 +1,10 @@
 package dev.muster.config.controller.signal;
 
-import dev.muster.config.controller.evidence.Member;
-import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.evidence.TrialTimes;
+import dev.muster.config.controller.signal.CountRound.Subject;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest.Cause;
-import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.traffic.Interval;
 import dev.muster.config.traffic.RequestHistory;
 import dev.muster.config.traffic.SourceBaseline;
@@ -14,7 +13,6 @@ import dev.muster.store.replicated.ClusterClock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A process is failing if one of its loggers, or a client for its outgoing calls, fails clearly
  * more often than before the change.
  */
-final class SourceSignal extends CountSignal<SourceBaseline, SourceSignal.Finding> {
+final class SourceJudge extends CountJudge<SourceBaseline, SourceJudge.Finding> {
   private static final Baseline.Type<SourceBaseline> TYPE =
       new Baseline.Type<>(
           SourceBaseline.NONE,
@@ -31,9 +29,6 @@ final class SourceSignal extends CountSignal<SourceBaseline, SourceSignal.Findin
           SourceBaseline::plus,
           SourceBaseline::encode,
           SourceBaseline::decode);
-
-  /** A source can fail for days without anybody caring, so a canary waits no longer for it. */
-  private static final long OUTAGE_MILLIS_MAX = 300_000;
 
   private static final long PEERS_REUSE_MILLIS = 30_000;
 
@@ -56,7 +51,7 @@ final class SourceSignal extends CountSignal<SourceBaseline, SourceSignal.Findin
       long watchedMillis,
       long silenceMillisMin,
       List<String> skipped)
-      implements CountSignal.Compared<SourceBaseline> {
+      implements CountJudge.Compared<SourceBaseline> {
     @Override
     public boolean isRaised() {
       return worst != null;
@@ -72,7 +67,7 @@ final class SourceSignal extends CountSignal<SourceBaseline, SourceSignal.Findin
     }
   }
 
-  SourceSignal(RequestHistory history, ClusterClock clock) {
+  SourceJudge(RequestHistory history, ClusterClock clock) {
     super(TYPE, history, clock);
   }
 
@@ -82,21 +77,24 @@ final class SourceSignal extends CountSignal<SourceBaseline, SourceSignal.Findin
   }
 
   @Override
-  List<Interval> intervals(Round round, Member member) {
-    return super.intervals(round, member).stream().filter(each -> each.sources() != null).toList();
+  List<Interval> intervals(CountRound round, Subject process) {
+    return super.intervals(round, process).stream().filter(each -> each.sources() != null).toList();
   }
 
   /**
    * A canary that cannot give up the change would seem to recover until its failure is clear again.
    */
   @Override
-  boolean startsAfresh(Round round, Observed process) {
+  boolean startsAfresh(CountRound round, Subject process) {
+    CountRound.Retesting retest = round.retest();
     return super.startsAfresh(round, process)
-        && !(process.member().keepsChange() && round.retests(this, Phase.WITHDRAWN));
+        && !(retest != null
+            && retest.isWithdrawnFor(cause())
+            && retest.keeping().contains(process.client()));
   }
 
   @Override
-  SourceBaseline usual(Round round, SourceBaseline total) {
+  SourceBaseline usual(CountRound round, SourceBaseline total) {
     if (peers == null || clock.ageMillis(peersMillis) > PEERS_REUSE_MILLIS) {
       peersMillis = clock.millis();
       peers = peers(round);
@@ -129,14 +127,13 @@ final class SourceSignal extends CountSignal<SourceBaseline, SourceSignal.Findin
   }
 
   @Override
-  Map<String, Reason> failures(Round round, Baseline<SourceBaseline> past) {
+  Map<String, Reason> failures(CountRound round, Baseline<SourceBaseline> past) {
     Map<String, Reason> failures = new HashMap<>();
-    for (Observed process : round.cohort().processes()) {
+    for (Subject process : round.subjects()) {
       Finding own = comparisons().get(process.client());
       if (own != null && own.worst != null && own.isFailing()) {
         failures.put(
-            process.client(),
-            own.worst.reason(process.member().name(), past.own(process.client())));
+            process.client(), own.worst.reason(process.run().name(), past.own(process.client())));
       }
     }
     return failures;
@@ -147,9 +144,10 @@ final class SourceSignal extends CountSignal<SourceBaseline, SourceSignal.Findin
    * in a single process whose past was too short or too idle to show what is normal.
    */
   @Override
-  boolean hasNewNormal(Round round, SourceBaseline total) {
+  boolean hasNewNormal(CountRound round, SourceBaseline total) {
     List<Finding> others = comparisons(round, each -> !round.isRetested(each));
-    return round.cohort().phaseMillis() >= OUTAGE_MILLIS_MAX
+    return round.retest() != null
+        && round.retest().phaseMillis() >= TrialTimes.SOURCE_OUTAGE_MILLIS_MAX
         && (others.isEmpty()
             ? comparisons().values().stream()
                 .anyMatch(each -> each.worst != null && each.worst.isPresumed())
@@ -157,9 +155,9 @@ final class SourceSignal extends CountSignal<SourceBaseline, SourceSignal.Findin
   }
 
   @Override
-  Wording wording(Round round, Function<List<Observed>, Reason> failure) {
+  Basis basis(CountRound round) {
     List<Finding> judged =
-        comparisons(round, Observed::usesChange).stream()
+        comparisons(round, Subject::usesChange).stream()
             .filter(each -> !each.before.isEmpty())
             .toList();
     String skipped =
@@ -167,9 +165,7 @@ final class SourceSignal extends CountSignal<SourceBaseline, SourceSignal.Findin
             .flatMap(each -> each.skipped.stream())
             .distinct()
             .collect(Collectors.joining("`, `"));
-    return new Wording(
-        failure,
-        failure,
+    return new Basis(
         judged.isEmpty() ? "" : "their error counts",
         0,
         skipped.isEmpty()

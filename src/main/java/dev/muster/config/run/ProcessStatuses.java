@@ -1,11 +1,11 @@
-package dev.muster.config.application.process;
+package dev.muster.config.run;
 
-import dev.muster.config.application.ObservedRead;
+import dev.muster.config.application.process.ClientProcess;
+import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.ProcessRecord.Kind;
-import dev.muster.config.delivery.Deliveries;
-import dev.muster.config.delivery.Deliveries.DeliveryRecord;
-import dev.muster.config.delivery.Deliveries.Recipient;
-import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.application.process.Processes;
+import dev.muster.config.application.process.Reading;
+import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.delivery.KeyDisclosure;
 import dev.muster.config.delivery.UnusedKeys;
 import dev.muster.config.effective.EffectiveConfigs;
@@ -17,31 +17,31 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
-import dev.muster.store.namespace.Segments;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what the processes of a namespace run with what they would be served now. It reads each
- * item's delivery records and searches each distinct configuration once, however many applications
- * are asked about. Use it on a worker, and for one state only.
+ * Compares the {@link Run}s of a namespace with what is published. It searches each distinct
+ * configuration once, however many applications are asked about. Use it on a worker, and for one
+ * state only.
  */
 public final class ProcessStatuses {
   private final State state;
   private final String namespace;
+  private final Runs runs;
   private final Processes processes;
   private final EffectiveConfigs configs;
-  private final Map<String, Map<String, Recipient>> recipients = new HashMap<>();
+
   private final Map<String, KeyDisclosure> disclosures = new HashMap<>();
 
   /** The items that apply to each effective configuration; empty if it cannot be computed. */
@@ -68,31 +68,35 @@ public final class ProcessStatuses {
   /**
    * One real process.
    *
-   * @param process null for an instance whose configuration client is unknown
+   * @param run several rows share one if processes on one host share a client's name
    * @param status the worst of its items, and of what is known apart from them
    */
   public record ProcessStatus(
-      @Nullable ClientProcess process,
+      Run run,
       @Nullable RegisteredInstance instance,
       List<String> profiles,
       List<ItemStatus> items,
       Status status) {
+    /** Returns null for an instance whose configuration client is unknown. */
+    public @Nullable ClientProcess process() {
+      return run.process();
+    }
+
     public ProcessStatus with(Status other) {
-      return new ProcessStatus(process, instance, profiles, items, other);
+      return new ProcessStatus(run, instance, profiles, items, other);
     }
   }
 
-  public ProcessStatuses(
-      State state, String namespace, Processes processes, EffectiveConfigs configs) {
+  public ProcessStatuses(State state, String namespace, Runs runs, EffectiveConfigs configs) {
     this.state = state;
     this.namespace = namespace;
-    this.processes = processes;
+    this.runs = runs;
+    this.processes = runs.processes();
     this.configs = configs;
   }
 
   /**
-   * Returns an application's running processes, and the ended ones whose rejection {@linkplain
-   * Rejections#stands stands}.
+   * Returns an application's running processes, and the ended ones whose rejection stands.
    *
    * @param ownItems a process that names no application counts if it reads one of these
    */
@@ -103,23 +107,25 @@ public final class ProcessStatuses {
         .distinct()
         .forEach(all::add);
     List<ProcessStatus> rows = new ArrayList<>();
-    for (ClientProcess process : all) {
-      if (process.isEnded()) {
+    List<Run> found = all.stream().map(runs::of).toList();
+    for (Run run : found) {
+      ClientProcess process = Objects.requireNonNull(run.process());
+      if (run.isEnded() || run.hasExited()) {
         List<ItemStatus> rejected =
-            items(process, null).stream().filter(item -> isStanding(process, item)).toList();
+            items(run, process, null).stream().filter(item -> stands(item, found)).toList();
         if (!rejected.isEmpty()) {
-          rows.add(new ProcessStatus(process, null, profiles(process), rejected, Status.REJECTING));
+          rows.add(new ProcessStatus(run, null, profiles(process), rejected, Status.REJECTING));
         }
       } else if (process.instances().isEmpty()) {
-        rows.add(row(process, null));
+        rows.add(row(run, process, null));
       } else {
-        process.instances().forEach(instance -> rows.add(row(process, instance)));
+        process.instances().forEach(instance -> rows.add(row(run, process, instance)));
       }
     }
-    processes
-        .unjoined(application)
-        .forEach(
-            each -> rows.add(new ProcessStatus(null, each, List.of(), List.of(), Status.UNKNOWN)));
+    for (Run run : runs.ofUnjoined(application)) {
+      RegisteredInstance instance = run.health().instances().get(0);
+      rows.add(new ProcessStatus(run, instance, List.of(), List.of(), Status.UNKNOWN));
+    }
     return rows;
   }
 
@@ -149,13 +155,21 @@ public final class ProcessStatuses {
     return unattributedByItem;
   }
 
-  private boolean isStanding(ClientProcess process, ItemStatus item) {
+  /**
+   * Returns whether an ended process's rejection still matters. The value may be why the process
+   * has ended, so the rejection stands until a running one has applied that revision.
+   */
+  private static boolean stands(ItemStatus item, List<Run> peers) {
     return item.status == Status.REJECTING
         && item.revision == item.published
-        && Rejections.stands(processes, process, item.revision, recipients(item.item));
+        && peers.stream()
+            .filter(each -> !each.isEnded())
+            .flatMap(each -> Stream.ofNullable(each.items().get(item.item)))
+            .map(RunItem::last)
+            .noneMatch(last -> last.revision() == item.revision && last.use().isApplied());
   }
 
-  private ProcessStatus row(ClientProcess process, @Nullable RegisteredInstance instance) {
+  private ProcessStatus row(Run run, ClientProcess process, @Nullable RegisteredInstance instance) {
     Status status = Status.CURRENT;
     if (process.readings().anyMatch(each -> each.isEffective() && expected(each).isEmpty())) {
       status = Status.BEHIND; // It is served an error, and keeps what it had.
@@ -163,7 +177,7 @@ public final class ProcessStatuses {
         || process.readings().findAny().isEmpty()) {
       status = Status.UNKNOWN;
     }
-    List<ItemStatus> items = items(process, instance);
+    List<ItemStatus> items = items(run, process, instance);
     if (items.isEmpty()
         && process.identity().kind() == Kind.OWN
         && process.readings().anyMatch(Reading::isEffective)
@@ -171,20 +185,18 @@ public final class ProcessStatuses {
       status = status.worse(Status.UNKNOWN); // It has no item on which to report a failure.
     }
     Status worst = items.stream().map(ItemStatus::status).reduce(status, Status::worse);
-    return new ProcessStatus(process, instance, profiles(process), items, worst);
+    return new ProcessStatus(run, instance, profiles(process), items, worst);
   }
 
   /** Returns the latest revision that deleted an item that a process had received, or 0. */
   private long lastLoss(ClientProcess process) {
     if (losses == null) {
       Map<String, Long> byClient = new HashMap<>();
-      for (String segment : state.tree().children(Deliveries.of(namespace)).keySet()) {
-        String item = Segments.decode(segment);
+      for (String item : runs.deliveredItems().toList()) {
         Releases.Release deletion =
             published(item) == 0 ? Releases.latest(state, namespace, item) : null;
         if (deletion != null) {
-          recipients(item)
-              .keySet()
+          runs.recipients(item)
               .forEach(client -> byClient.merge(client, deletion.revision(), Math::max));
         }
       }
@@ -196,25 +208,23 @@ public final class ProcessStatuses {
   private List<String> profiles(ClientProcess process) {
     return process
         .readings()
-        .filter(Reading::isEffective)
-        .flatMap(
-            each -> ((ObservedRead.Effective) each.read(namespace)).client().profiles().stream())
+        .flatMap(each -> Stream.ofNullable(each.spec(namespace)))
+        .flatMap(spec -> spec.profiles().stream())
         .distinct()
         .toList();
   }
 
-  private List<ItemStatus> items(ClientProcess process, @Nullable RegisteredInstance instance) {
+  private List<ItemStatus> items(
+      Run run, ClientProcess process, @Nullable RegisteredInstance instance) {
     Map<String, ItemStatus> items = new TreeMap<>();
     for (Reading reading : process.readings().toList()) {
-      reading
-          .revisions()
-          .forEach(
-              (item, revision) -> {
-                // A client that reads an item directly has nothing to load once it is deleted.
-                if (reading.isEffective() || published(item) != 0 || canary(item) != null) {
-                  items.putIfAbsent(item, item(process, instance, reading, item, revision));
-                }
-              });
+      for (String item : reading.revisions().keySet()) {
+        // A client that reads an item directly has nothing to load once it is deleted.
+        if (reading.isEffective() || published(item) != 0 || canary(item) != null) {
+          RunItem own = Objects.requireNonNull(run.items().get(item));
+          items.putIfAbsent(item, item(run, instance, reading, own));
+        }
+      }
       if (reading.isEffective()) {
         for (String item : expected(reading).orElse(Set.of())) {
           if (!reading.revisions().containsKey(item)) {
@@ -231,62 +241,37 @@ public final class ProcessStatuses {
   }
 
   private ItemStatus item(
-      ClientProcess process,
-      @Nullable RegisteredInstance instance,
-      Reading reading,
-      String item,
-      long recorded) {
-    Recipient recipient = recipients(item).get(process.client());
-    DeliveryRecord last = recipient == null ? null : recipient.last();
-    Kind kind = process.identity().kind();
-    // The process's own record has the latest revision of a client that reads once. A later
-    // failure, which the server reports on its behalf, overrides it.
-    if (last != null
-        && kind == Kind.READS_ONCE
-        && last.revision() != recorded
-        && (last.result() != Result.FAILED || last.revision() < recorded)) {
-      last = null;
-    }
-    long revision = last == null ? recorded : last.revision();
-    Result result = last == null ? null : last.result();
+      Run run, @Nullable RegisteredInstance instance, Reading reading, RunItem own) {
+    String item = own.name();
+    RunItem.Receipt last = own.last();
+    long revision = last.revision();
     long published = published(item);
     Rollout canary = canary(item);
     boolean isCanary = canary != null && canary.revision() == revision;
-    boolean hasReported =
-        recipient != null
-            && recipient.records().stream().anyMatch(each -> each.result() != Result.RECEIVED);
-    // Muster's own clients report on what they watch, but not on an item that they only get.
-    boolean reports = kind == Kind.OWN && (reading.isEffective() || hasReported);
     Status status;
-    if (!isCanary && revision != published && (reports || !hasPublishedContent(item, revision))) {
+    if (!isCanary
+        && revision != published
+        && (own.isReporting() || !hasPublishedContent(item, revision))) {
       status = Status.BEHIND;
-    } else if (result == Result.FAILED) {
+    } else if (last.use() == Use.REJECTED) {
       status = Status.REJECTING;
     } else if (isCanary) {
       status = Status.ROLLING_OUT;
-    } else if (result == Result.NEEDS_RESTART) {
+    } else if (last.use() == Use.NEEDS_RESTART) {
       status = Status.NEEDS_RESTART;
-    } else if (reports && result != Result.APPLIED && (hasReported || applies(reading, item))) {
+    } else if (last.use() == Use.UNCONFIRMED && (own.hasReported() || applies(reading, item))) {
       status = Status.UNKNOWN;
-    } else if (kind == Kind.READS_ONCE
-        && process.instances().size() > 1
+    } else if (run.readsOnce()
+        && run.health().instanceCount() > 1
         && instance != null
         && instance.createdRevision() < revision) {
       status = Status.UNKNOWN; // Another process with the same name may have made the request.
     } else {
       status = Status.CURRENT;
     }
-    String failure = last != null && result == Result.FAILED ? last.failure() : null;
-    long inUse =
-        recipient == null || last == null
-            ? revision
-            : recipient.records().stream()
-                .filter(each -> each.result() == Result.APPLIED || each.result() == Result.RECEIVED)
-                .mapToLong(DeliveryRecord::revision)
-                .findFirst()
-                .orElse(0);
-    UnusedKeys keys = last == null ? UnusedKeys.NONE : disclosure(item).filter(last.keys());
-    return new ItemStatus(item, revision, inUse, published, failure, keys, status);
+    String failure = last.failure() == null ? null : last.failure().detail();
+    UnusedKeys keys = disclosure(item).filter(last.keys());
+    return new ItemStatus(item, revision, own.inUse(), published, failure, keys, status);
   }
 
   /**
@@ -313,14 +298,6 @@ public final class ProcessStatuses {
     return Rollouts.find(state, namespace, item);
   }
 
-  private Map<String, Recipient> recipients(String item) {
-    return recipients.computeIfAbsent(
-        item,
-        first ->
-            Deliveries.recipients(state, namespace, item).stream()
-                .collect(Collectors.toMap(Recipient::client, Function.identity())));
-  }
-
   private KeyDisclosure disclosure(String item) {
     return disclosures.computeIfAbsent(item, first -> new KeyDisclosure(state, namespace, item));
   }
@@ -329,9 +306,8 @@ public final class ProcessStatuses {
     return layers.computeIfAbsent(
         reading.key(),
         first -> {
-          var read = (ObservedRead.Effective) reading.read(namespace);
           try {
-            Layers found = configs.layers(state, read.client().withLabels(reading.labels()));
+            Layers found = configs.layers(state, Objects.requireNonNull(reading.spec(namespace)));
             Set<String> items = new HashSet<>(found.withheld());
             found.layers().stream()
                 .filter(layer -> !layer.isInactive())

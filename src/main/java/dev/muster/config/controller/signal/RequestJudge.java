@@ -1,6 +1,6 @@
 package dev.muster.config.controller.signal;
 
-import dev.muster.config.controller.evidence.Observed;
+import dev.muster.config.controller.signal.CountRound.Subject;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest.Cause;
@@ -14,11 +14,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A process is failing if its requests fare clearly worse than they did before the change. */
-final class RequestSignal extends CountSignal<RequestCounts, Comparison> {
+final class RequestJudge extends CountJudge<RequestCounts, Comparison> {
   private static final Baseline.Type<RequestCounts> TYPE =
       new Baseline.Type<>(
           RequestCounts.NONE,
@@ -30,7 +29,7 @@ final class RequestSignal extends CountSignal<RequestCounts, Comparison> {
 
   private final Doubts doubts;
 
-  RequestSignal(RequestHistory history, ClusterClock clock) {
+  RequestJudge(RequestHistory history, ClusterClock clock) {
     super(TYPE, history, clock);
     this.doubts = new Doubts(clock);
   }
@@ -45,7 +44,7 @@ final class RequestSignal extends CountSignal<RequestCounts, Comparison> {
    * requests, or if it shows an incident from which they have recovered.
    */
   @Override
-  RequestCounts usual(Round round, RequestCounts total) {
+  RequestCounts usual(CountRound round, RequestCounts total) {
     if (total.all() >= Comparison.REQUESTS_MIN
         && 10 * (total.serverErrors() + total.clientErrors()) < total.all()) {
       return total;
@@ -70,16 +69,16 @@ final class RequestSignal extends CountSignal<RequestCounts, Comparison> {
   }
 
   @Override
-  Map<String, Reason> failures(Round round, Baseline<RequestCounts> past) {
-    List<Comparison> ofCanaries = comparisons(round, Observed::runsChange);
+  Map<String, Reason> failures(CountRound round, Baseline<RequestCounts> past) {
+    List<Comparison> ofCanaries = comparisons(round, Subject::runsChange);
     Regression common = commonRegression(ofCanaries);
     Map<String, Reason> failures = new HashMap<>();
-    for (Observed process : round.cohort().processes()) {
+    for (Subject process : round.subjects()) {
       Comparison own = comparisons().get(process.client());
       if (own != null && own.regression() != null && !mayWaitForProviders(round, own)) {
         failures.put(
             process.client(),
-            ownView(past.own(process.client()), own.regression()).reason(process.member().name()));
+            ownView(past.own(process.client()), own.regression()).reason(process.run().name()));
       } else if (own != null && common != null && process.runsChange()) {
         failures.put(process.client(), common.reason(ofCanaries.size() + " processes"));
       }
@@ -87,10 +86,10 @@ final class RequestSignal extends CountSignal<RequestCounts, Comparison> {
     return failures;
   }
 
-  private boolean mayWaitForProviders(Round round, Comparison own) {
+  private boolean mayWaitForProviders(CountRound round, Comparison own) {
     return own.regression() != null
         && own.regression().kind() == Regression.Kind.SLOW
-        && round.trial().restarts().warmsUpOthers(round.cohort().cohort(), clock::ageMillis);
+        && round.providersWarmUp().getAsBoolean();
   }
 
   /** Returns a regression with the process's own numbers, if they are enough to show it. */
@@ -118,7 +117,7 @@ final class RequestSignal extends CountSignal<RequestCounts, Comparison> {
 
   /** Returns whether an application that was idle returns 4xx statuses also without the change. */
   @Override
-  boolean hasNewNormal(Round round, RequestCounts total) {
+  boolean hasNewNormal(CountRound round, RequestCounts total) {
     return total.all() < Regression.PRESUMED_REQUESTS
         && comparisons().values().stream()
             .anyMatch(
@@ -127,7 +126,7 @@ final class RequestSignal extends CountSignal<RequestCounts, Comparison> {
   }
 
   @Override
-  @Nullable Objection doubt(Round round) {
+  @Nullable Objection doubt(CountRound round) {
     Objection doubt = doubts.update(round, comparisons(), each -> intervals(round, each));
     return doubt == null
             && comparisons().values().stream().anyMatch(each -> mayWaitForProviders(round, each))
@@ -136,12 +135,12 @@ final class RequestSignal extends CountSignal<RequestCounts, Comparison> {
   }
 
   @Override
-  Wording wording(Round round, Function<List<Observed>, Reason> failure) {
+  Basis basis(CountRound round) {
     long requests =
-        comparisons(round, Observed::usesChange).stream()
+        comparisons(round, Subject::usesChange).stream()
             .filter(each -> each.before().all() > 0)
             .mapToLong(Comparison::requests)
             .sum();
-    return new Wording(failure, failure, requests > 0 ? "their requests" : "", requests);
+    return new Basis(requests > 0 ? "their requests" : "", requests, Reason.NONE);
   }
 }

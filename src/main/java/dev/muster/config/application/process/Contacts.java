@@ -1,0 +1,60 @@
+package dev.muster.config.application.process;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * Remembers the leader's latest {@link Presence}s. They show a crash sooner than a process's record
+ * does, which waits for the client's longest pause between retries. Thread-safe.
+ */
+public final class Contacts {
+
+  /** The default lease, so that a process without an instance is missed as soon as one with it. */
+  public static final long SILENCE_MILLIS = 15_000;
+
+  private record Sample(long millis, Presence presence) {}
+
+  private final LongSupplier monotonicMillis;
+
+  /** The newest first. Only the last one is older than the silence. */
+  private volatile List<Sample> samples = List.of();
+
+  public Contacts(LongSupplier monotonicMillis) {
+    this.monotonicMillis = monotonicMillis;
+  }
+
+  /** Adds the result of a collection, and returns it. After a long gap, the older ones are void. */
+  public synchronized Presence add(Presence presence) {
+    long nowMillis = monotonicMillis.getAsLong();
+    List<Sample> kept = new ArrayList<>(List.of(new Sample(nowMillis, presence)));
+    for (Sample each : samples) {
+      long laterMillis = kept.get(kept.size() - 1).millis;
+      if (nowMillis - laterMillis >= SILENCE_MILLIS || laterMillis - each.millis > SILENCE_MILLIS) {
+        break;
+      }
+      kept.add(each);
+    }
+    samples = List.copyOf(kept);
+    return presence;
+  }
+
+  /** Returns whether the latest collection has found a process. */
+  public boolean isInContact(ClientProcess process) {
+    List<Sample> all = samples;
+    return !all.isEmpty() && has(all.get(0), process);
+  }
+
+  /** Returns whether no node has been in contact with a process for {@link #SILENCE_MILLIS}. */
+  public boolean isSilent(ClientProcess process) {
+    List<Sample> all = samples;
+    return all.size() > 1
+        && all.get(0).millis - all.get(all.size() - 1).millis >= SILENCE_MILLIS
+        && all.subList(0, all.size() - 1).stream().noneMatch(each -> has(each, process));
+  }
+
+  private static boolean has(Sample sample, ClientProcess process) {
+    return sample.presence.isWatching(process.client())
+        || sample.presence.wasHeard(process.records().get(0));
+  }
+}

@@ -1,0 +1,152 @@
+package dev.muster.config.restarter;
+
+import dev.muster.config.application.process.Contacts;
+import dev.muster.config.application.process.Processes;
+import dev.muster.config.application.process.RegisteredInstance;
+import dev.muster.config.controller.signal.Signals;
+import dev.muster.config.restart.RestartRecord;
+import dev.muster.config.restart.RestartRecord.Stage;
+import dev.muster.config.restart.Restarts;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.Bake;
+import dev.muster.config.rollout.Cohort;
+import dev.muster.config.run.Runs;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the rounds of one namespace's restarts during one leader's term. Not thread-safe. */
+final class NamespaceWatch {
+
+  /** The pause between two looks at an application that has nothing to restart. */
+  private static final long IDLE_INTERVAL_MILLIS = 5_000;
+
+  private final RegisteredInstance.Decoder registry;
+  private final Signals signals;
+  private final Contacts contacts;
+  private final Map<String, Application> applications = new HashMap<>();
+  private long idleMillis = IDLE_INTERVAL_MILLIS;
+  private long forgottenRevision = -1;
+
+  /** The latest reading of an application, and the watches of its groups. */
+  private static final class Application {
+    final Map<Cohort, GroupWatch> watches = new HashMap<>();
+    SortedMap<Cohort, GroupReader.Reading> readings = new TreeMap<>();
+    long readRevision = -1;
+    long unobservedMillis;
+  }
+
+  NamespaceWatch(RegisteredInstance.Decoder registry, Signals signals, Contacts contacts) {
+    this.registry = registry;
+    this.signals = signals;
+    this.contacts = contacts;
+  }
+
+  /** Returns the changes of each transaction that this round calls for. */
+  List<List<Change>> advance(Restarts restarts, long elapsedMillis) {
+    State state = restarts.state();
+    String namespace = restarts.namespace();
+    idleMillis += elapsedMillis;
+    boolean includesIdle = idleMillis >= IDLE_INTERVAL_MILLIS;
+    idleMillis = includesIdle ? 0 : idleMillis;
+    long changed =
+        Math.max(
+            Runs.lastChange(state, namespace), Processes.lastChange(state, Bake.path(namespace)));
+
+    List<RestartRecord> records = restarts.records();
+    Set<String> names = new TreeSet<>(restarts.applications());
+    Set<String> active = new HashSet<>();
+    for (RestartRecord record : records) {
+      names.add(record.application());
+      if (record.progress().stage() != Stage.IDLE) {
+        active.add(record.application());
+      }
+    }
+    applications.keySet().retainAll(names);
+    var updates = new RestartUpdates(restarts);
+    List<List<Change>> transactions = new ArrayList<>();
+    List<Ledger> ledgers = new ArrayList<>();
+    GroupReader reader = null;
+    for (String name : names) {
+      Application application = applications.computeIfAbsent(name, first -> new Application());
+      application.unobservedMillis += elapsedMillis;
+      if (includesIdle || active.contains(name)) {
+        if (changed > application.readRevision) {
+          reader =
+              reader != null
+                  ? reader
+                  : new GroupReader(restarts, new Runs(state, namespace, registry));
+          application.readings = reader.read(name);
+          application.readRevision = state.revision();
+        }
+        observe(restarts, application, ledgers, transactions);
+      }
+    }
+    if (includesIdle && changed > forgottenRevision) {
+      transactions.add(updates.forgetConsents(Processes.of(state, namespace, registry)));
+      forgottenRevision = state.revision();
+    }
+
+    var gates = new Gates(restarts.paused(), freezeMillis(restarts));
+    var spread = new Spread(ledgers, records);
+    // An application that is down gets its turn first, because the change may be its cure.
+    ledgers.sort(Comparator.comparing(each -> each.group().count(GroupRun::serves) > 0));
+    for (Ledger ledger : ledgers) {
+      transactions.add(updates.of(new Restarter(ledger, gates, spread).decide(state.revision())));
+    }
+    return transactions;
+  }
+
+  /** Adds the ledger of each of an application's groups, or the changes that it needs instead. */
+  private void observe(
+      Restarts restarts,
+      Application application,
+      List<Ledger> ledgers,
+      List<List<Change>> changes) {
+    var updates = new RestartUpdates(restarts);
+    long elapsedMillis = application.unobservedMillis;
+    application.unobservedMillis = 0;
+    application.watches.keySet().retainAll(application.readings.keySet());
+    application.readings.forEach(
+        (cohort, reading) -> {
+          RestartRecord record = restarts.find(cohort);
+          if (record == null) {
+            changes.add(updates.create(cohort));
+          } else if (!reading.hasConsents() && record.permits().isEmpty()) {
+            changes.add(updates.delete(cohort));
+          } else if (!restarts.state().settings().has(Feature.ROLLING_RESTARTS)) {
+            RestartRecord held =
+                UpgradeHold.next(record, reading.uptakes(), signals.clock().millis());
+            changes.add(updates.of(new Restarter.Step(held, List.of(), null)));
+          } else {
+            ledgers.add(
+                application
+                    .watches
+                    .computeIfAbsent(
+                        cohort,
+                        first -> new GroupWatch(signals, contacts, restarts.namespace(), cohort))
+                    .observe(record, reading, elapsedMillis));
+          }
+        });
+  }
+
+  private @Nullable Long freezeMillis(Restarts restarts) {
+    long nowMillis = signals.clock().millis();
+    return ChangeRule.of(restarts.state(), restarts.namespace()).freezes().stream()
+        .filter(each -> each.fromMillis() <= nowMillis && nowMillis < each.untilMillis())
+        .map(ChangeRule.Freeze::fromMillis)
+        .max(Long::compare)
+        .orElse(null);
+  }
+}
