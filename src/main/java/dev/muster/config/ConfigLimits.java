@@ -79,7 +79,10 @@ public final class ConfigLimits {
   /** The number of an item's revisions that are listed for one client, newest first. */
   public static final int DELIVERIES_PER_CLIENT_MAX = 5;
 
-  /** The size of one item's delivery records on one node. Beyond it, old records are dropped. */
+  /**
+   * The size of one item's delivery records on one node. Beyond it, old records are dropped, except
+   * for the latest ones of running processes.
+   */
   public static final int DELIVERIES_BYTES_MAX = 2 << 20;
 
   /** All delivery records together may use the data budget divided by this number. */

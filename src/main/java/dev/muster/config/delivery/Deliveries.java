@@ -9,6 +9,7 @@ import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -142,6 +143,11 @@ public final class Deliveries {
       String time = (failureKind == FailureKind.FAILED_START ? FAILED_START_MARK : "") + millis;
       String detail = result == Result.FAILED ? failure : keys.encode();
       return revision + " " + time + " " + result.text() + " " + client + " " + detail;
+    }
+
+    /** Returns the size of the record's line in a page. */
+    int bytes() {
+      return Bytes.utf8(encode()).length() + 1;
     }
 
     static DeliveryRecord parse(String line) {

@@ -1,16 +1,16 @@
 package dev.muster.config.delivery;
 
+import static java.util.function.Predicate.not;
+
 import dev.muster.config.ConfigLimits;
+import dev.muster.config.ProcessNodes;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.change.Preconditions;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
-import dev.muster.config.delivery.Deliveries.Recipient;
-import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
@@ -24,9 +24,12 @@ import dev.muster.store.namespace.Segments;
 import dev.muster.store.replicated.ClusterClock;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -38,7 +41,8 @@ import org.pcollections.TreePMap;
  */
 final class DeliveryPages {
   /**
-   * How much {@link #shrinkPages} frees. It reads all records of an item, so it must run rarely.
+   * How much an item's records grow between two runs of {@link #shrinkPages}, which reads all of
+   * them and so must run rarely.
    */
   private static final int SHRINK_BYTES = ConfigLimits.DELIVERIES_BYTES_MAX / 16;
 
@@ -47,16 +51,21 @@ final class DeliveryPages {
 
   private DeliveryPages() {}
 
+  /** More than a page needs besides its records. */
+  private static final int PAGE_OVERHEAD_BYTES = 2 * Limits.NODE_OVERHEAD_BYTES;
+
   /**
-   * Plans the write of an item's records. Rejects it if the item is missing or the quota is full.
+   * Plans the write of an item's records. Rejects it if the item is missing, or if the quota has
+   * left no record.
+   *
+   * @param accepted the records for which the {@link DeliveryQuota} has room
    */
   static PlannedWrite add(
       State state,
-      long capacityBytes,
       String namespace,
       String item,
       String node,
-      List<DeliveryRecord> records,
+      List<DeliveryRecord> accepted,
       ClusterClock clock) {
     Node namespaceNode = NamespaceNodes.find(state, namespace);
     if (namespaceNode == null) {
@@ -72,21 +81,22 @@ final class DeliveryPages {
       // Left over from a deleted namespace of the same name. Delete them and retry.
       return new PlannedWrite(guards, List.of(new Change.DeleteSubtree(path)), done -> null);
     }
-    long canary = Rollouts.revision(state, Configs.path(namespace, item));
-    List<DeliveryRecord> accepted =
-        records.stream()
-            .filter(record -> DeliveryQuota.accepts(state, capacityBytes, record, canary))
-            .toList();
     if (accepted.isEmpty()) {
-      throw new Rejected(
-              ErrorCode.DATA_BUDGET_EXCEEDED,
-              "The storage quota for delivery records is used up. Records expire after a day.")
-          .toException();
+      throw DeliveryQuota.exceeded().toException();
     }
     List<Change> changes = new ArrayList<>();
     changes.add(new Change.Ensure(path, NodeLifetime.container()));
-    if (pages != null && pages.subtreeBytes() > ConfigLimits.DELIVERIES_BYTES_MAX) {
-      changes.addAll(shrinkPages(path, pages, canary, clock));
+    long before = pages == null ? 0 : pages.subtreeBytes();
+    long after = before + bytes(accepted) + PAGE_OVERHEAD_BYTES;
+    // Running processes can keep the pages above the limit, so that alone must not start a run.
+    if (pages != null
+        && after > ConfigLimits.DELIVERIES_BYTES_MAX
+        && after / SHRINK_BYTES > before / SHRINK_BYTES) {
+      long canary = Rollouts.revision(state, Configs.path(namespace, item));
+      long excess = after - ConfigLimits.DELIVERIES_BYTES_MAX + SHRINK_BYTES;
+      Predicate<String> isRunning = client -> ProcessNodes.isRunning(state, namespace, client);
+      changes.addAll(
+          shrinkPages(path, pages, all -> Eviction.choose(all, excess, canary, isRunning), clock));
     } else if (pages != null && pages.children().size() >= ConfigLimits.DELIVERY_PAGES_MAX) {
       changes.addAll(mergePages(path, pages, clock));
     }
@@ -169,72 +179,39 @@ final class DeliveryPages {
     return page == null ? List.of() : ParsedPage.of(page).records();
   }
 
-  /**
-   * Compacts the pages with the most obsolete records, retaining only failures and each client's
-   * last revision. If no record is obsolete, deletes the oldest pages, those with a canary's
-   * records last.
-   */
-  private static List<Change> shrinkPages(Path path, Node pages, long canary, ClusterClock clock) {
-    Map<String, List<DeliveryRecord>> byPage = new HashMap<>();
+  /** Rewrites the pages that lose the most of the records that the function selects. */
+  private static List<Change> shrinkPages(
+      Path path,
+      Node pages,
+      Function<List<DeliveryRecord>, Set<DeliveryRecord>> select,
+      ClusterClock clock) {
+    Map<String, List<DeliveryRecord>> byPage = new LinkedHashMap<>();
     pages.children().keySet().forEach(name -> byPage.put(name, records(pages, name)));
-    Map<String, Long> last = new HashMap<>();
-    for (Recipient each :
-        Deliveries.groupByClient(byPage.values().stream().flatMap(List::stream).toList())) {
-      last.put(each.client(), each.last().revision());
-    }
+    Set<DeliveryRecord> evicted =
+        select.apply(byPage.values().stream().flatMap(List::stream).toList());
     List<Compaction> compactions = new ArrayList<>();
     byPage.forEach(
-        (name, all) -> compactions.add(new Compaction(name, all, stillNeeded(all, last))));
-    compactions.removeIf(compaction -> compaction.obsolete() == 0);
-    compactions.sort(Comparator.comparingInt(Compaction::obsolete).reversed());
+        (name, all) -> {
+          List<DeliveryRecord> retained = all.stream().filter(not(evicted::contains)).toList();
+          if (retained.size() < all.size()) {
+            compactions.add(new Compaction(name, retained, all.size() - retained.size()));
+          }
+        });
+    compactions.sort(Comparator.comparingInt(Compaction::evictedCount).reversed());
     List<Change> changes = new ArrayList<>();
-    long freed = 0;
     long rewritten = 0;
     for (Compaction each : compactions) {
-      if (freed < SHRINK_BYTES && rewritten < REWRITTEN_BYTES_MAX) {
+      if (each.retained.isEmpty() || rewritten < REWRITTEN_BYTES_MAX) {
         changes.addAll(replacePages(path, pages, List.of(each.name), each.retained, clock));
-        freed += bytes(each.all) - bytes(each.retained);
         rewritten += bytes(each.retained);
-      }
-    }
-    return changes.isEmpty() ? deleteOldest(path, pages, canary) : changes;
-  }
-
-  private record Compaction(String name, List<DeliveryRecord> all, List<DeliveryRecord> retained) {
-    int obsolete() {
-      return all.size() - retained.size();
-    }
-  }
-
-  private static int bytes(List<DeliveryRecord> records) {
-    return Bytes.utf8(Deliveries.encode(records)).length();
-  }
-
-  private static List<Change> deleteOldest(Path path, Node pages, long canary) {
-    List<Change> changes = new ArrayList<>();
-    long freed = 0;
-    List<Map.Entry<String, Node>> canariesLast = new ArrayList<>(pages.children().entrySet());
-    canariesLast.sort(
-        Comparator.comparing(
-            page ->
-                records(pages, page.getKey()).stream()
-                    .anyMatch(each -> each.revision() == canary)));
-    for (Map.Entry<String, Node> page : canariesLast) {
-      if (freed < SHRINK_BYTES) {
-        changes.add(new Change.Delete(path.child(page.getKey())));
-        freed += page.getValue().subtreeBytes();
       }
     }
     return changes;
   }
 
-  private static List<DeliveryRecord> stillNeeded(
-      List<DeliveryRecord> records, Map<String, Long> last) {
-    return records.stream()
-        .filter(
-            record ->
-                record.result() == Result.FAILED
-                    || last.getOrDefault(record.client(), -1L) == record.revision())
-        .toList();
+  private record Compaction(String name, List<DeliveryRecord> retained, int evictedCount) {}
+
+  private static long bytes(List<DeliveryRecord> records) {
+    return records.stream().mapToLong(DeliveryRecord::bytes).sum();
   }
 }

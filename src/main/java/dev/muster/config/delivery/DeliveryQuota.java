@@ -1,10 +1,12 @@
 package dev.muster.config.delivery;
 
 import dev.muster.config.ConfigLimits;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
@@ -46,6 +48,13 @@ public final class DeliveryQuota {
       threshold = record.result() == Result.RECEIVED ? SENT : REPORTS;
     }
     return !hasReached(state, capacityBytes, threshold);
+  }
+
+  /** Returns the result of a report without room. Clients repeat it, as after any server error. */
+  static Rejected exceeded() {
+    return new Rejected(
+        ErrorCode.DATA_BUDGET_EXCEEDED,
+        "The storage quota for delivery records is used up. Records expire after a day.");
   }
 
   /** Returns whether records will soon be dropped, unless some are {@linkplain #forget freed}. */

@@ -7,6 +7,8 @@ import dev.muster.config.change.ConfigWrites;
 import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.item.Configs;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -243,7 +246,7 @@ public final class DeliveryRecorder implements AutoCloseable {
    *
    * @param failure null on success; truncated if long, and withheld if it may quote a secret
    * @return completes once the record is committed, or with a rejection if the item never had the
-   *     revision
+   *     revision or the {@link DeliveryQuota} has no room for it
    */
   public CompletableFuture<WriteResult> recordReport(
       String namespace, String item, String client, long revision, @Nullable String failure) {
@@ -398,14 +401,13 @@ public final class DeliveryRecorder implements AutoCloseable {
         entries.add(batch.entries.remove());
       }
     }
-    List<DeliveryRecord> records = entries.stream().map(PendingRecord::record).toList();
+    Set<DeliveryRecord> dropped = ConcurrentHashMap.newKeySet();
     var unused =
-        CompletableFuture.completedFuture(records)
+        CompletableFuture.completedFuture(entries)
             .thenCompose(
-                batchRecords ->
-                    ConfigWrites.run(store, state -> planWrite(state, item, batchRecords)))
+                batch -> ConfigWrites.run(store, state -> planWrite(state, item, batch, dropped)))
             .thenCompose(result -> handleFailures(item, entries).handle((done, ignored) -> result))
-            .whenComplete((result, failure) -> onWritten(item, entries, result, failure));
+            .whenComplete((result, failure) -> onWritten(item, entries, dropped, result, failure));
   }
 
   private CompletableFuture<?> handleFailures(Item item, List<PendingRecord> written) {
@@ -414,14 +416,26 @@ public final class DeliveryRecorder implements AutoCloseable {
         : CompletableFuture.completedFuture(null);
   }
 
-  private PlannedWrite planWrite(State state, Item item, List<DeliveryRecord> records) {
-    return DeliveryPages.add(
-        state, store.capacityBytes(), item.namespace, item.name, node, records, clock);
+  /** Plans a batch's write, and leaves in {@code dropped} what the quota has no room for. */
+  private PlannedWrite planWrite(
+      State state, Item item, List<PendingRecord> batch, Set<DeliveryRecord> dropped) {
+    long canary = Rollouts.revision(state, Configs.path(item.namespace, item.name));
+    List<DeliveryRecord> accepted = new ArrayList<>();
+    dropped.clear(); // A write can be planned several times.
+    for (PendingRecord each : batch) {
+      if (DeliveryQuota.accepts(state, store.capacityBytes(), each.record, canary)) {
+        accepted.add(each.record);
+      } else {
+        dropped.add(each.record);
+      }
+    }
+    return DeliveryPages.add(state, item.namespace, item.name, node, accepted, clock);
   }
 
   private void onWritten(
       Item item,
       List<PendingRecord> entries,
+      Set<DeliveryRecord> dropped,
       @Nullable WriteResult result,
       @Nullable Throwable failure) {
     boolean shouldRetry =
@@ -465,7 +479,9 @@ public final class DeliveryRecorder implements AutoCloseable {
       if (pending.reply != null && failure != null) {
         pending.reply.completeExceptionally(failure);
       } else if (pending.reply != null) {
-        pending.reply.complete(result);
+        boolean isDropped =
+            result instanceof WriteResult.Written && dropped.contains(pending.record);
+        pending.reply.complete(isDropped ? DeliveryQuota.exceeded() : result);
       }
     }
     if (isFinished) {

@@ -1,11 +1,15 @@
 package dev.muster.config.delivery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.WriteResult;
+import dev.muster.config.application.process.ProcessRecord;
+import dev.muster.config.application.process.ProcessRecord.Identity;
+import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.delivery.Deliveries.Recipient;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -13,6 +17,7 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.leader.NodeReaper;
@@ -64,6 +69,78 @@ class DeliveryRetentionTest extends DeliveryFixture {
     assertTrue(Deliveries.find(store.local(), "n", "a/x", 7, prefix + 24_999).isPresent());
   }
 
+  @Test
+  void shortProcessesDoNotEvictTheReportOfARunningOne() {
+    recordProcess("web", false);
+    recordProcess("job-0", true);
+    reportApplied(one, "web", 7);
+    clockMillis++;
+    one.recordSent("n", "a/x", "web", 7, 8);
+    for (int job = 0; job < 27_500; job++) {
+      one.recordSent("n", "a/x", "job-" + job, 0, 7);
+      reportApplied(one, "job-" + job, 7);
+      reportApplied(one, "a-job-with-a-longer-name-" + job, 7);
+      if (job % 250 == 249) {
+        runScheduled();
+        assertTrue(deliveriesBytes() < 1.1 * ConfigLimits.DELIVERIES_BYTES_MAX);
+      }
+    }
+
+    List<String> lines = statusLines();
+    assertTrue(lines.contains("web: 8 received, 7 applied"));
+    assertTrue(lines.contains("job-27499: 7 applied"));
+    assertFalse(lines.contains("job-0: 7 applied"));
+  }
+
+  @Test
+  void theReportsOfRunningProcessesMayExceedTheSizeLimit() {
+    String reason = "x".repeat(ConfigLimits.REPORT_REASON_CHARS_MAX);
+    int count = 3 * ConfigLimits.DELIVERIES_BYTES_MAX / 2 / reason.length();
+    for (int i = 0; i < count; i++) {
+      recordProcess("web-" + i, false);
+      one.recordReport("n", "a/x", "web-" + i, 7, reason);
+      if (i % 100 == 0) {
+        one.recordReport("n", "a/x", "not-yet-recorded-" + i, 7, reason);
+        runScheduled();
+      }
+    }
+    runScheduled();
+
+    assertEquals(count + (count + 99) / 100, statusLines().size());
+  }
+
+  @Test
+  void theRepeatedReportsOfARunningProcessStayWithinTheSizeLimit() {
+    recordProcess("web", false);
+    String reason = "x".repeat(ConfigLimits.REPORT_REASON_CHARS_MAX);
+    for (int i = 0; i < 2 * ConfigLimits.DELIVERIES_BYTES_MAX / reason.length(); i++) {
+      clockMillis++;
+      one.recordReport("n", "a/x", "web", 7, reason);
+      if (i % 100 == 0) {
+        runScheduled();
+        assertTrue(deliveriesBytes() < 1.1 * ConfigLimits.DELIVERIES_BYTES_MAX);
+      }
+    }
+    reportApplied(one, "web", 7);
+    runScheduled();
+
+    assertEquals(List.of("web: 7 applied"), statusLines());
+  }
+
+  private void recordProcess(String client, boolean isEnded) {
+    var identity = new Identity(client, "shop", "127.0.0.1", "rest", Kind.OWN);
+    Path path = ProcessRecord.path("n", identity);
+    List<Change> changes =
+        List.of(
+            new Change.Ensure(path.parent(), NodeLifetime.container()),
+            new Change.Put(
+                path,
+                Bytes.EMPTY,
+                isEnded ? TreePMap.singleton("ended", "true") : TreePMap.empty()));
+    assertInstanceOf(
+        Reply.Done.class, store.submit(new Command.Transact(List.of(), changes)).join());
+  }
+
   /** Otherwise a client with read permission could fill the cluster. */
   @Test
   void limitsRecordsToFractionOfDataBudget() {
@@ -96,6 +173,13 @@ class DeliveryRetentionTest extends DeliveryFixture {
     CompletableFuture<WriteResult> failed = one.recordReport("n", "a/x", "web", 7, "no pool");
     runScheduled();
     assertInstanceOf(WriteResult.Written.class, failed.join(), "failures have the highest quota");
+
+    CompletableFuture<WriteResult> dropped = reportApplied(one, "cart", 7);
+    CompletableFuture<WriteResult> stored = one.recordReport("n", "a/x", "till", 7, "no pool");
+    runScheduled();
+    assertInstanceOf(WriteResult.Written.class, stored.join());
+    var rejected = assertInstanceOf(WriteResult.Rejected.class, dropped.join(), "in one write");
+    assertEquals(507, rejected.code().status(), "clients repeat a report after a server error");
   }
 
   private long deliveriesBytes() {

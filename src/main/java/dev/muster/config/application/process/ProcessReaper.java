@@ -1,6 +1,7 @@
 package dev.muster.config.application.process;
 
 import dev.muster.config.ParseExecutor;
+import dev.muster.config.ProcessNodes;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.DeliveryQuota;
@@ -230,7 +231,7 @@ public final class ProcessReaper implements LeaderTask {
       if (runs == ProcessRecord.isEnded(node)) {
         change =
             new Change.SetAttributes(
-                path, runs ? TreePMap.empty() : TreePMap.singleton(ProcessRecord.ENDED, "true"));
+                path, runs ? TreePMap.empty() : TreePMap.singleton(ProcessNodes.ENDED, "true"));
       } else if (!runs && (isShort || ageMillis(node) >= ProcessLimits.ENDED_RETENTION_MILLIS)) {
         change = new Change.Delete(path);
       }

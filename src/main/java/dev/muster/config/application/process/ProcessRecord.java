@@ -3,13 +3,13 @@ package dev.muster.config.application.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.config.NodeCache;
+import dev.muster.config.ProcessNodes;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.namespace.Segments;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.ArrayList;
@@ -35,12 +35,6 @@ import org.jspecify.annotations.Nullable;
  * @param isPartial whether the client reads more than the record can hold
  */
 public record ProcessRecord(Identity identity, Map<String, Reading> readings, boolean isPartial) {
-  /** The attribute that the leader sets once the process has ended. */
-  static final String ENDED = "ended";
-
-  /** Follows the client's name in a node's name. It cannot occur in a client's name. */
-  private static final char SEPARATOR = ' ';
-
   /** Is stored like a label. No label has an empty name. */
   private static final String MAY_REGISTER = "";
 
@@ -110,6 +104,11 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
       return new Identity(client, "", address, protocol, kind, labels, mayRegister, credential);
     }
 
+    /** Returns the application in a name such as {@code cart@host}, or an empty string. */
+    public String applicationInName() {
+      return InstanceJoin.applicationIn(client);
+    }
+
     /** Returns whether one of its registrations was refused. */
     public boolean triesToRegister() {
       return credential != null && !credential.refusedService().isEmpty();
@@ -126,7 +125,7 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
     }
 
     String nodeName() {
-      return client + SEPARATOR + Segments.encode(application);
+      return ProcessNodes.name(client, application);
     }
   }
 
@@ -139,21 +138,12 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
   }
 
   public static boolean isEnded(Node node) {
-    return node.attributes().containsKey(ENDED);
+    return ProcessNodes.isEnded(node);
   }
 
   /** Returns the nodes of a client's records. */
   public static Stream<Node> nodesOf(State state, String namespace, String client) {
-    var all = state.tree().children(NamespaceNodes.processes(namespace));
-    // A submap of a persistent map is a new tree, which costs more than these lookups.
-    String prefix = client + SEPARATOR;
-    List<Node> nodes = new ArrayList<>(1);
-    for (var next = all.ceilingEntry(prefix);
-        next != null && next.getKey().startsWith(prefix);
-        next = all.higherEntry(next.getKey())) {
-      nodes.add(next.getValue());
-    }
-    return nodes.stream();
+    return ProcessNodes.of(state, namespace, client).stream();
   }
 
   boolean reads(String item) {

@@ -2,6 +2,7 @@ package dev.muster.config.application.process;
 
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.ParseExecutor;
+import dev.muster.config.ProcessNodes;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -178,8 +179,7 @@ public final class ProcessRecorder implements AutoCloseable {
   public boolean isKnown(String namespace, String client) {
     State state = store.local();
     return !state.settings().has(Feature.PROCESSES)
-        || ProcessRecord.nodesOf(state, namespace, client)
-            .anyMatch(node -> !ProcessRecord.isEnded(node));
+        || ProcessNodes.isRunning(state, namespace, client);
   }
 
   /** Returns and forgets the names of the records whose clients have sent a request. */
