@@ -46,7 +46,15 @@ public final class ReleasedData {
   static final ObjectMapper JSON = new ObjectMapper();
   private static final MusterClient CLIENT = new MusterClient(Duration.ofSeconds(30));
   private static final List<String> RELEASES =
-      List.of("d21ef91", "b0231d67", "95b6642d", "10a878dc", "b50f479b", "80e90e46", "601835f2");
+      List.of(
+          "d21ef91",
+          "b0231d67",
+          "95b6642d",
+          "10a878dc",
+          "b50f479b",
+          "80e90e46",
+          "601835f2",
+          "a9e47164");
   private static final String ZNODE = "/protected";
 
   /** A loopback address that no stored webhook, source or bridge uses. */
@@ -125,7 +133,7 @@ public final class ReleasedData {
       git.requiring("fixture", "fixture");
       return write(
           node,
-          requests(release, "PUT|POST|DELETE|WAIT|COMMIT"),
+          requests(release, "PUT|POST|DELETE|WAIT|COMMIT|LOAD"),
           root,
           git.url(""),
           node.uri().toString());
@@ -185,6 +193,12 @@ public final class ReleasedData {
     for (String line : lines) {
       if (line.startsWith("COMMIT")) {
         commit(gitRoot, line);
+        continue;
+      }
+      if (line.startsWith("LOAD")) {
+        CLIENT
+            .get(node.uri(), target(line.split(" ", 2)[1]), "Muster-Client", "fixture")
+            .expect(200);
         continue;
       }
       if (line.startsWith("WAIT")) {

@@ -50,7 +50,9 @@ class ReleasedDataIT {
     "80e90e46, log.zip, true",
     "80e90e46, snapshot.zip, false",
     "601835f2, log.zip, true",
-    "601835f2, snapshot.zip, false"
+    "601835f2, snapshot.zip, false",
+    "a9e47164, log.zip, true",
+    "a9e47164, snapshot.zip, false"
   })
   void servesWhatTheReleaseServed(
       String release, String fixture, boolean replaysWholeLog, @TempDir Path directory)
