@@ -12,6 +12,7 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.PlainText;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.subscription.ClientIdentity;
 import dev.muster.subscription.Subscription;
 import dev.muster.subscription.SubscriptionRegistry;
 import dev.muster.subscription.WatchKind;
@@ -21,7 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Records which clients watch which items, and the revisions that they received. */
+/**
+ * Records which clients watch which items, and the revisions that they received. A caller that uses
+ * the name of another's process is treated as if it had no name.
+ */
 @Singleton
 public class DeliveryTracker {
   private final SubscriptionRegistry registry;
@@ -46,15 +50,16 @@ public class DeliveryTracker {
    */
   public void delivered(Call call, String namespace, String item, long previous, long revision) {
     processes.itemRead(call, namespace, item, revision);
-    recordSent(call, namespace, item, previous, revision);
+    recordSent(call, processes.client(call, namespace), namespace, item, previous, revision);
   }
 
   /** Records that a named client received the layers of an effective configuration. */
   public void delivered(Call call, ClientSpec client, Reading layers) {
     processes.effectiveRead(call, client, layers, true);
+    String name = processes.client(call, client.namespace());
     layers
         .revisions()
-        .forEach((item, revision) -> recordSent(call, client.namespace(), item, 0, revision));
+        .forEach((item, revision) -> recordSent(call, name, client.namespace(), item, 0, revision));
   }
 
   /** Completes when it is decided whether a client that is starting gets a canary. */
@@ -67,9 +72,14 @@ public class DeliveryTracker {
     processes.heardFrom(call, client, isDenied);
   }
 
-  private void recordSent(Call call, String namespace, String item, long previous, long revision) {
+  private void recordSent(
+      Call call,
+      @Nullable String client,
+      String namespace,
+      String item,
+      long previous,
+      long revision) {
     readers.itemRead(call, namespace, item, revision);
-    String client = call.caller().clientId();
     if (client != null) {
       deliveries.recordSent(namespace, item, client, previous, revision);
     }
@@ -77,7 +87,7 @@ public class DeliveryTracker {
 
   /** Reports a failure on behalf of a named client that could not be sent a revision. */
   public void failed(Call call, String namespace, String item, long revision, String reason) {
-    String client = call.caller().clientId();
+    String client = processes.client(call, namespace);
     if (client != null) {
       var unused = deliveries.recordReport(namespace, item, client, revision, reason);
     }
@@ -138,16 +148,29 @@ public class DeliveryTracker {
         && kind == WatchKind.POLL
         && !targets.isPrefix()
         && deliveries.isRenewalDue(client)) {
-      renewReports(client, targets);
+      renewReports(call, targets);
     }
-    return registry.watchConfig(call.client(), kind, view, targets);
+    ClientIdentity listener = call.client();
+    if (client != null
+        && targets.size() > 0
+        && processes.client(call, namespaceOf(targets.path(0))) == null) {
+      listener =
+          new ClientIdentity(null, listener.address(), listener.agent(), listener.protocol());
+    }
+    return registry.watchConfig(listener, kind, view, targets);
+  }
+
+  /** Reads the namespace from an item's path or from a prefix, which need not be a valid path. */
+  private static String namespaceOf(String target) {
+    return target.split("/", 4)[2];
   }
 
   /** Keeps a client's reports from expiring while its items do not change. */
-  private void renewReports(String client, WatchTargets targets) {
+  private void renewReports(Call call, WatchTargets targets) {
     for (int i = 0; i < targets.size(); i++) {
-      if (targets.revision(i) > 0) {
-        Path path = Path.trusted(targets.path(i));
+      Path path = Path.trusted(targets.path(i));
+      String client = targets.revision(i) > 0 ? processes.client(call, path.segment(1)) : null;
+      if (client != null) {
         deliveries.confirmRevision(
             path.segment(1), Configs.name(path), client, targets.revision(i));
       }

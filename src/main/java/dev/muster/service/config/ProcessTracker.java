@@ -44,17 +44,20 @@ public class ProcessTracker {
   private final CanarySeats seats;
   private final ReplicatedStore store;
   private final TextCipher cipher;
+  private final ProcessOwnership ownership;
 
   ProcessTracker(
       ProcessRecorder recorder,
       CanarySeats seats,
       ReplicatedStore store,
       TextCipher cipher,
+      ProcessOwnership ownership,
       Policy policy) {
     this.recorder = recorder;
     this.seats = seats;
     this.store = store;
     this.cipher = cipher;
+    this.ownership = ownership;
     policy.onRefusal(this::refused);
   }
 
@@ -105,7 +108,8 @@ public class ProcessTracker {
       return; // Another team could be using the process's name.
     }
     if (recorder.isKnown(client.namespace(), identity.client())) {
-      recorder.recordCredential(client.namespace(), restrict(client.namespace(), identity, false));
+      recorder.recordCredential(
+          client.namespace(), ownership.restrict(client.namespace(), identity, false));
     } else if (isDenied) {
       record(client.namespace(), identity, Reading.ofEffective(client, new TreeMap<>()), false);
     }
@@ -172,7 +176,7 @@ public class ProcessTracker {
     }
     recorder.markHeard(identity);
     if (recorder.isKnown(namespace, identity.client())) {
-      recorder.recordCredential(namespace, restrict(namespace, identity, false));
+      recorder.recordCredential(namespace, ownership.restrict(namespace, identity, false));
       return;
     }
     // One more than fit, so that the record shows that it is partial.
@@ -180,7 +184,10 @@ public class ProcessTracker {
       if (targets.revision(i) > 0) {
         Path path = Path.trusted(targets.path(i));
         Reading reading = Reading.ofItem(Configs.name(path), targets.revision(i));
-        record(path.segment(1), identity, reading, false);
+        Identity reader = identify(call, path.segment(1), call.application());
+        if (reader != null) {
+          record(path.segment(1), reader, reading, false);
+        }
       }
     }
   }
@@ -195,24 +202,29 @@ public class ProcessTracker {
       recorder.markHeard(identity);
     } else {
       recorder.recordReport(
-          key.namespace(), restrict(key.namespace(), identity, false), key.name(), revision);
+          key.namespace(),
+          ownership.restrict(key.namespace(), identity, false),
+          key.name(),
+          revision);
     }
   }
 
   private void record(String namespace, Identity identity, Reading reading, boolean isStart) {
     if (!recorder.confirm(namespace, identity, reading, isStart)) {
-      recorder.record(namespace, restrict(namespace, identity, isStart), reading, isStart);
+      recorder.record(
+          namespace, ownership.restrict(namespace, identity, isStart), reading, isStart);
     }
   }
 
-  private Identity restrict(String namespace, Identity claim, boolean isStart) {
-    return ProcessOwnership.restrict(
-        store.local(), namespace, claim, isStart, store.clock().millis());
+  /** Returns the caller's client name, or null if it has none or uses that of another's process. */
+  @Nullable String client(Call call, String namespace) {
+    String client = call.caller().clientId();
+    return client != null && ownership.speaksFor(call, namespace, client) ? client : null;
   }
 
-  /** Returns null if the caller is not a process. */
+  /** Returns null if the caller is not a process, or not the one that it names. */
   private @Nullable Identity identify(Call call, String namespace, @Nullable String application) {
-    String client = call.caller().clientId();
+    String client = client(call, namespace);
     boolean isOwn = call.protocol().equals(Protocols.REST);
     if (client == null || client.equals(COMPARISON) || (!isOwn && call.application() == null)) {
       return null;

@@ -6,6 +6,7 @@ import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
+import dev.muster.service.config.denial.ProcessOwnership;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
@@ -23,10 +24,13 @@ import org.jspecify.annotations.Nullable;
 public class SubscriberService {
   private final ReplicatedStore store;
   private final ClusterSubscriptions cluster;
+  private final ProcessOwnership ownership;
 
-  SubscriberService(ReplicatedStore store, ClusterSubscriptions cluster) {
+  SubscriberService(
+      ReplicatedStore store, ClusterSubscriptions cluster, ProcessOwnership ownership) {
     this.store = store;
     this.cluster = cluster;
+    this.ownership = ownership;
   }
 
   public record Subscriber(
@@ -91,7 +95,10 @@ public class SubscriberService {
     }
     return call.perform(Action.SUBSCRIBER_PUT, key.address())
         .submit(
-            () -> cluster.confirm(path(key), client, revision),
+            () -> {
+              ownership.require(call, key.namespace(), client);
+              return cluster.confirm(path(key), client, revision);
+            },
             outcome -> confirmed(client, revision, outcome));
   }
 
@@ -100,7 +107,10 @@ public class SubscriberService {
     checkName(client);
     return call.perform(Action.SUBSCRIBER_DELETE, key.address())
         .submit(
-            () -> cluster.unsubscribe(path(key), client),
+            () -> {
+              ownership.require(call, key.namespace(), client);
+              return cluster.unsubscribe(path(key), client);
+            },
             silent ->
                 Versioned.at(
                     store.local().revision(), new Unsubscribed(client, List.copyOf(silent))));

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -21,11 +22,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>The instance declares the client, which Muster's own clients do when they register.
- *   <li>The instance's id is the client's name, or the part of it after an {@code @}.
+ *   <li>The instance's id is the client's name, or the part of it after an {@code @}, and the
+ *       instance declares no other process.
  *   <li>An instance that no other client has is at the client's address. It must belong to the
  *       client's application or, if the client names none, be the only service there or the one
  *       that the client's items are named after.
  * </ol>
+ *
+ * <p>Each rule considers only the services that the process's application or items are named after,
+ * and the instances that are {@linkplain RegisteredInstance.Decoder#trust trusted} for it.
  */
 final class InstanceJoin {
   private final Map<String, List<RegisteredInstance>> byService = new HashMap<>();
@@ -113,15 +118,20 @@ final class InstanceJoin {
   }
 
   /** Returns the processes with their instances, and with the applications that these reveal. */
-  List<ClientProcess> join() {
-    List<List<RegisteredInstance>> exact = processes.stream().map(this::exact).toList();
+  List<ClientProcess> join(BiPredicate<Identity, RegisteredInstance> trust) {
     Set<RegisteredInstance> taken = new HashSet<>();
-    exact.forEach(taken::addAll);
     processes.forEach(each -> taken.addAll(byClient.getOrDefault(each.client(), List.of())));
+    List<List<RegisteredInstance>> exact =
+        processes.stream().map(each -> exact(each, taken, eligibleFor(each, trust))).toList();
+    exact.forEach(taken::addAll);
     List<List<RegisteredInstance>> nearby = new ArrayList<>();
     Map<RegisteredInstance, Integer> claims = new HashMap<>();
     for (int i = 0; i < processes.size(); i++) {
-      nearby.add(exact.get(i).isEmpty() ? atAddress(processes.get(i), taken) : List.of());
+      ClientProcess process = processes.get(i);
+      nearby.add(
+          exact.get(i).isEmpty()
+              ? atAddress(process, taken, eligibleFor(process, trust))
+              : List.of());
       nearby.get(i).forEach(instance -> claims.merge(instance, 1, Integer::sum));
     }
     List<ClientProcess> joined = new ArrayList<>();
@@ -147,27 +157,48 @@ final class InstanceJoin {
     return joined;
   }
 
-  private List<RegisteredInstance> exact(ClientProcess process) {
+  private static Predicate<RegisteredInstance> eligibleFor(
+      ClientProcess process, BiPredicate<Identity, RegisteredInstance> trust) {
+    return instance ->
+        instance.service().equalsIgnoreCase(service(process))
+            || trust.test(process.identity(), instance)
+            || (process.application() == null
+                && process
+                    .items()
+                    .flatMap(InstanceJoin::namesakesOf)
+                    .anyMatch(instance.service()::equalsIgnoreCase));
+  }
+
+  private List<RegisteredInstance> exact(
+      ClientProcess process,
+      Set<RegisteredInstance> declaringAny,
+      Predicate<RegisteredInstance> isEligible) {
     Identity identity = process.identity();
     String service = service(process);
     List<RegisteredInstance> declaring = byClient.getOrDefault(identity.client(), List.of());
     // A process may register on several ports or under several names, and is still one process.
     RegisteredInstance declared =
         Stream.concat(inService(declaring.stream(), service).stream(), declaring.stream())
+            .filter(isEligible)
             .findFirst()
             .orElse(null);
     if (declared != null) {
       return List.of(declared);
     }
+    Stream<RegisteredInstance> withId =
+        lookUp(byId, identity.client()).filter(each -> !declaringAny.contains(each));
     if (!ofService(service).isEmpty()) {
-      return inService(lookUp(byId, identity.client()), service);
+      return inService(withId, service);
     }
     // The starter can register under another name than its application's.
-    List<RegisteredInstance> anywhere = lookUp(byId, identity.client()).toList();
+    List<RegisteredInstance> anywhere = withId.filter(isEligible).toList();
     return identity.kind() == Kind.OWN && anywhere.size() == 1 ? anywhere : List.of();
   }
 
-  private List<RegisteredInstance> atAddress(ClientProcess process, Set<RegisteredInstance> taken) {
+  private List<RegisteredInstance> atAddress(
+      ClientProcess process,
+      Set<RegisteredInstance> taken,
+      Predicate<RegisteredInstance> isEligible) {
     Identity identity = process.identity();
     if (identity.kind() == Kind.OWN && process.isEnded()) {
       return List.of();
@@ -182,7 +213,9 @@ final class InstanceJoin {
             byOrigin.getOrDefault(identity.address(), List.of()).stream())) {
       Stream<RegisteredInstance> free = found.filter(each -> !taken.contains(each));
       List<RegisteredInstance> own =
-          isNamed ? inService(free, service) : ofOneService(free.toList(), process);
+          isNamed
+              ? inService(free, service)
+              : ofOneService(free.filter(isEligible).toList(), process);
       if (!own.isEmpty()) {
         return own;
       }

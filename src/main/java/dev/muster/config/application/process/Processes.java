@@ -44,12 +44,12 @@ public final class Processes {
   private final Set<RegisteredInstance> contested = new HashSet<>();
 
   private Processes(State state, String namespace, RegisteredInstance.Decoder decoder) {
-    this.revision = revision(state, namespace);
+    this.revision = revision(state, namespace, decoder);
     Map<String, List<RegisteredInstance>> services = new LinkedHashMap<>();
     var stored = state.tree().children(NamespaceNodes.services(namespace));
     stored.forEach((name, node) -> services.put(name, decoder.instances(name, node)));
     this.instances = new InstanceJoin(unjoined(state, namespace), services);
-    this.all = instances.join();
+    this.all = instances.join(decoder.trust(state, namespace));
     for (ClientProcess process : all) {
       byClient.computeIfAbsent(process.client(), first -> new ArrayList<>(1)).add(process);
       byApplication
@@ -65,7 +65,7 @@ public final class Processes {
   public static Processes of(State state, String namespace, RegisteredInstance.Decoder decoder) {
     Node key = NamespaceNodes.find(state, namespace);
     Processes cached = key == null ? null : CACHE.getIfPresent(key);
-    if (cached != null && cached.revision == revision(state, namespace)) {
+    if (cached != null && cached.revision == revision(state, namespace, decoder)) {
       return cached;
     }
     Processes processes = new Processes(state, namespace, decoder);
@@ -75,10 +75,12 @@ public final class Processes {
     return processes;
   }
 
-  private static long revision(State state, String namespace) {
+  private static long revision(State state, String namespace, RegisteredInstance.Decoder decoder) {
     return Math.max(
-        lastChange(state, NamespaceNodes.processes(namespace)),
-        lastChange(state, NamespaceNodes.services(namespace)));
+        decoder.trustRevision(state),
+        Math.max(
+            lastChange(state, NamespaceNodes.processes(namespace)),
+            lastChange(state, NamespaceNodes.services(namespace))));
   }
 
   /** Returns a revision that grows when a subtree is created, changed or deleted. */

@@ -1,7 +1,10 @@
 package dev.muster.config.application.process;
 
+import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import java.util.List;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,5 +38,19 @@ public record RegisteredInstance(
   public interface Decoder {
     /** Returns the instances of a service that run in this region. */
     List<RegisteredInstance> instances(String service, Node node);
+
+    /**
+     * Returns a test of whether an instance can be a process's although its service is not that
+     * process's application. Otherwise, whoever may register any service could decide about the
+     * health of any process. The test is for one thread.
+     */
+    default BiPredicate<Identity, RegisteredInstance> trust(State state, String namespace) {
+      return (process, instance) -> true;
+    }
+
+    /** Returns a revision that grows when the results of {@link #trust} may change. */
+    default long trustRevision(State state) {
+      return 0;
+    }
   }
 }

@@ -25,6 +25,7 @@ import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ProcessTracker;
 import dev.muster.service.config.WriteResults;
+import dev.muster.service.config.denial.ProcessOwnership;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
@@ -54,12 +55,15 @@ public class ReportService {
   private final DeliveryRecorder deliveries;
   private final BlockingQueries queries;
   private final ProcessTracker processes;
+  private final ProcessOwnership ownership;
 
   ReportService(
       ReplicatedStore store,
       DeliveryRecorder deliveries,
       BlockingQueries queries,
-      ProcessTracker processes) {
+      ProcessTracker processes,
+      ProcessOwnership ownership) {
+    this.ownership = ownership;
     this.store = store;
     this.processes = processes;
     this.deliveries = deliveries;
@@ -164,7 +168,7 @@ public class ReportService {
 
   /**
    * Records that a client applied a revision, needs a restart to apply it or, with a reason, failed
-   * to.
+   * to. Fails with 403 if the client's name is that of another's process.
    */
   public Uni<Versioned<ReportRecorded>> report(Call call, String client, Report report) {
     ItemKey key = report.key;
@@ -172,17 +176,19 @@ public class ReportService {
     key.path(); // Validates the name.
     return call.perform(Action.DELIVERY_REPORT_PUT, key.address())
         .submit(
-            () ->
-                report.failure == null
-                    ? deliveries.recordValid(
-                        key.namespace(),
-                        key.name(),
-                        client,
-                        revision,
-                        report.needsRestart,
-                        report.keys)
-                    : deliveries.recordReport(
-                        key.namespace(), key.name(), client, revision, report.failure),
+            () -> {
+              ownership.require(call, key.namespace(), client);
+              return report.failure == null
+                  ? deliveries.recordValid(
+                      key.namespace(),
+                      key.name(),
+                      client,
+                      revision,
+                      report.needsRestart,
+                      report.keys)
+                  : deliveries.recordReport(
+                      key.namespace(), key.name(), client, revision, report.failure);
+            },
             outcome -> {
               long written = WriteResults.written(outcome).revision();
               processes.reported(call, key, revision);

@@ -2,23 +2,40 @@ package dev.muster.service.config.rollout;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.access.AccessNodes;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
+import dev.muster.access.role.Authorizer;
+import dev.muster.config.application.process.Credential;
+import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.discovery.Registrant;
 import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.StoredInstance;
+import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.service.Addresses;
+import dev.muster.service.config.denial.ProcessCredentials;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Supplies a service's instances to the join with configuration clients. */
 public final class RegisteredInstances implements RegisteredInstance.Decoder {
   /** The metadata entry in which an instance can name its configuration client. */
   private static final String CLIENT_KEY = "muster.client";
+
+  private static final Authorizer AUTHORIZER = new Authorizer();
 
   private static final int CACHED_INSTANCES_MAX = 200_000;
 
@@ -39,6 +56,42 @@ public final class RegisteredInstances implements RegisteredInstance.Decoder {
             Failover.OWN.instances(node).entrySet().stream()
                 .map(child -> decode(service, child.getKey(), child.getValue()))
                 .toList());
+  }
+
+  /**
+   * Trusts the copies of a bridge, which an administrator has set up, and the services that the
+   * process may register itself. The rights of an unknown or revoked credential restrict nothing,
+   * so that a process keeps its instance while its token is rotated.
+   */
+  @Override
+  public BiPredicate<Identity, RegisteredInstance> trust(State state, String namespace) {
+    Map<List<?>, Boolean> allowed = new HashMap<>();
+    var services = state.tree().children(NamespaceNodes.services(namespace));
+    return (process, instance) -> {
+      Credential credential = process.credential();
+      if (credential == null || credential.name().isEmpty()) {
+        return true;
+      }
+      Node service = services.get(instance.service());
+      Node node = service == null ? null : InstanceKey.instances(service).get(instance.id());
+      return (node != null && Copies.isCopy(node))
+          || allowed.computeIfAbsent(
+              List.of(credential, instance.service()),
+              any ->
+                  mayRegister(state, credential, Addresses.service(namespace, instance.service())));
+    };
+  }
+
+  private static boolean mayRegister(State state, Credential credential, Address service) {
+    // Expiry is ignored, because the join must depend only on the state.
+    var caller = ProcessCredentials.identity(state, credential, 0);
+    return caller == null || AUTHORIZER.isAllowedAtOrBelow(state, caller, Verb.REGISTER, service);
+  }
+
+  @Override
+  public long trustRevision(State state) {
+    Node access = state.tree().find(AccessNodes.PATH);
+    return access == null ? 0 : access.stat().subtreeRevision();
   }
 
   private static RegisteredInstance decode(String service, String id, Node node) {

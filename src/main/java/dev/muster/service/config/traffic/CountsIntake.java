@@ -1,7 +1,6 @@
 package dev.muster.service.config.traffic;
 
 import dev.muster.access.permission.Verb;
-import dev.muster.config.application.process.Credential;
 import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.traffic.Arrival;
@@ -12,6 +11,7 @@ import dev.muster.config.traffic.TrafficRelay;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
+import dev.muster.service.config.denial.ProcessOwnership;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Singleton;
@@ -26,10 +26,12 @@ public class CountsIntake {
 
   private final ReplicatedStore store;
   private final TrafficRelay relay;
+  private final ProcessOwnership ownership;
 
-  CountsIntake(ReplicatedStore store, TrafficRelay relay) {
+  CountsIntake(ReplicatedStore store, TrafficRelay relay, ProcessOwnership ownership) {
     this.store = store;
     this.relay = relay;
+    this.ownership = ownership;
   }
 
   /**
@@ -74,7 +76,8 @@ public class CountsIntake {
     // A stranger gets the same response whether or not the client exists.
     if (!isAccepted
         && (records.stream().anyMatch(each -> !each.identity().application().isEmpty())
-            || !mayRead(call, namespace))) {
+            || !mayRead(call, namespace)
+            || !ownership.speaksFor(call, namespace, client))) {
       throw new IgnoredCountsException(
           "Counts need the permission to register the client's application or, if the client only"
               + " reads configuration, the credential with which it reads.");
@@ -83,19 +86,16 @@ public class CountsIntake {
   }
 
   /** Returns null unless the caller may speak for the process. */
-  private static @Nullable Sender authorize(
+  private @Nullable Sender authorize(
       Call call, String namespace, String application, Identity process) {
     var caller = call.caller().identity();
     if (call.isAllowedWithin(Verb.REGISTER, Addresses.service(namespace, application))) {
       return new Sender(caller.name(), true);
     }
-    Credential recorded = process.credential();
     boolean isOwn =
         process.isReader()
             && process.application().equals(application)
-            && recorded != null
-            && recorded.kind().equals(caller.kind().name())
-            && recorded.name().equals(caller.name());
+            && ownership.speaksFor(call, namespace, process.client());
     return isOwn && mayRead(call, namespace) ? new Sender(caller.name(), false) : null;
   }
 

@@ -192,6 +192,7 @@ class RequestCountsTest extends AccessFixture {
     traffic(admin).body("processes", empty());
 
     readAsTill(admin, path);
+    readAsTill(admin, "/effective/till");
     poll(counting(owner, SNAPSHOT), null).header(IGNORED, nullValue());
     traffic(admin).body("processes.figures.requests", hasItem(100));
   }
