@@ -22,13 +22,16 @@
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
     <!-- The line that jgroups-raft was built with; the Quarkus BOM does not manage it. -->
     <jgroups.version>5.4.13.Final</jgroups.version>
-    <!-- Newer patch releases of the parsers in the Quarkus BOM. Remove each once the BOM has caught up.
-         Vert.x is not among them, because Quarkus's native support fits only the BOM's version. -->
+    <!-- Newer releases of libraries in the Quarkus BOM that see network input. Remove each once the BOM has caught up.
+         Vert.x is not among them, because Quarkus's native support fits only the BOM's version.
+         Nor is OpenTelemetry: Quarkus uses internal classes that its fixed release has moved. -->
     <netty.version>4.1.141.Final</netty.version>
     <jackson.version>2.21.9</jackson.version>
     <protobuf.version>4.33.6</protobuf.version>
     <jose4j.version>0.9.7</jose4j.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <brotli4j.version>1.24.0</brotli4j.version>
+    <micrometer.version>1.16.7</micrometer.version>
     <pcollections.version>5.0.0</pcollections.version>
     <!-- The formats of items; Jackson comes with the Quarkus BOM. -->
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
@@ -76,6 +79,18 @@
         <artifactId>jose4j</artifactId>
         <version>${jose4j.version}</version>
       </dependency>
+      <!-- Brotli4j has no BOM, and the one of Quarkus names the library of each platform. -->
+      <dependency><groupId>com.aayushatharva.brotli4j</groupId><artifactId>brotli4j</artifactId><version>${brotli4j.version}</version></dependency>
+      <dependency><groupId>com.aayushatharva.brotli4j</groupId><artifactId>native-linux-aarch64</artifactId><version>${brotli4j.version}</version></dependency>
+      <dependency><groupId>com.aayushatharva.brotli4j</groupId><artifactId>native-linux-armv7</artifactId><version>${brotli4j.version}</version></dependency>
+      <dependency><groupId>com.aayushatharva.brotli4j</groupId><artifactId>native-linux-ppc64le</artifactId><version>${brotli4j.version}</version></dependency>
+      <dependency><groupId>com.aayushatharva.brotli4j</groupId><artifactId>native-linux-riscv64</artifactId><version>${brotli4j.version}</version></dependency>
+      <dependency><groupId>com.aayushatharva.brotli4j</groupId><artifactId>native-linux-s390x</artifactId><version>${brotli4j.version}</version></dependency>
+      <dependency><groupId>com.aayushatharva.brotli4j</groupId><artifactId>native-linux-x86_64</artifactId><version>${brotli4j.version}</version></dependency>
+      <dependency><groupId>com.aayushatharva.brotli4j</groupId><artifactId>native-osx-aarch64</artifactId><version>${brotli4j.version}</version></dependency>
+      <dependency><groupId>com.aayushatharva.brotli4j</groupId><artifactId>native-osx-x86_64</artifactId><version>${brotli4j.version}</version></dependency>
+      <dependency><groupId>com.aayushatharva.brotli4j</groupId><artifactId>native-windows-aarch64</artifactId><version>${brotli4j.version}</version></dependency>
+      <dependency><groupId>com.aayushatharva.brotli4j</groupId><artifactId>native-windows-x86_64</artifactId><version>${brotli4j.version}</version></dependency>
       <!-- The first BOM that names a library decides its version. -->
       <dependency>
         <groupId>io.netty</groupId>
@@ -95,6 +110,13 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bc-jdk18on-bom</artifactId>
         <version>${bouncycastle.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-bom</artifactId>
+        <version>${micrometer.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
