@@ -60,6 +60,18 @@ class ImagesTest {
     assertTrue(versions.iterator().next() >= needed, versions + " is older than " + needed);
   }
 
+  /** A tag without one moves to each new release of Ubuntu, whose tools may behave differently. */
+  @Test
+  void temurinImagesNameTheirDistribution() throws IOException {
+    List<String> images =
+        Dockerfile.of("Dockerfile.jvm").stages().stream()
+            .map(Stage::from)
+            .filter(from -> from.contains("temurin"))
+            .toList();
+    assertEquals(2, images.size(), images::toString);
+    images.forEach(image -> assertTrue(image.matches(".*:\\d+-(jdk|jre)-[a-z]+"), image));
+  }
+
   /**
    * Checks only checked-in sources; the stage "images" covers the files that the build produces.
    */
@@ -133,15 +145,14 @@ class ImagesTest {
     assertEquals(data, image.environment().get("MUSTER_DATA_DIR"));
     assertEquals(data, manifests.environment("muster-0", "10.0.0.1").get("MUSTER_DATA_DIR"));
     // An anonymous volume inherits the owner and mode of its directory in the image. An arbitrary
-    // user id has group 0.
+    // user id has group 0. The "install" of uutils rejects a user without an entry in passwd.
     String owner = Long.toString(context.getRunAsUser());
     assertTrue(
         image.instructions().stream()
             .map(Instruction::arguments)
             .anyMatch(
-                each ->
-                    each.endsWith(" " + data)
-                        && each.matches(".*" + owner + "( -g |:)0 .*0770 .*")),
+                "mkdir %1$s && chown %2$s:0 %1$s && chmod 0770 %1$s".formatted(data, owner)
+                    ::equals),
         () -> data + " is not writable for " + owner + " and group 0");
   }
 
