@@ -1,4 +1,4 @@
-# Publishes the release of a tag such as v1.2.3. Nothing is pushed until the files and both images have passed their tests.
+# Publishes the release of a tag such as v1.2.3. Nothing is pushed until the dependencies, the files and both images have passed their checks.
 name: Release
 
 on:
@@ -15,6 +15,9 @@ defaults:
     shell: bash
 
 jobs:
+  scan:
+    uses: ./.github/workflows/supply-chain.yml
+
   stage:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
@@ -73,7 +76,7 @@ jobs:
             target/cluster-logs
 
   publish:
-    needs: stage
+    needs: [scan, stage]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:

@@ -7,6 +7,7 @@ on:
   pull_request:
   schedule:
     - cron: 17 4 * * *
+  workflow_call:
 
 permissions:
   contents: read
@@ -35,9 +36,11 @@ jobs:
       - name: Write the SBOMs
         run: ./mvnw -B -ntp -Dmaven.test.skip -Dassembly.skipAssembly package
       - name: Scan for known vulnerabilities
-        run: micromamba run -n scan osv-scanner scan source -L target/muster.cdx.json -L dashboard/dashboard.cdx.json
+        run: micromamba run -n scan osv-scanner scan source --config .github/osv-scanner.toml -L target/muster.cdx.json -L dashboard/dashboard.cdx.json
 
   image:
+    # A release builds and starts its own images.
+    if: github.ref_type != 'tag'
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     strategy:
