@@ -1,6 +1,7 @@
 package dev.muster.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,11 +18,13 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +38,7 @@ class TlsConnectionsTest {
   private final List<String> methods = new CopyOnWriteArrayList<>();
   private final Set<InetSocketAddress> peers = ConcurrentHashMap.newKeySet();
   private final Set<String> hosts = ConcurrentHashMap.newKeySet();
+  private final Set<String> headers = ConcurrentHashMap.newKeySet();
   private TestCa ca;
   private HttpsServer server;
 
@@ -60,6 +64,7 @@ class TlsConnectionsTest {
   private void respond(HttpExchange exchange) throws IOException {
     methods.add(exchange.getRequestMethod());
     hosts.add(exchange.getRequestHeaders().getFirst("Host"));
+    headers.addAll(exchange.getRequestHeaders().keySet());
     peers.add(exchange.getRemoteAddress());
     exchange.getRequestBody().readAllBytes();
     exchange.getResponseHeaders().set("Muster-Revision", "1");
@@ -125,8 +130,26 @@ class TlsConnectionsTest {
       client.createNamespace();
       client.createNamespace();
       assertEquals(Set.of(url("first-down.test").getAuthority()), hosts);
+      assertFalse(headers.contains("Proxy-authorization"), "the tunnel's key stays here");
       assertEquals(List.of("PUT", "PUT"), methods);
       assertEquals(1, peers.size());
+    }
+  }
+
+  @Test
+  void reachesTheSecondAddressWithoutASocksProxyLikeTheFirst() throws Exception {
+    start("first-down.test");
+    Map<String, String> socks =
+        Map.of(
+            "socksProxyHost", "127.0.0.1",
+            "socksProxyPort", Integer.toString(MusterNode.freePort()),
+            "socksNonProxyHosts", "");
+    socks.forEach(System::setProperty);
+    try (Muster client = builder().server(url("first-down.test")).build()) {
+      CompletableFuture.runAsync(client::createNamespace).get(20, TimeUnit.SECONDS);
+      assertEquals(List.of("PUT"), methods);
+    } finally {
+      socks.keySet().forEach(System::clearProperty);
     }
   }
 }

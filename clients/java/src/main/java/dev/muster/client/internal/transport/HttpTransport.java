@@ -157,10 +157,14 @@ public final class HttpTransport {
       URI server, Route route, Call call, HttpRequest.Builder head, BooleanSupplier maySend) {
     GatedBody gated = new GatedBody(call.body(), maySend);
     String named = Objects.requireNonNullElse(call.cluster(), "");
+    HttpRequest.Builder request = head.copy().method(call.method(), gated);
+    if (usesTls(server) && !route.isDefault()) {
+      Tunnel.authorize(request);
+    }
     CompletableFuture<ApiResponse> exchange =
         Exchanges.send(
             clients.get(server, route.isDefault() ? null : route.address(), call.waits()),
-            head.copy().method(call.method(), gated).build(),
+            request.build(),
             (response, body) -> {
               String cluster = response.headers().firstValue(Call.CLUSTER).orElse(named);
               return new ApiResponse(
