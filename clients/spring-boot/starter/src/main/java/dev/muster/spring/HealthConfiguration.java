@@ -25,6 +25,7 @@ import org.springframework.boot.health.actuate.endpoint.CompositeHealthDescripto
 import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 
 /**
  * Connects to Actuator's health, if present. Its endpoint exists only if it is exposed; otherwise
@@ -84,6 +85,7 @@ final class HealthConfiguration {
   @ConditionalOnClass(HealthEndpoint.class)
   static final class Boot3 {
     @Bean
+    @Fallback
     @ConditionalOnProperty(name = ENABLED, havingValue = "true", matchIfMissing = true)
     HealthIndicator musterHealthIndicator(BeanFactory beans) {
       return () -> {
@@ -126,6 +128,7 @@ final class HealthConfiguration {
   @ConditionalOnClass(org.springframework.boot.health.actuate.endpoint.HealthEndpoint.class)
   static final class Boot4 {
     @Bean
+    @Fallback
     @ConditionalOnProperty(name = ENABLED, havingValue = "true", matchIfMissing = true)
     org.springframework.boot.health.contributor.HealthIndicator musterHealthIndicator(
         BeanFactory beans) {

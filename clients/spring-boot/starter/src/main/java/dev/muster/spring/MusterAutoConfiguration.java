@@ -13,9 +13,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 
 /** Adds registration, discovery, health and request counts to an application that uses Muster. */
 @AutoConfiguration(
@@ -28,6 +29,7 @@ import org.springframework.context.annotation.Import;
 @Import({DiscoveryConfiguration.class, HealthConfiguration.class, RequestsConfiguration.class})
 public final class MusterAutoConfiguration {
   @Bean
+  @Lazy(false)
   @ConditionalOnProperty(
       name = {
         "muster.registration.enabled",
@@ -38,13 +40,16 @@ public final class MusterAutoConfiguration {
   SelfRegistration musterRegistration(
       @Qualifier(MusterStartup.CLIENT_BEAN) Muster client,
       MusterProperties settings,
-      ApplicationContext context,
+      ConfigurableApplicationContext context,
       ApplicationAvailability availability,
       ObjectProvider<ActuatorHealth> health) {
-    return new SelfRegistration(
-        client,
-        settings.registration(),
-        context,
-        new Readiness(availability, health.getIfAvailable(() -> () -> "UP")));
+    SelfRegistration registration =
+        new SelfRegistration(
+            client,
+            settings.registration(),
+            context,
+            new Readiness(availability, health.getIfAvailable(() -> () -> "UP")));
+    registration.listenTo(context);
+    return registration;
   }
 }

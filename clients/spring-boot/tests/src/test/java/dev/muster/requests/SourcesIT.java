@@ -10,7 +10,6 @@ import dev.muster.client.SourceCounter;
 import dev.muster.shop.Fixture;
 import feign.FeignException;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.net.URI;
 import java.time.Duration;
@@ -37,6 +36,11 @@ import reactor.core.publisher.Mono;
 /** Tests the logged errors and outgoing calls that a worker without a port counts. */
 @SuppressWarnings("removal") // Spring Boot 4.2 deprecates RestTemplate.
 class SourcesIT extends Fixture {
+  /** What creates the application's registry in Spring Boot 3 and 4, if it has Actuator. */
+  static final String OBSERVATIONS =
+      "org.springframework.boot.actuate.autoconfigure.observation.ObservationAutoConfiguration,"
+          + "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration";
+
   @FeignClient(name = "stock", url = "http://127.0.0.1:1")
   interface Stock {
     @PostMapping
@@ -61,8 +65,13 @@ class SourcesIT extends Fixture {
     }
 
     @Bean
-    RestClient observed(RestClient.Builder builder, ObservationRegistry registry) {
-      return builder.clone().observationRegistry(registry).build();
+    RestClient built(RestClient.Builder builder) {
+      return builder.build();
+    }
+
+    @Bean
+    RestClient created() {
+      return RestClient.create();
     }
 
     @Bean
@@ -80,9 +89,30 @@ class SourcesIT extends Fixture {
   private SourceCounter counter;
 
   @Test
-  void countsWithoutChangingWhatTheApplicationSees() throws Exception {
-    worker = start(new SpringApplicationBuilder(Worker.class).web(WebApplicationType.NONE));
+  void countsClientsThatReportToTheApplicationsRegistryTogether() throws Exception {
+    startWorker();
+    ObservationRegistry registry = worker.getBean(ObservationRegistry.class);
+    assertCounted(
+        "*", worker.getBean(RestClient.Builder.class).observationRegistry(registry).build());
+    assertThat(worker.getBean(MeterRegistry.class).find("http.client.requests").timers())
+        .hasSize(3);
+    WebClient web = WebClient.builder().observationRegistry(registry).build();
+    try (FakeProvider failing = new FakeProvider(Behavior.ERROR)) {
+      assertThat(post(web, failing.uri()).onErrorReturn("fallback").block()).isEqualTo("fallback");
+      CountedSources.await(counter, "call:*=3/4");
+    }
+  }
+
+  private void startWorker(String... settings) {
+    worker =
+        start(new SpringApplicationBuilder(Worker.class).web(WebApplicationType.NONE), settings);
     counter = worker.getBean(Muster.class).requestCounter().sources();
+  }
+
+  @Test
+  void countsByNameWithoutARegistry() throws Exception {
+    startWorker("spring.autoconfigure.exclude=" + OBSERVATIONS);
+    assertThat(worker.getBeanNamesForType(ObservationRegistry.class)).isEmpty();
     LoggerFactory.getLogger("shop.Job").error("expected");
     publish("logging.level.kafka: 'off'", "applied");
     LoggerFactory.getLogger("shop.Job").error("expected");
@@ -105,28 +135,15 @@ class SourcesIT extends Fixture {
         .as("streams its bodies")
         .isInstanceOf(SimpleClientHttpRequestFactory.class);
 
-    assertCounted("observed", worker.getBean(RestClient.class));
-    assertThat(worker.getBean(MeterRegistry.class).find("http.client.requests").timers())
-        .hasSize(3);
+    assertCounted("builder", worker.getBean(RestClient.Builder.class).build());
+    assertCounted("built", worker.getBean("built", RestClient.class));
+    assertCounted("created", worker.getBean("created", RestClient.class).mutate().build());
 
     // The builder's package differs between Spring Boot 3 and 4.
     RestTemplate unnamed =
         ReflectionTestUtils.invokeMethod(worker.getBean("restTemplateBuilder"), "build");
     assertCounted(
         "*", RestClientException.class, uri -> unnamed.postForObject(uri, "tea", String.class));
-
-    ObservationRegistry registry = worker.getBean(ObservationRegistry.class);
-    Observation job = Observation.createNotStarted("job", registry);
-    RestClient built =
-        worker
-            .getBean(RestClient.Builder.class)
-            .requestInterceptor(
-                (request, body, next) -> {
-                  assertThat(registry.getCurrentObservation()).isSameAs(job);
-                  return next.execute(request, body);
-                })
-            .build();
-    job.observeChecked(() -> assertCounted("builder", built));
   }
 
   private void assertWebClientsAreCounted() throws Exception {

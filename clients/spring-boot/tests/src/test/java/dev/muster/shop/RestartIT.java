@@ -7,11 +7,15 @@ import dev.muster.spring.config.LiveConfiguration;
 import dev.muster.spring.discovery.ActuatorHealth;
 import dev.muster.spring.discovery.SelfRegistration;
 import dev.muster.spring.discovery.SelfRestart;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.support.GenericApplicationContext;
 
 /** Tests who can opt in to restarts, and how the application leaves traffic for one. */
 class RestartIT extends Fixture {
@@ -51,6 +55,30 @@ class RestartIT extends Fixture {
     AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
     restart.resumeTraffic();
     assertThat(restart.isReady()).as("the application's own refusal stays").isFalse();
+  }
+
+  @Test
+  void theRegistrationsHealthCheckServesRestartsToo() {
+    AtomicInteger checks = new AtomicInteger();
+    ActuatorHealth counted =
+        () -> {
+          checks.incrementAndGet();
+          return "UP";
+        };
+    ApplicationContextInitializer<GenericApplicationContext> health =
+        starting ->
+            starting.registerBean(
+                ActuatorHealth.class, () -> counted, bean -> bean.setPrimary(true));
+    var context =
+        start(
+            new SpringApplicationBuilder(Shop.class)
+                .web(WebApplicationType.NONE)
+                .initializers(health),
+            "muster.registration.port=1",
+            "muster.registration.health-interval=1h");
+    eventually(() -> assertThat(instances("health")).containsExactly("passing"));
+    assertThat(new SelfRestart(context).isReady()).isTrue();
+    assertThat(checks).hasValue(1);
   }
 
   /** A watch that has a consent refuses a second one. Without the opt-in, the call does nothing. */

@@ -19,6 +19,8 @@ import org.springframework.http.client.ClientHttpResponse;
 
 /** Passes the outcome of each load-balanced call to its service's selector. Thread-safe. */
 final class CallOutcomes implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
+  static final String BEAN = "musterCallOutcomes";
+
   private static final int PROBE_TIMEOUT_MILLIS = 250;
 
   private final Map<String, InstanceSelector<ServiceInstance>> selectors =

@@ -3,6 +3,7 @@ package dev.muster.spring.discovery;
 import dev.muster.client.InstanceSelector;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.util.Arrays;
@@ -16,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.core.NativeDetector;
 import reactor.core.publisher.Mono;
@@ -29,7 +31,8 @@ import reactor.core.scheduler.Schedulers;
  *
  * <p>Spring Cloud's own retries decide by the HTTP method, so they repeat a GET that was sent, and
  * give up on a POST that was not. They also need Spring Retry, whose presence changes other
- * libraries. This class instead advises the beans that choose an instance and call it.
+ * libraries. This class instead advises the beans with which Spring Cloud chooses an instance and
+ * calls it. If the application declares such a bean itself, it stays as it is.
  */
 final class ConnectRetries implements BeanPostProcessor {
   private static final int ATTEMPTS_MAX = 10;
@@ -38,16 +41,16 @@ final class ConnectRetries implements BeanPostProcessor {
   /** The names of the methods that choose an instance and call it. */
   private static final Set<String> METHODS = Set.of("intercept", "filter", "execute");
 
-  private final ObjectProvider<CallOutcomes> outcomes;
+  private final ConfigurableListableBeanFactory beans;
 
-  ConnectRetries(ObjectProvider<CallOutcomes> outcomes) {
-    this.outcomes = outcomes;
+  ConnectRetries(ConfigurableListableBeanFactory beans) {
+    this.beans = beans;
   }
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
     Function<List<Object>, BalancedCall> observer = observerOf(bean);
-    if (observer == null || NativeDetector.inNativeImage()) {
+    if (observer == null || NativeDetector.inNativeImage() || !isDeclaredBySpringCloud(name)) {
       return bean;
     }
     MethodInterceptor advice =
@@ -62,6 +65,15 @@ final class ConnectRetries implements BeanPostProcessor {
     proxy.setProxyTargetClass(true);
     proxy.addAdvice(advice);
     return proxy.getProxy(bean.getClass().getClassLoader());
+  }
+
+  private boolean isDeclaredBySpringCloud(String name) {
+    Method factory =
+        beans.containsBeanDefinition(name)
+                && beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition
+            ? definition.getResolvedFactoryMethod()
+            : null;
+    return factory != null && factory.getDeclaringClass().getName().startsWith(CLOUD);
   }
 
   /** Recognizes the beans by name, because their libraries are optional. */
@@ -152,7 +164,8 @@ final class ConnectRetries implements BeanPostProcessor {
     }
 
     private boolean mayRetry(BalancedCall attempt, Throwable failure) {
-      ServiceInstance instance = outcomes.getObject().deadInstanceOf(failure);
+      ServiceInstance instance =
+          beans.getBean(CallOutcomes.BEAN, CallOutcomes.class).deadInstanceOf(failure);
       return instance != null
           && attempt.isSafeToRepeat(failure)
           && tried.add(instance.getUri())

@@ -1,13 +1,11 @@
 package dev.muster.spring.discovery;
 
 import dev.muster.client.Muster;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnReactiveDiscoveryEnabled;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
-import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -17,15 +15,15 @@ import org.springframework.context.annotation.Configuration;
 @ConditionalOnDiscoveryEnabled
 @LoadBalancerClients(defaultConfiguration = UsableInstances.class)
 public final class DiscoveryConfiguration {
-  @Bean
+  @Bean(name = CallOutcomes.BEAN, autowireCandidate = false)
   CallOutcomes musterCallOutcomes() {
     return new CallOutcomes();
   }
 
   @Bean
   @ConditionalOnProperty(name = "spring.cloud.loadbalancer.retry.enabled", matchIfMissing = true)
-  static ConnectRetries musterConnectRetries(ObjectProvider<CallOutcomes> outcomes) {
-    return new ConnectRetries(outcomes);
+  static ConnectRetries musterConnectRetries(ConfigurableListableBeanFactory beans) {
+    return new ConnectRetries(beans);
   }
 
   @Bean
@@ -41,13 +39,4 @@ public final class DiscoveryConfiguration {
       return new MusterReactiveDiscoveryClient(blocking);
     }
   }
-
-  /** Without a cache manager, the load balancer would log a warning for each service. */
-  @Bean(autowireCandidate = false)
-  @ConditionalOnProperty(name = "spring.cloud.loadbalancer.cache.enabled", havingValue = "false")
-  LoadBalancerCacheManager musterLoadBalancerCacheManager() {
-    return new NoCache();
-  }
-
-  private static final class NoCache extends NoOpCacheManager implements LoadBalancerCacheManager {}
 }

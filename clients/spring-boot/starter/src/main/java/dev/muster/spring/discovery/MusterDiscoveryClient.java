@@ -24,14 +24,15 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
-import org.springframework.context.event.EventListener;
 
 /**
  * Returns the instances that should get traffic. It watches each service from its first lookup on,
  * and then answers from memory, also during an outage.
  */
-final class MusterDiscoveryClient implements DiscoveryClient {
+final class MusterDiscoveryClient
+    implements DiscoveryClient, ApplicationListener<ContextClosedEvent> {
   /** The metadata key whose value {@code true} marks an instance that serves HTTPS. */
   static final String SECURE = "secure";
 
@@ -128,8 +129,8 @@ final class MusterDiscoveryClient implements DiscoveryClient {
     }
   }
 
-  @EventListener
-  void onClose(ContextClosedEvent event) {
+  @Override
+  public void onApplicationEvent(ContextClosedEvent event) {
     if (event.getApplicationContext() == events) {
       isClosed = true;
     }

@@ -35,12 +35,17 @@ public final class Readiness {
 
   /** Returns why the application is not ready, or empty if it is. A restart is no such reason. */
   Optional<String> problem(Executor executor) throws InterruptedException {
+    boolean isRestarting = isRefusingForRestart();
+    return isRefusingByItself()
+        ? Optional.of("The application refuses traffic")
+        : healthProblem(executor, isRestarting);
+  }
+
+  boolean isRefusingByItself() {
     var last = availability.getLastChangeEvent(ReadinessState.class);
-    boolean isRestarting = last != null && RESTART.equals(last.getSource());
-    if (last == null || (last.getState() != ReadinessState.ACCEPTING_TRAFFIC && !isRestarting)) {
-      return Optional.of("The application refuses traffic");
-    }
-    return healthProblem(executor, isRestarting);
+    return last == null
+        || (last.getState() != ReadinessState.ACCEPTING_TRAFFIC
+            && !RESTART.equals(last.getSource()));
   }
 
   boolean isRefusingForRestart() {

@@ -22,8 +22,9 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
-import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
@@ -51,6 +52,7 @@ public final class SelfRegistration {
   private final AtomicBoolean isStarted = new AtomicBoolean();
   private volatile @Nullable ManagedInstance managed;
   private volatile int grpcPort;
+  private volatile boolean wasReady;
 
   public SelfRegistration(
       Muster client,
@@ -69,9 +71,29 @@ public final class SelfRegistration {
     return factory;
   }
 
+  /**
+   * Follows the application's events. An {@code @EventListener} method would look its bean up for
+   * each event, which fails for a child context that closes after the bean's destruction.
+   */
+  public void listenTo(ConfigurableApplicationContext application) {
+    application.addApplicationListener((ApplicationEvent event) -> onEvent(event));
+    application.addApplicationListener(new Drain());
+  }
+
+  private void onEvent(ApplicationEvent event) {
+    if (event instanceof AvailabilityChangeEvent<?> change) {
+      boolean isFromChild =
+          event.getSource() instanceof ApplicationContext source && source != context;
+      if (change.getState() == ReadinessState.ACCEPTING_TRAFFIC && !isFromChild) {
+        start();
+      }
+    } else {
+      onGrpcStarted(event);
+    }
+  }
+
   /** Notes the port of a gRPC server. An in-process server has none. */
-  @EventListener
-  void onGrpcStarted(ApplicationEvent event) {
+  private void onGrpcStarted(ApplicationEvent event) {
     if (GRPC_STARTED_EVENTS.contains(event.getClass().getName())
         && new BeanWrapperImpl(event).getPropertyValue("port") instanceof Integer port
         && port > 0) {
@@ -79,9 +101,8 @@ public final class SelfRegistration {
     }
   }
 
-  @EventListener
-  void onReadinessChange(AvailabilityChangeEvent<ReadinessState> event) {
-    if (event.getState() != ReadinessState.ACCEPTING_TRAFFIC || isStarted.getAndSet(true)) {
+  private void start() {
+    if (isStarted.getAndSet(true)) {
       return;
     }
     Environment environment = context.getEnvironment();
@@ -161,7 +182,9 @@ public final class SelfRegistration {
    */
   private void update(ManagedInstance instance) {
     try {
-      instance.update(readiness.problem(checks));
+      Optional<String> problem = readiness.problem(checks);
+      wasReady = problem.isEmpty();
+      instance.update(problem);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
@@ -172,16 +195,23 @@ public final class SelfRegistration {
   /**
    * Runs before executors and the web server stop, so the application serves until it is drained.
    */
-  @EventListener
   @Order(Ordered.HIGHEST_PRECEDENCE + 100)
-  void onClose(ContextClosedEvent event) {
-    if (event.getApplicationContext() != context) {
-      return;
+  private final class Drain implements ApplicationListener<ContextClosedEvent> {
+    @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+      if (event.getApplicationContext() != context) {
+        return;
+      }
+      updates.shutdown();
+      Optional.ofNullable(managed).ifPresent(instance -> instance.stop(settings.drainTimeout()));
+      updates.shutdownNow();
+      checks.shutdownNow();
     }
-    updates.shutdown();
-    Optional.ofNullable(managed).ifPresent(instance -> instance.stop(settings.drainTimeout()));
-    updates.shutdownNow();
-    checks.shutdownNow();
+  }
+
+  /** Returns the result of the last readiness check, or empty if this class runs no checks. */
+  Optional<Boolean> wasReady() {
+    return managed == null ? Optional.empty() : Optional.of(wasReady);
   }
 
   void withdraw() {

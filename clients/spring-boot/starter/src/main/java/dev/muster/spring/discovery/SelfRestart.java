@@ -34,6 +34,10 @@ public final class SelfRestart implements RestartHandler {
   @Override
   public boolean isReady() {
     refuseIfStopped(); // The application may have declared itself ready meanwhile.
+    Optional<Boolean> checked = registration.flatMap(SelfRegistration::wasReady);
+    if (checked.isPresent()) {
+      return checked.get() && !readiness.isRefusingByItself();
+    }
     // A worker's runner may never return, in which case Spring Boot never declares it ready.
     boolean isWorking = !hasPort && availability.getState(ReadinessState.class) == null;
     try {

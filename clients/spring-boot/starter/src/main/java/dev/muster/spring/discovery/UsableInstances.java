@@ -4,10 +4,13 @@ import java.util.List;
 import java.util.Objects;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import reactor.core.publisher.Flux;
@@ -20,20 +23,36 @@ final class UsableInstances {
   @Bean
   @ConditionalOnBean(DiscoveryClient.class)
   @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-  DiscoveryClient musterUsableInstances(ApplicationContext context, CallOutcomes outcomes) {
+  DiscoveryClient musterUsableInstances(ApplicationContext context) {
     return new Blocking(
-        Objects.requireNonNull(context.getParent()).getBean(DiscoveryClient.class), outcomes);
+        Objects.requireNonNull(context.getParent()).getBean(DiscoveryClient.class),
+        outcomes(context));
   }
 
   @Bean
   @ConditionalOnBean(ReactiveDiscoveryClient.class)
   @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-  ReactiveDiscoveryClient musterReactiveUsableInstances(
-      ApplicationContext context, CallOutcomes outcomes) {
+  ReactiveDiscoveryClient musterReactiveUsableInstances(ApplicationContext context) {
     return new Reactive(
         Objects.requireNonNull(context.getParent()).getBean(ReactiveDiscoveryClient.class),
-        outcomes);
+        outcomes(context));
   }
+
+  /**
+   * Without a cache manager, the load balancer would log a warning for each service. In the
+   * application's context, Spring Boot before 3.4 would take this one for the application's own.
+   */
+  @Bean(autowireCandidate = false)
+  @ConditionalOnProperty(name = "spring.cloud.loadbalancer.cache.enabled", havingValue = "false")
+  LoadBalancerCacheManager musterLoadBalancerCacheManager() {
+    return new NoCache();
+  }
+
+  private static CallOutcomes outcomes(ApplicationContext context) {
+    return context.getBean(CallOutcomes.BEAN, CallOutcomes.class);
+  }
+
+  private static final class NoCache extends NoOpCacheManager implements LoadBalancerCacheManager {}
 
   private record Blocking(DiscoveryClient all, CallOutcomes outcomes) implements DiscoveryClient {
     @Override

@@ -14,7 +14,11 @@ import org.springframework.core.env.Environment;
 import org.springframework.grpc.server.GlobalServerInterceptor;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 
-/** Counts the requests that an application serves, and its failures by source. */
+/**
+ * Counts the requests that an application serves, and its failures by source. Spring looks these
+ * beans up by type. They are no candidates for injection, where they would compete with the
+ * application's own.
+ */
 @Configuration(proxyBeanMethods = false)
 @Import(SourcesConfiguration.class)
 @ConditionalOnProperty(name = "muster.count-requests", matchIfMissing = true)
@@ -22,7 +26,7 @@ public final class RequestsConfiguration {
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
   static final class Servlet {
-    @Bean
+    @Bean(autowireCandidate = false)
     CountingFilter musterCountingFilter(
         @Qualifier("muster") Muster client, Environment environment) {
       String dispatcherPath = environment.getProperty("spring.mvc.servlet.path", "");
@@ -34,13 +38,13 @@ public final class RequestsConfiguration {
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
   static final class Reactive {
-    @Bean
+    @Bean(autowireCandidate = false)
     CountingDecorator musterCountingDecorator(
         @Qualifier("muster") Muster client, Environment environment) {
       return new CountingDecorator(client.requestCounter(), ActuatorPaths.probes(environment, ""));
     }
 
-    @Bean
+    @Bean(autowireCandidate = false)
     ReactiveExceptions musterReactiveExceptions() {
       return new ReactiveExceptions();
     }
@@ -50,7 +54,7 @@ public final class RequestsConfiguration {
   @ConditionalOnClass(HandlerExceptionResolver.class)
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
   static final class Mvc {
-    @Bean
+    @Bean(autowireCandidate = false)
     MvcExceptions musterMvcExceptions() {
       return new MvcExceptions();
     }
@@ -59,7 +63,7 @@ public final class RequestsConfiguration {
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass({GlobalServerInterceptor.class, ServerInterceptor.class})
   static final class Grpc {
-    @Bean
+    @Bean(autowireCandidate = false)
     @GlobalServerInterceptor
     CountingInterceptor musterCountingInterceptor(@Qualifier("muster") Muster client) {
       return new CountingInterceptor(client.requestCounter());

@@ -10,11 +10,13 @@ import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.WebClient;
 
 /** Counts logged errors, and the calls of the HTTP clients that are on the class path. */
 @Configuration(proxyBeanMethods = false)
+@ImportRuntimeHints(CallHints.class)
 public final class SourcesConfiguration {
   @Bean
   SourcesLifecycle musterSourcesLifecycle(ApplicationContext context) {
@@ -34,8 +36,10 @@ public final class SourcesConfiguration {
   @ConditionalOnClass({RestTemplate.class, RestTemplateCustomizer.class})
   static final class Boot3Templates {
     @Bean
-    RestTemplateCustomizer musterRestTemplateCustomizer(BlockingCalls calls) {
-      return calls::observe;
+    static BuiltTemplates musterBoot3Templates(BeanFactory beans) {
+      BlockingCalls calls = new BlockingCalls(counter(beans));
+      RestTemplateCustomizer customizer = template -> calls.observe(template, SourceCounter.OTHERS);
+      return new BuiltTemplates(BuiltTemplates.BOOT3_CONFIGURER, customizer);
     }
   }
 
@@ -47,9 +51,11 @@ public final class SourcesConfiguration {
   @SuppressWarnings("removal") // Applications use RestTemplate for as long as Spring has it.
   static final class Boot4Templates {
     @Bean
-    org.springframework.boot.restclient.RestTemplateCustomizer musterBoot4RestTemplateCustomizer(
-        BlockingCalls calls) {
-      return calls::observe;
+    static BuiltTemplates musterBoot4Templates(BeanFactory beans) {
+      BlockingCalls calls = new BlockingCalls(counter(beans));
+      org.springframework.boot.restclient.RestTemplateCustomizer customizer =
+          template -> calls.observe(template, SourceCounter.OTHERS);
+      return new BuiltTemplates(BuiltTemplates.BOOT4_CONFIGURER, customizer);
     }
   }
 
@@ -65,6 +71,7 @@ public final class SourcesConfiguration {
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass({GlobalFilter.class, WebClient.class})
   static final class Gateway {
+    /** The gateway injects its filters, of which it has many of its own. */
     @Bean
     GatewayCalls musterGatewayCalls(BeanFactory beans) {
       return new GatewayCalls(counter(beans));
@@ -74,7 +81,7 @@ public final class SourcesConfiguration {
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(Capability.class)
   static final class Feign {
-    @Bean
+    @Bean(autowireCandidate = false)
     FeignCalls musterFeignCalls(BeanFactory beans) {
       return new FeignCalls(counter(beans));
     }

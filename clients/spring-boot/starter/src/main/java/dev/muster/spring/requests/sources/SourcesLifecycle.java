@@ -6,11 +6,12 @@ import java.util.Optional;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
-import org.springframework.context.event.EventListener;
 
 /** Counts from the application's readiness until its shutdown, ignoring child contexts' events. */
-final class SourcesLifecycle {
+final class SourcesLifecycle implements ApplicationListener<ApplicationEvent> {
   private final SourceCounter counter;
   private final ApplicationContext context;
   private final Optional<LoggedErrors> errors;
@@ -21,30 +22,23 @@ final class SourcesLifecycle {
     this.errors = LoggedErrors.find(counter);
   }
 
-  /** A worker may do all its work in a runner, and Spring then never calls it ready. */
-  @EventListener
-  void started(ApplicationStartedEvent event) {
-    if (!context.getEnvironment().containsProperty("local.server.port")) {
-      start(event.getApplicationContext());
+  @Override
+  public void onApplicationEvent(ApplicationEvent event) {
+    if (event instanceof ApplicationReadyEvent ready) {
+      start(ready.getApplicationContext());
+    } else if (event instanceof ApplicationStartedEvent started
+        && !context.getEnvironment().containsProperty("local.server.port")) {
+      // A worker may do all its work in a runner, and Spring then never calls it ready.
+      start(started.getApplicationContext());
+    } else if (event instanceof ContextClosedEvent && event.getSource().equals(context)) {
+      counter.stop();
+      errors.ifPresent(LoggedErrors::detach);
     }
-  }
-
-  @EventListener
-  void ready(ApplicationReadyEvent event) {
-    start(event.getApplicationContext());
   }
 
   private void start(ApplicationContext source) {
     if (source.equals(context)) {
       counter.start(() -> errors.map(LoggedErrors::refresh).orElseGet(Map::of));
-    }
-  }
-
-  @EventListener
-  void closed(ContextClosedEvent event) {
-    if (event.getApplicationContext().equals(context)) {
-      counter.stop();
-      errors.ifPresent(LoggedErrors::detach);
     }
   }
 }
