@@ -25,6 +25,7 @@
     <module>quarkus-tests</module>
     <module>quarkus-call-tests</module>
     <module>quarkus-report-tests</module>
+    <module>quarkus-comparison-tests</module>
     <module>spring-boot</module>
   </modules>
 

@@ -25,6 +25,7 @@ final class AutoRegistration {
   private volatile Runnable stop = () -> {};
   private volatile Runnable withdraw = () -> {};
   private volatile Runnable restore = () -> {};
+  private volatile Optional<Boolean> wasReady = Optional.empty();
 
   void onStartup(@Observes StartupEvent event, ValueRegistry bound) {
     Config config = ConfigProvider.getConfig();
@@ -65,7 +66,13 @@ final class AutoRegistration {
         };
     // JVM shutdown hooks run concurrently, so the client's own hook must wait for the drain too.
     connection.registrations().beforeExit(stop);
+    wasReady = Optional.of(false);
     monitor.start();
+  }
+
+  /** Returns the result of the last readiness check, or empty if this class runs no checks. */
+  Optional<Boolean> wasReady() {
+    return wasReady;
   }
 
   void withdraw() {
@@ -86,12 +93,14 @@ final class AutoRegistration {
     stop.run();
   }
 
-  private static void monitor(ManagedInstance instance, boolean usesReadiness, Duration interval) {
+  private void monitor(ManagedInstance instance, boolean usesReadiness, Duration interval) {
     try {
       ApplicationStart.completion().get();
       while (!instance.isStopped()) {
-        instance.update(
-            Classpath.HAS_HEALTH && usesReadiness ? Readiness.failure() : Optional.empty());
+        Optional<String> failure =
+            Classpath.HAS_HEALTH && usesReadiness ? Readiness.failure() : Optional.empty();
+        wasReady = Optional.of(failure.isEmpty());
+        instance.update(failure);
         Thread.sleep(interval.toMillis());
       }
     } catch (ExecutionException impossible) {

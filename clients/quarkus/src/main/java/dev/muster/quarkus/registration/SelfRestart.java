@@ -38,7 +38,9 @@ final class SelfRestart {
       implements RestartHandler {
     @Override
     public boolean isReady() {
-      return !Classpath.HAS_HEALTH || !usesReadiness || Readiness.failure().isEmpty();
+      return !Classpath.HAS_HEALTH
+          || !usesReadiness
+          || registration.wasReady().orElseGet(() -> Readiness.failure().isEmpty());
     }
 
     @Override

@@ -11,10 +11,13 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.quarkus.grpc.GlobalInterceptor;
+import jakarta.enterprise.inject.Typed;
 import jakarta.enterprise.inject.spi.Prioritized;
 
 /** Counts served gRPC calls by their status. A build step makes it a bean if gRPC is present. */
 @GlobalInterceptor
+@Typed(
+    CountingInterceptor.class) // The application may inject its own interceptor by the interface.
 public final class CountingInterceptor implements ServerInterceptor, Prioritized {
   /** Runs first, to see the statuses of security and exception handlers. */
   @Override

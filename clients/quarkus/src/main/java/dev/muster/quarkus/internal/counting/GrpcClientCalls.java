@@ -13,9 +13,11 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.quarkus.grpc.GlobalInterceptor;
+import jakarta.enterprise.inject.Typed;
 
 /** Counts outgoing gRPC calls by their service. A build step makes it a bean if gRPC is present. */
 @GlobalInterceptor
+@Typed(GrpcClientCalls.class) // The application may inject its own interceptor by the interface.
 public final class GrpcClientCalls implements ClientInterceptor {
   @Override
   public <I, O> ClientCall<I, O> interceptCall(

@@ -5,7 +5,7 @@ import dev.muster.client.SourceCounter;
 import dev.muster.quarkus.Classpath;
 import jakarta.ws.rs.client.ClientRequestContext;
 import jakarta.ws.rs.client.ClientRequestFilter;
-import jakarta.ws.rs.core.Configurable;
+import jakarta.ws.rs.core.Configuration;
 import org.eclipse.microprofile.rest.client.RestClientBuilder;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 import org.eclipse.microprofile.rest.client.spi.RestClientListener;
@@ -21,37 +21,44 @@ public final class RestClientCalls implements RestClientListener {
   public void onNewClient(Class<?> type, RestClientBuilder builder) {
     RegisterRestClient declared = type.getAnnotation(RegisterRestClient.class);
     boolean hasKey = declared != null && !declared.configKey().isEmpty();
-    addTo(builder, hasKey ? declared.configKey() : type.getName());
-  }
-
-  /** Counts the calls of the builder's clients under a name. */
-  public static void addTo(Configurable<?> builder, String client) {
     // A builder that is used again keeps its first filter, and would warn of a second one.
-    if (Classpath.HAS_REST_CLIENT && !builder.getConfiguration().isRegistered(Filter.class)) {
-      builder.register(new Filter(client), 0);
+    if (Classpath.HAS_REST_CLIENT && !isCounted(builder.getConfiguration())) {
+      builder.register(new Filter(hasKey ? declared.configKey() : type.getName()), 0);
     }
   }
 
+  /** Returns whether a client has the filter that counts its calls. */
+  public static boolean isCounted(Configuration client) {
+    return client.isRegistered(Filter.class);
+  }
+
   /** Runs first, because a call also fails if another filter finds no instance or no token. */
-  private record Filter(String client) implements ClientRequestFilter {
+  public record Filter(String client) implements ClientRequestFilter {
     @Override
     public void filter(ClientRequestContext request) {
-      RequestCounter counter = Counting.counter();
-      if (counter != null && request instanceof ResteasyReactiveClientRequestContext reactive) {
-        SourceCounter.Call call = counter.sources().startCall(client);
-        var unused =
-            reactive
-                .unwrap(RestClientRequestContext.class)
-                .getResult()
-                .whenComplete(
-                    (response, failure) -> {
-                      if (failure == null) {
-                        call.finish(response.getStatus());
-                      } else {
-                        call.fail();
-                      }
-                    });
+      if (request instanceof ResteasyReactiveClientRequestContext reactive) {
+        count(reactive.unwrap(RestClientRequestContext.class), client);
       }
+    }
+
+    /** Counts a call once it has ended. */
+    public static void count(RestClientRequestContext request, String client) {
+      RequestCounter counter = Counting.counter();
+      if (counter == null) {
+        return;
+      }
+      SourceCounter.Call call = counter.sources().startCall(client);
+      var unused =
+          request
+              .getResult()
+              .whenComplete(
+                  (response, failure) -> {
+                    if (failure == null) {
+                      call.finish(response.getStatus());
+                    } else {
+                      call.fail();
+                    }
+                  });
     }
   }
 }
