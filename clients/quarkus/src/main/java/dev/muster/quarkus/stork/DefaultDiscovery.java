@@ -33,7 +33,6 @@ public final class DefaultDiscovery implements RestClientListener, ClientRequest
 
   /** Does the same with a function that registers a filter with its priority. */
   public static void addTo(Configuration present, ObjIntConsumer<Object> register) {
-    // A builder that is used again would warn of a second registration.
     if (present.isRegistered(DefaultDiscovery.class)) {
       return;
     }

@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -208,14 +207,6 @@ class Bank {
   Filter signIn(ObjectProvider<HandlerExceptionResolver> resolver) {
     declare("handlerExceptionResolver", resolver.getObject());
     return (request, response, chain) -> chain.doFilter(request, response);
-  }
-
-  /** Closes a child context after other beans are destroyed, as Spring Cloud Stream does. */
-  @Bean
-  DisposableBean binder() {
-    GenericApplicationContext child = new GenericApplicationContext(context);
-    child.refresh();
-    return child::close;
   }
 
   private ObservationRegistry tracing() {

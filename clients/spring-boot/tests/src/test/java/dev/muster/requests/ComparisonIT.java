@@ -120,10 +120,13 @@ class ComparisonIT extends Fixture {
     final List<String> requests;
 
     Run(WebApplicationType type, boolean hasRegistry, Wire wire, boolean hasMuster) {
+      GenericApplicationContext binder = new GenericApplicationContext();
       ApplicationContextInitializer<GenericApplicationContext> initializer =
           starting -> {
             starting.getBeanFactory().addBeanPostProcessor(this);
             Bank.addCustomizers(starting);
+            // Spring Cloud Stream closes its child contexts after other beans are destroyed.
+            starting.getDefaultListableBeanFactory().registerDisposableBean("binder", binder::close);
           };
       context =
           (GenericApplicationContext)
@@ -138,6 +141,8 @@ class ComparisonIT extends Fixture {
                   "spring.autoconfigure.exclude="
                       + ERROR_PAGES
                       + (hasRegistry ? "" : "," + SourcesIT.OBSERVATIONS));
+      binder.setParent(context);
+      binder.refresh();
       bank = context.getBean(Bank.class);
       bank.call();
       requests = wire.take();
