@@ -2,7 +2,7 @@ package dev.muster.bank;
 
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.Tracer;
-import io.opentelemetry.context.Scope;
+import io.opentelemetry.context.Context;
 import io.quarkus.arc.InjectableBean;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.annotations.QuarkusMain;
@@ -41,10 +41,7 @@ public class Bank implements QuarkusApplication {
   @Override
   public int run(String... arguments) throws IOException {
     Span job = tracer.spanBuilder("job").startSpan();
-    Scope scope = job.makeCurrent();
-    try (scope) {
-      clients.call();
-    }
+    job.storeInContext(Context.current()).wrap((Runnable) clients::call).run();
     System.out.println("trace " + job.getSpanContext().getTraceId());
     System.out.println("intact " + clients.areBeansIntact());
     for (var bean : beans.getBeans(Object.class, Any.Literal.INSTANCE)) {

@@ -126,7 +126,9 @@ class ComparisonIT extends Fixture {
             starting.getBeanFactory().addBeanPostProcessor(this);
             Bank.addCustomizers(starting);
             // Spring Cloud Stream closes its child contexts after other beans are destroyed.
-            starting.getDefaultListableBeanFactory().registerDisposableBean("binder", binder::close);
+            starting
+                .getDefaultListableBeanFactory()
+                .registerDisposableBean("binder", binder::close);
           };
       context =
           (GenericApplicationContext)
