@@ -27,6 +27,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Hooks;
@@ -89,6 +90,10 @@ class ComparisonIT extends Fixture {
     assertThat(added).contains("muster", "musterRegistration");
     Set<Class<?>> types = new TreeSet<>(Comparator.comparing(Class::getName));
     for (String name : added) {
+      softly
+          .assertThat(with.context.getBean(name).getClass().getDeclaredMethods())
+          .as("Spring looks %s up for each event, which fails during a shutdown", name)
+          .noneMatch(method -> method.isAnnotationPresent(EventListener.class));
       supertypes(with.context.getBean(name).getClass())
           .filter(type -> !type.getName().matches("(java|dev\\.muster)\\..*"))
           .forEach(types::add);
