@@ -86,7 +86,7 @@ class SubscriberProducer {
   ProcessRecorder processRecorder(
       ReplicatedStore store, Peers peers, SubscriptionRegistry registry) {
     ProcessRecorder recorder = ProcessRecorder.open(store);
-    Presence.serve(peers, recorder, registry::connectedNames);
+    Presence.serve(peers, recorder, registry::forEachWaiting);
     return recorder;
   }
 

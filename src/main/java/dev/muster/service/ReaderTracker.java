@@ -8,8 +8,10 @@ import dev.muster.subscription.InstanceCaching;
 import dev.muster.subscription.Protocols;
 import dev.muster.subscription.Subscription;
 import dev.muster.subscription.SubscriptionRegistry;
+import dev.muster.subscription.WatchTargets;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +23,10 @@ import org.jspecify.annotations.Nullable;
 public class ReaderTracker {
   private final ReplicatedStore store;
   private final SubscriptionRegistry registry;
+  private final WatcherNames names;
 
-  ReaderTracker(ReplicatedStore store, SubscriptionRegistry registry) {
+  ReaderTracker(ReplicatedStore store, SubscriptionRegistry registry, WatcherNames names) {
+    this.names = names;
     this.store = store;
     this.registry = registry;
   }
@@ -79,7 +83,8 @@ public class ReaderTracker {
     if (!waits) {
       return read.invoke(sent -> registry.recordRead(call.client(), type, path, sent.revision()));
     }
-    Subscription wait = registry.beginWait(call.client(), type, path);
+    var watcher = names.watcher(call, List.of(WatchTargets.namespaceOf(path)));
+    Subscription wait = registry.beginWait(watcher, type, path);
     return read.onTermination()
         .invoke(
             (sent, failure, cancelled) -> {

@@ -170,27 +170,22 @@ public final class SubscriptionRegistry implements AutoCloseable {
     return all.values();
   }
 
-  /**
-   * Returns the names of the clients that are waiting for a change to configuration on this node.
-   */
-  public Set<String> connectedNames() {
-    Set<String> names = new HashSet<>();
-    Consumer<ClientIdentity> add =
-        identity -> {
-          if (identity.client() != null) {
-            names.add(identity.client());
-          }
-        };
-    listeners.entries.stream()
-        .filter(entry -> entry.connected.get())
-        .forEach(entry -> add.accept(entry.identity));
+  /** Passes on the namespace and the name of each client that waits for a change on this node. */
+  public void forEachWaiting(BiConsumer<String, String> action) {
+    for (ListenerEntry entry : listeners.entries) {
+      String client = entry.identity.client();
+      if (client != null && entry.connected.get()) {
+        entry.targets.namespaces().forEach(namespace -> action.accept(namespace, client));
+      }
+    }
     readers.clients.forEach(
-        (identity, reads) -> {
-          if (reads.values().stream().anyMatch(ReaderTable.Read::isWaiting)) {
-            add.accept(identity);
-          }
-        });
-    return names;
+        (identity, reads) ->
+            reads.forEach(
+                (target, read) -> {
+                  if (identity.client() != null && read.isWaiting()) {
+                    action.accept(WatchTargets.namespaceOf(target.path()), identity.client());
+                  }
+                }));
   }
 
   /** Runs an action on a service's table, which {@link #tick} cannot remove in the meantime. */

@@ -1,5 +1,8 @@
 package dev.muster.subscription;
 
+import java.util.List;
+import java.util.stream.IntStream;
+
 /**
  * The configuration that one request watches, with the client's revision of each target: one item,
  * one prefix, or a batch of items sorted by path. Immutable.
@@ -30,6 +33,23 @@ public interface WatchTargets {
   /** Estimates the memory of {@link #sharedPaths}, or returns 0 if it is negligible. */
   default long bytes() {
     return 0;
+  }
+
+  /** Returns the namespaces of the targets. */
+  default List<String> namespaces() {
+    if (size() == 0) {
+      return List.of();
+    }
+    // The paths are sorted, and most batches have one namespace.
+    String first = namespaceOf(path(0));
+    return first.equals(namespaceOf(path(size() - 1)))
+        ? List.of(first)
+        : IntStream.range(0, size()).mapToObj(i -> namespaceOf(path(i))).distinct().toList();
+  }
+
+  /** Reads the namespace from an item's or a service's path, or from a prefix of one. */
+  static String namespaceOf(String target) {
+    return target.split("/", 4)[2];
   }
 
   default boolean isBatch() {

@@ -28,6 +28,7 @@ final class ServiceWatch {
   /** A client whose permit is withdrawn may stay drained for this long, if it gets no answer. */
   private static final long RESUME_MILLIS = 30_000;
 
+  private final String namespace;
   private final RecentRequests requests;
   private final Contacts contacts;
   private final RunHistory history;
@@ -42,7 +43,8 @@ final class ServiceWatch {
   private long shortMillis;
   private int servingMax;
 
-  ServiceWatch(RecentRequests requests, Contacts contacts) {
+  ServiceWatch(String namespace, RecentRequests requests, Contacts contacts) {
+    this.namespace = namespace;
     this.requests = requests;
     this.contacts = contacts;
     this.history = new RunHistory(requests::countedSinceMillis);
@@ -106,7 +108,7 @@ final class ServiceWatch {
   private boolean isSilent(Run run) {
     return run.process() != null
         && (run.consent() != null || !run.isRegistered())
-        && contacts.isSilent(run.process());
+        && contacts.isSilent(namespace, run.process());
   }
 
   private boolean serves(Run run, boolean judgesRequests) {
@@ -144,7 +146,7 @@ final class ServiceWatch {
     return run.isAvailable()
         || (run.hasServed(2 * ProcessReaper.ROUND_MILLIS)
             && process != null
-            && contacts.isInContact(process));
+            && contacts.isInContact(namespace, process));
   }
 
   /**

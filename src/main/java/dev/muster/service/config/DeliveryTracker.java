@@ -8,11 +8,11 @@ import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.item.Configs;
 import dev.muster.service.Call;
 import dev.muster.service.ReaderTracker;
+import dev.muster.service.WatcherNames;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.PlainText;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.subscription.ClientIdentity;
 import dev.muster.subscription.Subscription;
 import dev.muster.subscription.SubscriptionRegistry;
 import dev.muster.subscription.WatchKind;
@@ -32,13 +32,16 @@ public class DeliveryTracker {
   private final DeliveryRecorder deliveries;
   private final ReaderTracker readers;
   private final ProcessTracker processes;
+  private final WatcherNames names;
   private final SharedPaths sharedPaths = new SharedPaths();
 
   DeliveryTracker(
       SubscriptionRegistry registry,
       DeliveryRecorder deliveries,
       ReaderTracker readers,
-      ProcessTracker processes) {
+      ProcessTracker processes,
+      WatcherNames names) {
+    this.names = names;
     this.processes = processes;
     this.registry = registry;
     this.deliveries = deliveries;
@@ -150,19 +153,7 @@ public class DeliveryTracker {
         && deliveries.isRenewalDue(client)) {
       renewReports(call, targets);
     }
-    ClientIdentity listener = call.client();
-    if (client != null
-        && targets.size() > 0
-        && processes.client(call, namespaceOf(targets.path(0))) == null) {
-      listener =
-          new ClientIdentity(null, listener.address(), listener.agent(), listener.protocol());
-    }
-    return registry.watchConfig(listener, kind, view, targets);
-  }
-
-  /** Reads the namespace from an item's path or from a prefix, which need not be a valid path. */
-  private static String namespaceOf(String target) {
-    return target.split("/", 4)[2];
+    return registry.watchConfig(names.watcher(call, targets.namespaces()), kind, view, targets);
   }
 
   /** Keeps a client's reports from expiring while its items do not change. */

@@ -103,7 +103,7 @@ public class ProcessTracker {
     if (identity == null) {
       return;
     }
-    recorder.markHeard(identity);
+    recorder.markHeard(client.namespace(), identity);
     if (!identity.isRegistrar()) {
       return; // Another team could be using the process's name.
     }
@@ -145,10 +145,10 @@ public class ProcessTracker {
         continue;
       }
       if (ProcessCredentials.identity(state, credential, store.clock().millis()) == null) {
-        recorder.markHeard(known);
+        recorder.markHeard(namespace, known);
       } else if (!credential.name().isEmpty()
           && credential.name().equals(call.caller().identity().name())) {
-        recorder.markHeard(known);
+        recorder.markHeard(namespace, known);
         recorder.recordCredential(
             namespace,
             known.with(credential(call, ProcessLimits.isApplicationName(service) ? service : "")));
@@ -174,7 +174,13 @@ public class ProcessTracker {
     if (identity == null) {
       return;
     }
-    recorder.markHeard(identity);
+    for (String each : targets.namespaces()) {
+      Identity holder =
+          each.equals(namespace) ? identity : identify(call, each, call.application());
+      if (holder != null) {
+        recorder.markHeard(each, holder);
+      }
+    }
     if (recorder.isKnown(namespace, identity.client())) {
       recorder.recordCredential(namespace, ownership.restrict(namespace, identity, false));
       return;
@@ -199,7 +205,7 @@ public class ProcessTracker {
       return;
     }
     if (recorder.covers(key.namespace(), identity.client(), key.name())) {
-      recorder.markHeard(identity);
+      recorder.markHeard(key.namespace(), identity);
     } else {
       recorder.recordReport(
           key.namespace(),

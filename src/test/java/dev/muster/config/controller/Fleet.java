@@ -474,7 +474,7 @@ final class Fleet implements AutoCloseable {
     }
     processes.flush();
     List<Pod> watching = pods.stream().filter(pod -> pod.style != Style.READS_ONCE).toList();
-    processes.reap(termMillis, watching.stream().map(Pod::client).toList());
+    processes.reap(termMillis, NS, watching.stream().map(Pod::client).toList());
     rollouts.tick(termMillis);
     awaitWorkers();
     optIns.tick(termMillis);

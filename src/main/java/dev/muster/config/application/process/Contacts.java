@@ -40,21 +40,21 @@ public final class Contacts {
   }
 
   /** Returns whether the latest collection has found a process. */
-  public boolean isInContact(ClientProcess process) {
+  public boolean isInContact(String namespace, ClientProcess process) {
     List<Sample> all = samples;
-    return !all.isEmpty() && has(all.get(0), process);
+    return !all.isEmpty() && has(all.get(0), namespace, process);
   }
 
   /** Returns whether no node has been in contact with a process for {@link #SILENCE_MILLIS}. */
-  public boolean isSilent(ClientProcess process) {
+  public boolean isSilent(String namespace, ClientProcess process) {
     List<Sample> all = samples;
     return all.size() > 1
         && all.get(0).millis - all.get(all.size() - 1).millis >= SILENCE_MILLIS
-        && all.subList(0, all.size() - 1).stream().noneMatch(each -> has(each, process));
+        && all.subList(0, all.size() - 1).stream().noneMatch(each -> has(each, namespace, process));
   }
 
-  private static boolean has(Sample sample, ClientProcess process) {
-    return sample.presence.isWatching(process.client())
-        || sample.presence.wasHeard(process.records().get(0));
+  private static boolean has(Sample sample, String namespace, ClientProcess process) {
+    return sample.presence.isWatching(namespace, process.client())
+        || sample.presence.wasHeard(namespace, process.records().get(0));
   }
 }

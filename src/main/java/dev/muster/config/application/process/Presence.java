@@ -11,64 +11,113 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * The clients that some node is in contact with. The leader collects them outside the log. Names
  * travel as hashes; a collision only keeps an ended process for longer.
  *
+ * @param salt is chosen by the leader, so that no client can pick a name with another's hash
  * @param isComplete whether every node has responded
  */
-public record Presence(Set<Integer> hashes, boolean isComplete) {
+public record Presence(Set<Integer> hashes, long salt, boolean isComplete) {
   private static final long TIMEOUT_MILLIS = 2_000;
+
+  /** An odd constant with mixed bits: the golden ratio. */
+  private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
+
+  /** A client's name or a record's. In another namespace, it may be another team's process. */
+  public record Name(String namespace, String name) {
+    int hash(long salt) {
+      return (int) mix(mix(mix(salt, namespace), "/"), name);
+    }
+
+    /** Nodes up to 0.7.0 send and expect this hash, and their leader sends no salt. */
+    private int unsaltedHash() {
+      return name.hashCode();
+    }
+
+    private static long mix(long hash, String text) {
+      for (int i = 0; i < text.length(); i++) {
+        hash = (hash ^ text.charAt(i)) * MULTIPLIER;
+        hash ^= hash >>> Integer.SIZE;
+      }
+      return hash;
+    }
+  }
 
   /**
    * Starts responding to the leader.
    *
-   * @param watching returns the names of the clients that are watching on this node
+   * @param watching passes on the namespace and the name of each client that watches on this node
    */
   public static void serve(
-      Peers peers, ProcessRecorder recorder, Supplier<Collection<String>> watching) {
+      Peers peers, ProcessRecorder recorder, Consumer<BiConsumer<String, String>> watching) {
     peers.onRequest(
         Topic.PROCESSES,
         request ->
             ParseExecutor.run(
                 true,
                 () -> {
-                  Set<String> names = recorder.takeHeard();
-                  names.addAll(watching.get());
-                  ByteBuffer response = ByteBuffer.allocate(names.size() * Integer.BYTES);
-                  names.forEach(name -> response.putInt(name.hashCode()));
-                  return response.array();
+                  Set<Name> names = recorder.takeHeard();
+                  watching.accept((namespace, client) -> names.add(new Name(namespace, client)));
+                  return encode(names, request);
                 }));
+  }
+
+  static byte[] encode(Set<Name> names, byte[] request) {
+    ByteBuffer response = ByteBuffer.allocate(names.size() * Integer.BYTES);
+    if (request.length == 0) {
+      names.forEach(name -> response.putInt(name.unsaltedHash()));
+    } else {
+      long salt = ByteBuffer.wrap(request).getLong();
+      names.forEach(name -> response.putInt(name.hash(salt)));
+    }
+    return response.array();
   }
 
   /** Asks all nodes. The future never fails. */
   public static CompletableFuture<Presence> collect(ReplicatedStore store, Peers peers) {
+    long salt = ThreadLocalRandom.current().nextLong();
+    byte[] request = ByteBuffer.allocate(Long.BYTES).putLong(salt).array();
     PeerBroadcast broadcast = new PeerBroadcast(store, peers, Topic.PROCESSES);
     return broadcast
-        .send(broadcast.allNodes(), new byte[0], TIMEOUT_MILLIS)
-        .thenCompose(responses -> ParseExecutor.run(true, () -> decode(responses)));
+        .send(broadcast.allNodes(), request, TIMEOUT_MILLIS)
+        .thenCompose(
+            responses ->
+                ParseExecutor.run(
+                    true,
+                    () ->
+                        decode(
+                            responses.byNode().values(),
+                            salt,
+                            responses.unresponsive().isEmpty())));
   }
 
-  private static Presence decode(PeerBroadcast.Responses responses) {
+  static Presence decode(Collection<byte[]> responses, long salt, boolean isComplete) {
     Set<Integer> hashes = new HashSet<>();
-    for (byte[] response : responses.byNode().values()) {
+    for (byte[] response : responses) {
       IntBuffer values = ByteBuffer.wrap(response).asIntBuffer();
       while (values.hasRemaining()) {
         hashes.add(values.get());
       }
     }
-    return new Presence(hashes, responses.unresponsive().isEmpty());
+    return new Presence(hashes, salt, isComplete);
   }
 
-  /** Returns whether a client is watching something. */
-  boolean isWatching(String client) {
-    return hashes.contains(client.hashCode());
+  /** Returns whether a client is watching something in a namespace. */
+  boolean isWatching(String namespace, String client) {
+    return contains(new Name(namespace, client));
   }
 
   /** Returns whether a client has sent a request for this record since the last collection. */
-  boolean wasHeard(ProcessRecord record) {
-    return hashes.contains(record.identity().nodeName().hashCode());
+  boolean wasHeard(String namespace, ProcessRecord record) {
+    return contains(new Name(namespace, record.identity().nodeName()));
+  }
+
+  private boolean contains(Name name) {
+    return hashes.contains(name.hash(salt)) || hashes.contains(name.unsaltedHash());
   }
 }

@@ -129,8 +129,8 @@ public final class ProcessReaper implements LeaderTask {
           boolean isAlone = processes.ofClient(process.client()).size() == 1;
           boolean hasInstance = !process.instances().isEmpty();
           if (hasInstance
-              || found.wasHeard(process.records().get(0))
-              || (isAlone && found.isWatching(process.client()))) {
+              || found.wasHeard(namespace, process.records().get(0))
+              || (isAlone && found.isWatching(namespace, process.client()))) {
             next.put(path, new Evidence(nowMillis, hasInstance));
           } else if (!process.isEnded()
               && !hasEnded(process, processes, node, last, found, nowMillis)) {
@@ -174,7 +174,7 @@ public final class ProcessReaper implements LeaderTask {
               store.clock(),
               (namespace, record) ->
                   store.clock().ageMillis(record.millis()) >= ProcessLimits.OWN_SILENCE_MILLIS
-                      && !found.isWatching(record.client())
+                      && !found.isWatching(namespace, record.client())
                       && ProcessRecord.nodesOf(state, namespace, record.client())
                           .findAny()
                           .isEmpty());

@@ -60,7 +60,7 @@ public final class ProcessRecorder implements AutoCloseable {
   private long pausedUntilMillis = Long.MIN_VALUE;
 
   /** The node names of the records whose clients have sent a request since the leader asked. */
-  private final Set<String> heard = ConcurrentHashMap.newKeySet();
+  private final Set<Presence.Name> heard = ConcurrentHashMap.newKeySet();
 
   private record Sighting(String namespace, Identity identity, Reading reading, boolean isStart) {}
 
@@ -102,7 +102,7 @@ public final class ProcessRecorder implements AutoCloseable {
     if (!state.settings().has(Feature.PROCESSES)) {
       return true;
     }
-    markHeard(identity);
+    markHeard(namespace, identity);
     Node node = state.tree().find(ProcessRecord.path(namespace, identity));
     ProcessRecord known =
         node == null || ProcessRecord.isEnded(node) ? null : ProcessRecord.of(node);
@@ -117,7 +117,7 @@ public final class ProcessRecorder implements AutoCloseable {
    * read may still be queued, even on another node, so the decision is delayed.
    */
   public void recordReport(String namespace, Identity identity, String item, long revision) {
-    markHeard(identity);
+    markHeard(namespace, identity);
     var sighting = new Sighting(namespace, identity, Reading.ofItem(item, revision), false);
     if (!isCovered(sighting)) {
       long dueMillis = store.clock().monotonicMillis() + REPORT_DELAY_MILLIS;
@@ -169,9 +169,9 @@ public final class ProcessRecorder implements AutoCloseable {
   }
 
   /** Notes that a client still runs. Writes nothing. */
-  public void markHeard(Identity identity) {
+  public void markHeard(String namespace, Identity identity) {
     if (heard.size() < Heap.scaled(ProcessLimits.PENDING_MAX)) {
-      heard.add(identity.nodeName());
+      heard.add(new Presence.Name(namespace, identity.nodeName()));
     }
   }
 
@@ -183,8 +183,8 @@ public final class ProcessRecorder implements AutoCloseable {
   }
 
   /** Returns and forgets the names of the records whose clients have sent a request. */
-  Set<String> takeHeard() {
-    Set<String> names = new HashSet<>(heard);
+  Set<Presence.Name> takeHeard() {
+    Set<Presence.Name> names = new HashSet<>(heard);
     heard.removeAll(names);
     return names;
   }

@@ -10,9 +10,11 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
+import dev.muster.service.WatcherNames;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.subscription.ClientIdentity;
 import jakarta.inject.Singleton;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * is recorded under a client's name must therefore pass {@link #speaksFor}.
  */
 @Singleton
-public class ProcessOwnership {
+public class ProcessOwnership implements WatcherNames {
   private final ReplicatedStore store;
 
   ProcessOwnership(ReplicatedStore store) {
@@ -54,6 +56,15 @@ public class ProcessOwnership {
     return isValid(state, owner.credential())
         ? isSameTeam(state, owner.credential(), next)
         : canRun(call, namespace, owner, records);
+  }
+
+  @Override
+  public ClientIdentity watcher(Call call, List<String> namespaces) {
+    ClientIdentity named = call.client();
+    String client = named.client();
+    return client == null || namespaces.stream().allMatch(each -> speaksFor(call, each, client))
+        ? named
+        : new ClientIdentity(null, named.address(), named.agent(), named.protocol());
   }
 
   /** Fails with 403 unless the caller {@linkplain #speaksFor speaks for} the client. */

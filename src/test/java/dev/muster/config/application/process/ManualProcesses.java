@@ -4,7 +4,6 @@ import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.ReplicatedStore;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +15,7 @@ public final class ManualProcesses {
   private final ProcessReaper reaper;
   public final Contacts contacts;
   private long nowMillis;
-  private Collection<String> watching = List.of();
+  private List<Presence.Name> watching = List.of();
 
   public ManualProcesses(ReplicatedStore store) {
     this.contacts = new Contacts(store.clock()::millis);
@@ -38,16 +37,16 @@ public final class ManualProcesses {
   }
 
   /** Runs a round of the reaper, in which the given clients have a waiting request. */
-  public void reap(long termMillis, Collection<String> connected) {
-    watching = connected;
+  public void reap(long termMillis, String namespace, List<String> connected) {
+    watching = connected.stream().map(each -> new Presence.Name(namespace, each)).toList();
     nowMillis = termMillis;
     reaper.runRound().join();
   }
 
   private CompletableFuture<Presence> presence() {
     Set<Integer> hashes = new HashSet<>();
-    recorder.takeHeard().forEach(name -> hashes.add(name.hashCode()));
-    watching.forEach(name -> hashes.add(name.hashCode()));
-    return CompletableFuture.completedFuture(contacts.add(new Presence(hashes, true)));
+    recorder.takeHeard().forEach(name -> hashes.add(name.hash(0)));
+    watching.forEach(name -> hashes.add(name.hash(0)));
+    return CompletableFuture.completedFuture(contacts.add(new Presence(hashes, 0, true)));
   }
 }

@@ -27,6 +27,7 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.Precondition;
+import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,9 +57,13 @@ abstract class ProcessFixture {
           DeliveryRecorder.FailureHandler.NONE);
 
   /** The clients that have a waiting request. */
-  final Set<String> watching = new HashSet<>();
+  final Set<Presence.Name> watching = new HashSet<>();
 
   boolean allNodesRespond = true;
+
+  /** False for a node of 0.7.0. */
+  boolean readsSalt = true;
+
   LeaderTerm term;
   private long termStart;
   private final ProcessReaper reaper =
@@ -86,10 +91,11 @@ abstract class ProcessFixture {
   }
 
   private CompletableFuture<Presence> presence() {
-    Set<Integer> hashes = new HashSet<>();
-    recorder.takeHeard().forEach(name -> hashes.add(name.hashCode()));
-    watching.forEach(name -> hashes.add(name.hashCode()));
-    return CompletableFuture.completedFuture(new Presence(hashes, allNodesRespond));
+    Set<Presence.Name> names = recorder.takeHeard();
+    names.addAll(watching);
+    byte[] request = readsSalt ? ByteBuffer.allocate(Long.BYTES).putLong(now).array() : new byte[0];
+    var responses = List.of(Presence.encode(names, request));
+    return CompletableFuture.completedFuture(Presence.decode(responses, now, allNodesRespond));
   }
 
   void reapAfter(long millis) {

@@ -123,7 +123,7 @@ class ProcessesTest extends ProcessFixture {
   void aSilentProcessEndsAndIsThenForgotten() {
     read("gone", "cart", "10.0.0.1", Kind.OWN, ITEM);
     read("runs", "cart", "10.0.0.2", Kind.OWN, ITEM);
-    watching.add("runs");
+    watching.add(new Presence.Name("n", "runs"));
     reapAfter(0);
     reapAfter(ProcessLimits.OWN_SILENCE_MILLIS - 1);
     assertFalse(isEnded("gone"));
@@ -131,6 +131,31 @@ class ProcessesTest extends ProcessFixture {
     assertTrue(isEnded("gone"));
     reapAfter(ProcessLimits.ENDED_RETENTION_MILLIS);
     assertEquals(List.of("runs cart []"), rows());
+  }
+
+  @Test
+  void aNamesakeInAnotherNamespaceDoesNotHideTheEndOfAProcess() {
+    new Namespaces(store).put("other", "", NONE).join();
+    read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
+    reapAfter(0);
+
+    watching.add(new Presence.Name("other", "a"));
+    recorder.markHeard("other", new Identity("a", "cart", "10.0.0.2", "rest", Kind.OWN));
+    reapAfter(ProcessLimits.OWN_SILENCE_MILLIS);
+
+    assertTrue(isEnded("a"));
+  }
+
+  @Test
+  void aWatchOnANodeOfThePreviousReleaseKeepsAProcess() {
+    read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
+    readsSalt = false;
+    watching.add(new Presence.Name("n", "a"));
+
+    reapAfter(0);
+    reapAfter(ProcessLimits.SILENCE_MILLIS);
+
+    assertFalse(isEnded("a"));
   }
 
   @Test
@@ -198,7 +223,7 @@ class ProcessesTest extends ProcessFixture {
   void theRecordsOfEndedProcessesMakeRoomForRunningOnes() {
     limitCapacity();
     read("runs", "cart", "10.0.0.1", Kind.OWN, ITEM);
-    watching.add("runs");
+    watching.add(new Presence.Name("n", "runs"));
     deliveries.recordReport("n", ITEM, "runs", revision, null).join();
     startPodsUntil(() -> DeliveryQuota.isShort(store.local(), store.capacityBytes()), null);
 

@@ -1,6 +1,7 @@
 package dev.muster.protocol.rest.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
@@ -20,6 +21,7 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.subscription.SubscriptionRegistry;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
@@ -27,8 +29,10 @@ import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +51,7 @@ class ProcessOwnershipTest extends AccessFixture {
   private static final String SHARED = "application.yml";
 
   @Inject ReplicatedStore store;
+  @Inject SubscriptionRegistry registry;
 
   private String namespace;
   private String base;
@@ -145,6 +150,31 @@ class ProcessOwnershipTest extends AccessFixture {
         .get(base + "/listeners/" + SHARED)
         .then()
         .body("listeners.client", not(hasItem(NAME)));
+  }
+
+  @Test
+  void anotherTeamsWatchDoesNotShowThatTheProcessRuns() {
+    start(till);
+    String consul = "/v1/kv/" + SHARED + "?ns=" + namespace;
+    String index =
+        named(cart).get(consul).then().statusCode(200).extract().header("X-Consul-Index");
+
+    var waits =
+        CompletableFuture.runAsync(() -> named(cart).get(consul + "&wait=30s&index=" + index));
+    Await.until(
+        "the watch waits",
+        () ->
+            as(admin)
+                .get(base + "/listeners/" + SHARED)
+                .jsonPath()
+                .getList("listeners.connected")
+                .contains(true));
+
+    List<String> waiting = new ArrayList<>();
+    registry.forEachWaiting((where, client) -> waiting.add(where + "/" + client));
+    write("/configs/" + SHARED, "b: 2");
+    waits.join();
+    assertThat(waiting, not(hasItem(namespace + "/" + NAME)));
   }
 
   @Test
