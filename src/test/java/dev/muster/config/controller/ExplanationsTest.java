@@ -62,6 +62,7 @@ class ExplanationsTest {
           }
         });
 
+    @SuppressWarnings("ImmutableEnumChecker") // The steps capture nothing.
     final Consumer<SupervisedFleet> steps;
 
     Scenario(Consumer<SupervisedFleet> steps) {

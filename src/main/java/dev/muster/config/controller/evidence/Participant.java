@@ -46,9 +46,11 @@ final class Participant {
     this.isNew = isNew;
     this.startedWithChange = first.isCanary() && (isRestart || startMillis != null);
     this.isYoung = isNew || (startedWithChange && !first.ranBefore());
-    // A seat that was taken after a deregistration shows the next start under the same name.
-    boolean hasStartEnded = (first.isEnded() || first.run().hasExited()) && first.use().isInUse();
-    if (entry.ending() != null && (startMillis == null || hasStartEnded)) {
+    // A seat or another load shows the next start under the same name before it has registered.
+    boolean isOver = first.isEnded() || first.run().hasExited();
+    boolean isNextStart =
+        startMillis == null ? isRestart && !isOver : !(isOver && first.use().isInUse());
+    if (entry.ending() != null && !isNextStart) {
       stage = Stage.GONE;
     } else if (startedWithChange || startMillis != null || (isNew && !first.isCanary())) {
       stage = Stage.STARTING;

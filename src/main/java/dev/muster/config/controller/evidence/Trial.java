@@ -22,8 +22,8 @@ import dev.muster.store.core.State;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 public record Trial(
     String namespace,
     RolloutPlan plan,
-    SortedMap<String, Long> revisions,
+    NavigableMap<String, Long> revisions,
     long sinceMillis,
     Set<String> additions,
     Set<String> deletions,
@@ -55,7 +55,7 @@ public record Trial(
   public static final String NEEDS_START = "startup";
 
   public static Trial of(State state, ChangeRollout rollout) {
-    SortedMap<String, Long> revisions = new TreeMap<>();
+    NavigableMap<String, Long> revisions = new TreeMap<>();
     Set<String> additions = new HashSet<>();
     Set<String> deletions = new HashSet<>();
     for (Rollout part : rollout.items()) {
@@ -104,7 +104,7 @@ public record Trial(
         RolloutPlan.of(new RolloutSteps(List.of(step)), Selector.all(), own.failuresMax())
             .withHealthGate(own.service())
             .withChecks(own.checks());
-    SortedMap<String, Long> revisions = new TreeMap<>();
+    NavigableMap<String, Long> revisions = new TreeMap<>();
     Set<String> deletions = new HashSet<>();
     releases.forEach(
         (item, release) -> {
