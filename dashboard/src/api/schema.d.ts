@@ -2728,7 +2728,7 @@ export interface components {
             processes: number;
             /** @description The unfinished restarts for this change or a later one */
             restarts: components["schemas"]["RestartList"];
-            /** @description `applied` if every affected process is current and Muster's restarts have finished. Otherwise `pending`, `rejected` by a process, `stopped` if restarts have stopped or are paused, `rolled-back`, or `unused` without any process. It also covers hidden processes */
+            /** @description `applied` if every affected process is current and Muster's restarts have finished. Otherwise `pending`, `rejected` by a process, `stopped` if restarts have stopped or are paused, `overridden` if every process has its own value for a changed key, `rolled-back`, or `unused` without any process. It also covers hidden processes */
             state: string;
             /**
              * Format: int32
@@ -2931,6 +2931,20 @@ export interface components {
         ApplicationRestarts: {
             /**
              * Format: int32
+             * @description The number of processes that have served for 30 s; absent while no restarts are under way
+             */
+            available?: number;
+            /** @description Whether `continue` would have an effect */
+            canContinue: boolean;
+            /**
+             * Format: int32
+             * @description The number of processes that should serve
+             */
+            expected?: number;
+            /** @description The rule that holds the next restart: `successor`, `capacity`, `spare`, `consent`, `other-applications`, `failed-elsewhere`, `confirmation`, `rollout`, `freeze`, `pause` or `upgrade` */
+            hold?: string;
+            /**
+             * Format: int32
              * @description The number of processes that wait for their turn
              */
             left: number;
@@ -2938,10 +2952,15 @@ export interface components {
             name: string;
             /** @description The profiles that the processes request */
             profiles: string[];
-            /** @description The processes that are restarting, or whose successors have yet to settle */
+            /** @description The processes that are restarting, or whose successors have yet to pass */
             restarting: string[];
-            /** @description `idle`, `running`, `waiting` for something that may end by itself, `paused`, `stopped` until a person continues, or `manual` if a person must restart the only process */
+            /** @description `idle`, `running`, `waiting` for something that may end by itself, `paused`, `stopped` if a person must look, or `manual` if a person must restart the only process */
             state: string;
+            /**
+             * Format: int32
+             * @description The number of processes that run what the restarts are for; absent while none are under way
+             */
+            updated?: number;
             /** @description What the restarts wait for, or why they have stopped */
             why?: string;
         };
@@ -3492,7 +3511,7 @@ export interface components {
             healthyCanaries: number;
             /**
              * Format: int32
-             * @description The number of instances of the service with this name
+             * @description The number of its instances, including those that it registers under another name
              */
             instances: number;
             /** @description The changed items that the application is known to read */
@@ -3516,6 +3535,8 @@ export interface components {
             received: number;
             /** @description The processes that need a restart to use the change or, once it has been taken from them, to stop using it */
             restart: string[];
+            /** @description The processes that still use the change after a halt, and that Muster restarts by itself; absent if there are none */
+            restarting?: string[];
             /**
              * Format: int32
              * @description The number of its canaries that use all of the change
@@ -7334,6 +7355,8 @@ export interface components {
             changed: boolean;
             /** @description Whether the namespace's restarts are now paused */
             paused: boolean;
+            /** @description If continuing an application has changed nothing, what its restarts are doing or waiting for */
+            why?: string;
         };
         RevisionCounts: {
             /**
