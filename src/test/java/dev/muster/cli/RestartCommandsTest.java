@@ -111,7 +111,19 @@ class RestartCommandsTest extends CliFixture {
     put("cart.yaml", "pool: 1");
     load("prod", "");
     var wait = pending("config", "put", "cart.yaml", file("next", "pool: 2"));
-    load("prod", "&overridden=true&overriddenKeys=pool");
+    int revision = as("prod").get(api("/effective/cart?profile=prod")).path("layers[0].revision");
+    as("prod")
+        .contentType("application/json")
+        .body(
+            """
+            {"reports": [
+              {"name": "cart.yaml", "revision": %d, "overridden": true, "overriddenKeys": ["pool"]}
+            ]}
+            """
+                .formatted(revision))
+        .post(api("/reports"))
+        .then()
+        .statusCode(200);
     assertEnds(3, "Every process overrides", wait);
     assertContains("cart@prod", wait.join().err());
   }
