@@ -75,9 +75,13 @@ public record RolloutCondition(Type type, String subject) {
         case CLIENT_MESSAGE ->
             conditions.add(new RolloutCondition(Type.REJECTED_BY, each.values().get(0)));
         case RESTART_WITHOUT, MUSTER_RESTARTS -> conditions.add(START_WITHOUT);
-        case IGNORE_REQUESTS -> conditions.add(MAY_BE_INTENDED);
+
         default -> {}
       }
+    }
+    // Release 0.6.0 has stored this advice only as words, which "has" recognizes.
+    if (reason.has(ReasonKind.IGNORE_REQUESTS)) {
+      conditions.add(MAY_BE_INTENDED);
     }
     return Set.copyOf(conditions);
   }

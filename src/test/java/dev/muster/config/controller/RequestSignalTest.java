@@ -10,8 +10,10 @@ import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.RolloutChecks;
+import dev.muster.config.rollout.RolloutCondition;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.traffic.Regression;
 import dev.muster.config.traffic.Traffic;
 import dev.muster.format.selector.Selector;
@@ -104,6 +106,8 @@ class RequestSignalTest {
         fleet.outcome());
 
     assertTrue(exposedSeconds <= 30, exposedSeconds + " s");
+    RolloutPlan halted = Rollouts.find(fleet.store.local(), Fleet.NS, "cart.yml").plan();
+    assertTrue(halted.has(RolloutCondition.MAY_BE_INTENDED));
 
     fleet.update(
         plan ->
