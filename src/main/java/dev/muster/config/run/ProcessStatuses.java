@@ -280,7 +280,9 @@ public final class ProcessStatuses {
    * others.
    */
   private boolean applies(Reading reading, String item) {
-    return expected(reading).map(items -> items.contains(item)).orElse(true);
+    // A process may also read one of its layers as a single item.
+    return !reading.isEffective()
+        || expected(reading).map(items -> items.contains(item)).orElse(true);
   }
 
   /** A client that compares contents does not load a release that repeats what it has. */

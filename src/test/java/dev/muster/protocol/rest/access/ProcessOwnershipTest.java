@@ -149,7 +149,7 @@ class ProcessOwnershipTest extends AccessFixture {
     as(admin)
         .get(base + "/listeners/" + SHARED)
         .then()
-        .body("listeners.client", not(hasItem(NAME)));
+        .body("subscribers.client", not(hasItem(NAME)));
   }
 
   @Test
@@ -167,7 +167,7 @@ class ProcessOwnershipTest extends AccessFixture {
             as(admin)
                 .get(base + "/listeners/" + SHARED)
                 .jsonPath()
-                .getList("listeners.connected")
+                .getList("subscribers.connected")
                 .contains(true));
 
     List<String> waiting = new ArrayList<>();
