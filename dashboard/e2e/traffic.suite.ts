@@ -72,19 +72,13 @@ test("a deletion names its lost keys, takes the required canary, and leaves its 
   await page.getByRole("listitem", { name: /^Canary 10%/ }).waitFor();
   expect(await shop("GET", "/configs/gate.yml")).toContain("url: /pay");
 
-  // Only the leader can halt for failed requests, which takes minutes of traffic.
-  await page.route(/\/rollouts\/gate\.yml/, async (route) => {
-    const response = await route.fetch();
-    const body = (await response.text()).replace('"state":"halted"', '$&,"mayBeIntended":true');
-    await route.fulfill({ response, body });
-  });
-  await shop("POST", "/rollouts/gate.yml?state=halted&message=Failed");
-  await page.reload();
+  // A halt for failed requests, as release 0.6.0 has stored it.
+  const why = "Failed. If that is intended, run: muster rollout resume gate.yml --requests ignore";
+  await shop("POST", `/rollouts/gate.yml?state=halted&message=${encodeURIComponent(why)}`);
   await page.getByRole("button", { name: "Resume and ignore requests" }).click();
   await expect
     .poll(() => shop("GET", "/rollouts/gate.yml"))
     .toMatchObject({ rollout: { state: "running", requests: "ignore" } });
-  await page.unrouteAll({ behavior: "ignoreErrors" });
 
   await shop("POST", "/rollouts/gate.yml?state=halted&message=Still+needed");
   await browser.go("/ns/shop/applications");

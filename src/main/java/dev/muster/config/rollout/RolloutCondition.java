@@ -60,8 +60,8 @@ public record RolloutCondition(Type type, String subject) {
     return Set.copyOf(conditions);
   }
 
-  /** Derives the conditions of a plan from release 0.7.0 or older, which has only its reason. */
-  static Set<RolloutCondition> ofReleased(boolean isRunning, Reason reason) {
+  /** Derives the conditions where only a reason exists: from an operator, or up to 0.7.0. */
+  static Set<RolloutCondition> ofReason(boolean isRunning, Reason reason) {
     Set<RolloutCondition> conditions = new HashSet<>();
     for (Reason.Statement each : reason.statements()) {
       ReasonKind kind = each.kind();

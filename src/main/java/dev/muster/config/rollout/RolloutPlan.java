@@ -132,9 +132,10 @@ public record RolloutPlan(
     return why.text();
   }
 
-  /** Returns a copy with another status. A long message is truncated. */
+  /** Returns a copy with the status and the message of an operator. A long one is truncated. */
   public RolloutPlan withStatus(RolloutStatus other, String message) {
-    return withStatus(other, Reason.of(message), Set.of());
+    Reason reason = Reason.of(message);
+    return withStatus(other, reason, RolloutCondition.ofReason(false, reason));
   }
 
   public RolloutPlan withStatus(RolloutStatus other, Reason reason, Set<RolloutCondition> facts) {
@@ -286,7 +287,7 @@ public record RolloutPlan(
         status,
         why,
         conditions == null
-            ? RolloutCondition.ofReleased(status == RolloutStatus.RUNNING, why)
+            ? RolloutCondition.ofReason(status == RolloutStatus.RUNNING, why)
             : RolloutCondition.decode(conditions),
         Integer.parseInt(attributes.getOrDefault(APPROVALS, "0")),
         attributes.containsKey(FORCED),

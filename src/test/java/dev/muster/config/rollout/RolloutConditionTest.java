@@ -28,10 +28,4 @@ class RolloutConditionTest {
     assertEquals(expected, released(Reason.of(ADVICE)).conditions());
     assertEquals(Set.of(), released(Reason.of("Failed.")).conditions());
   }
-
-  @Test
-  void anOperatorsMessageIsOnlyText() {
-    RolloutPlan halted = RolloutPlan.of(TreePMap.empty()).withStatus(RolloutStatus.HALTED, ADVICE);
-    assertEquals(Set.of(), RolloutPlan.of(halted.addTo(TreePMap.empty())).conditions());
-  }
 }
