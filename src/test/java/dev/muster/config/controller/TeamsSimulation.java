@@ -60,7 +60,7 @@ final class TeamsSimulation implements AutoCloseable {
   private final Random random;
   private final long planMillis;
 
-  // Canaries are drawn by revision, so enabling an unused feature would change the whole run.
+  // The teams restart their processes themselves.
   private final Fleet fleet = new Fleet(5 * SECOND, Feature.RESTARTS);
   private final HostileWorld world;
   private final SimulatedSource source;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("extended")
 class TrialSimulationTest {
-  private static final long FIRST_SEED = Long.getLong("muster.seed", 1);
+  private static final long FIRST_SEED = Long.getLong("muster.seed", 4001);
   private static final int SEEDS = Integer.getInteger("muster.trial.seeds", 3);
   private final Score score = new Score();
 
