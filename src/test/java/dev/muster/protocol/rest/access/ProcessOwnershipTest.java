@@ -156,19 +156,13 @@ class ProcessOwnershipTest extends AccessFixture {
   void anotherTeamsWatchDoesNotShowThatTheProcessRuns() {
     start(till);
     String consul = "/v1/kv/" + SHARED + "?ns=" + namespace;
-    String index =
-        named(cart).get(consul).then().statusCode(200).extract().header("X-Consul-Index");
+    String index = as(cart).get(consul).then().statusCode(200).extract().header("X-Consul-Index");
 
-    var waits =
-        CompletableFuture.runAsync(() -> named(cart).get(consul + "&wait=30s&index=" + index));
+    RequestSpecification watch = named(cart).header("User-Agent", namespace);
+    var waits = CompletableFuture.runAsync(() -> watch.get(consul + "&wait=30s&index=" + index));
     Await.until(
         "the watch waits",
-        () ->
-            as(admin)
-                .get(base + "/listeners/" + SHARED)
-                .jsonPath()
-                .getList("subscribers.connected")
-                .contains(true));
+        () -> registry.clients().stream().anyMatch(each -> each.agent().equals(namespace)));
 
     List<String> waiting = new ArrayList<>();
     registry.forEachWaiting((where, client) -> waiting.add(where + "/" + client));
