@@ -5,18 +5,30 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Uses Consul's API: a catalog entry, a session as its lease, and a blocking query each for the
- * shared file and the service. It reads its own file once, and reports nothing.
+ * Uses Consul's API: a catalog entry, a session as its lease, and a blocking query each for one
+ * file and the service. It reads the other file once, and reports nothing.
  */
 final class ConsulProcess extends LeaseHolder {
   private final Map<String, FleetConnection> queries = new HashMap<>();
+  private final String watchedFile;
+  private final String otherFile;
   private String session = "";
 
-  ConsulProcess(Fleet fleet, int number, String token) {
+  ConsulProcess(Fleet fleet, int number, String token, boolean watchesOwnFile) {
     super(fleet, number, token, 10_000);
+    String own = application + "/" + FleetServer.FILE;
+    watchedFile = watchesOwnFile ? own : FleetServer.FILE;
+    otherFile = watchesOwnFile ? FleetServer.FILE : own;
+  }
+
+  @Override
+  CompletableFuture<Response> deregister(FleetConnection connection) {
+    return connection.send(
+        "PUT /v1/catalog/deregister", headers(), "{\"Node\":\"" + name + "\"}", 30_000);
   }
 
   @Override
@@ -45,10 +57,10 @@ final class ConsulProcess extends LeaseHolder {
   void load(Runnable then) {
     Runnable service = () -> watch("GET /v1/health/service/" + watchedService, 0, 0, then);
     call(
-        "GET /v1/kv/" + application + "/" + FleetServer.FILE,
+        "GET /v1/kv/" + otherFile,
         "",
         0,
-        own -> watch("GET /v1/kv/" + FleetServer.FILE, 0, 0, service));
+        read -> watch("GET /v1/kv/" + watchedFile, 0, 0, service));
   }
 
   /** After a failure, reads without blocking, as Consul's own watches do. */

@@ -35,6 +35,7 @@ final class Fleet implements AutoCloseable {
   /** The fleet starts like a rolling deployment, with this many processes at a time. */
   private static final int STARTING_MAX = 100;
 
+  int applications = APPLICATIONS;
   final EventLoop loop = new NioEventLoopGroup(1).next();
   final List<URI> servers;
   final @Nullable SslContext tls;
@@ -51,6 +52,9 @@ final class Fleet implements AutoCloseable {
       ((UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
               .getMaxFileDescriptorCount()
           - 1_500;
+
+  /** The configurations that were sent to a process that had them already. */
+  long repeatedConfigurations;
 
   long longestGapMillis;
   int lostLeases;
@@ -94,7 +98,12 @@ final class Fleet implements AutoCloseable {
 
   /** Returns the latch that each process counts down when it gets a version of the shared file. */
   CountDownLatch delivery(int version) {
-    return deliveries.computeIfAbsent(version, first -> new CountDownLatch(processes.size()));
+    return delivery(version, processes.size());
+  }
+
+  /** Like {@link #delivery(int)}, for a file that only some read. Call it before the write. */
+  CountDownLatch delivery(int version, int readers) {
+    return deliveries.computeIfAbsent(version, first -> new CountDownLatch(readers));
   }
 
   <T> T read(Callable<T> reader) {

@@ -14,8 +14,8 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Compares Muster with Consul under a fleet that uses TLS and tokens, without a warm-up. Takes the
- * number of processes and, optionally, {@code watchers} for a fleet without heartbeats. Fails if
- * Muster loses a lease or does not recover. See {@code docs/reference/performance.md}.
+ * number of processes. Fails if Muster loses a lease or does not recover. See {@code
+ * docs/reference/performance.md}.
  */
 public final class FleetBench {
   /** One renewal of every lease. */
@@ -23,9 +23,6 @@ public final class FleetBench {
 
   /** Lets the server take up the polls that the processes have sent. */
   private static final long SETTLE_MILLIS = 1_500;
-
-  /** The watchers' publishes before and after these are measured. */
-  private static final int WARMING_PUBLISHES = 12;
 
   private final Subject subject;
   private final FleetServer server;
@@ -50,15 +47,13 @@ public final class FleetBench {
     if (System.getProperty("bench.release") == null) {
       subjects.remove(Subject.RELEASE);
     }
-    boolean isWatching = arguments.length > 1 && arguments[1].equals("watchers");
-    if (!isWatching) {
-      subjects.remove(Subject.FLOOR);
-    }
     String selected = System.getProperty("bench.subjects");
     if (selected != null) {
       subjects.retainAll(Stream.of(selected.split(",")).map(Subject::valueOf).toList());
-    } else if (!isWatching) {
+    } else {
       try (var server = new FleetServer(Subject.JAVA_CLIENT, directory.resolve("check"), tls)) {
+        server.start();
+        server.addApplications(1);
         FleetRequests.check(server);
       }
     }
@@ -70,11 +65,7 @@ public final class FleetBench {
         try (var server = new FleetServer(subject, directory.resolve(subject.name() + round), tls);
             var fleet = new Fleet(server.uri)) {
           var bench = new FleetBench(subject, server, fleet, results);
-          if (isWatching) {
-            bench.runWatchers(size);
-          } else {
-            bench.run(size);
-          }
+          bench.run(size);
           int lost = fleet.read(() -> fleet.lostLeases);
           if (subject != Subject.CONSUL
               && subject != Subject.RELEASE
@@ -91,39 +82,6 @@ public final class FleetBench {
       throw new AssertionError(String.join("\n", failures));
     }
     Benchmarks.delete(directory); // A failed run keeps the logs.
-  }
-
-  private void runWatchers(int size) throws Exception {
-    server.start();
-    server.publish(1);
-    server.addTokens(Fleet.APPLICATIONS);
-    for (int i = 0; i < size; i++) {
-      fleet.processes.add(server.newWatcher(fleet, i));
-    }
-    measure("Start", fleet::start);
-    long bytes = fleet.read(() -> fleet.receivedBytes);
-    measureMeanOfThree("Publishes 1 to 3");
-    add(
-        "Bytes per publish and process",
-        (fleet.read(() -> fleet.receivedBytes) - bytes) / 3.0 / size);
-    for (int i = 0; i < WARMING_PUBLISHES; i++) {
-      publish();
-      fleet.await("all have reported", SimulatedProcess::isSettled);
-    }
-    settle();
-    measureMeanOfThree("Publishes 16 to 18");
-    add("Resident memory, MiB", (double) (Jvm.residentBytes(server.node.pid()) >> 20));
-  }
-
-  private void measureMeanOfThree(String phase) throws Exception {
-    double cpu = server.cpuMillis();
-    double millis = 0;
-    for (int i = 0; i < 3; i++) {
-      millis += publish();
-      settle();
-    }
-    add(phase + ", ms", millis / 3);
-    add(phase + ", CPU ms", (server.cpuMillis() - cpu) / 3);
   }
 
   private void run(int size) throws Exception {

@@ -119,6 +119,10 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
     connected.channel().closeFuture().addListener(closed -> onClosed());
   }
 
+  void close() {
+    connected.channel().close();
+  }
+
   boolean isOpen() {
     return connected.channel().isOpen();
   }

@@ -23,8 +23,6 @@ final class FleetRequests {
    * numbers.
    */
   static void check(FleetServer server) throws IOException {
-    server.start();
-    server.addApplications(1);
     Set<String> real;
     try (var proxy = new CountingProxy(server.node.uri())) {
       List<String> requests = record(proxy);
@@ -35,7 +33,8 @@ final class FleetRequests {
                   "clients/java/target/classes:clients/java/target/test-classes",
                   "dev.muster.client.FleetProcess",
                   proxy.url(),
-                  server.tokens.get(0))
+                  server.tokens.get(0),
+                  Boolean.toString(server.hasTeams))
               .redirectError(ProcessBuilder.Redirect.INHERIT)
               .start();
       Guardian.guard(client);
@@ -72,7 +71,8 @@ final class FleetRequests {
                       request.getRequestURI(),
                       headers,
                       new String(body, StandardCharsets.UTF_8));
-          requests.add(text.replaceAll("(?<!wait=\\d?)\\d+", "#"));
+          requests.add(
+              text.replaceFirst("\"run\":\"\\w+", "").replaceAll("(?<!wait=\\d?)\\d+", "#"));
         };
     return requests;
   }
@@ -80,7 +80,12 @@ final class FleetRequests {
   private static Set<String> publish(FleetServer server, int version, List<String> requests)
       throws IOException {
     await(requests, "/poll", 1);
-    server.publish(version);
+    if (server.hasTeams) {
+      await(requests, "/consent", 1);
+      server.publishOwn(0, version);
+    } else {
+      server.publish(version);
+    }
     await(requests, "/poll", 2);
     await(requests, "/lease", 1);
     return new TreeSet<>(requests);

@@ -5,6 +5,7 @@ import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterClient;
 import dev.muster.cluster.MusterProcess;
 import dev.muster.cluster.Ports;
+import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.format.json.Json;
 import dev.muster.store.raft.tls.MemberTlsFiles;
 import dev.muster.store.raft.tls.TestAuthority;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -28,6 +28,7 @@ import javax.net.ssl.SSLContext;
 final class FleetServer implements AutoCloseable {
   static final String NAMESPACE = "/api/v1/namespaces/default";
   static final String FILE = "application.properties";
+  private static final String SECRET = "application.yml";
 
   /** A control run of Muster can turn TLS off. */
   static final boolean USES_TLS = !Boolean.getBoolean("bench.plain");
@@ -60,9 +61,7 @@ final class FleetServer implements AutoCloseable {
     CONSUL_API("Muster, Consul's API"),
     JAVA_CLIENT("Muster, Java client"),
     /** The jar in the property {@code bench.release}, with the Java client's requests. */
-    RELEASE("Release, Java client"),
-    /** The {@link FloorServer}, which serves only watchers. */
-    FLOOR("Vert.x, Java client");
+    RELEASE("Release, Java client");
 
     final String title;
 
@@ -80,6 +79,7 @@ final class FleetServer implements AutoCloseable {
   final List<String> tokens = new ArrayList<>();
   private final MusterClient admin = new MusterClient(Duration.ofSeconds(60));
   private final Subject subject;
+  boolean hasTeams;
 
   FleetServer(Subject subject, Path directory, MemberTlsFiles tls) {
     this(
@@ -110,35 +110,15 @@ final class FleetServer implements AutoCloseable {
               "-node=server",
               "-data-dir=.",
               "-hcl=" + settings));
-    } else if (subject == Subject.FLOOR) {
-      node.command(floorCommand(tls));
     } else {
       node.jvm(System.getProperty("bench.jvm", "-Xmx3g").split(" +"))
           .set("quarkus.http.ssl-port", Integer.toString(tlsPort))
           .set("quarkus.tls.key-store.pem.muster.cert", tls.certificate().toString())
           .set("quarkus.tls.key-store.pem.muster.key", tls.key().toString())
+          .set("muster.secrets.keys", TestMasterKeys.text("bench"))
           .set("muster.access.tokens-on-loopback", "true")
           .set("muster.access.first-token", ADMIN);
     }
-  }
-
-  /** Uses the server's JVM options, but no startup cache. */
-  private List<String> floorCommand(MemberTlsFiles tls) {
-    String classPath =
-        Stream.of(System.getProperty("java.class.path").split(":"))
-            .map(each -> Path.of(each).toAbsolutePath().toString())
-            .collect(Collectors.joining(":"));
-    return List.of(
-        Path.of("src/main/dist/jvm/launch").toAbsolutePath().toString(),
-        MusterProcess.jar().toString(),
-        "-Xshare:auto",
-        "-Dbench.plain=" + !USES_TLS,
-        "-cp",
-        classPath,
-        FloorServer.class.getName(),
-        Integer.toString(uri.getPort()),
-        tls.certificate().toString(),
-        tls.key().toString());
   }
 
   /** Issues a certificate for the servers, and makes this JVM trust it. */
@@ -178,18 +158,13 @@ final class FleetServer implements AutoCloseable {
     publish(1);
     addTokens(count);
     for (int i = 0; i < count; i++) {
-      write("app-" + i + "/" + FILE, properties("app-" + i, 10));
+      write(ownFile(i), properties("app-" + i, 10));
     }
   }
 
   void addTokens(int count) throws IOException {
     for (int i = 0; i < count; i++) {
-      tokens.add(
-          switch (subject) {
-            case CONSUL -> consulToken("app-" + i);
-            case FLOOR -> ADMIN;
-            default -> musterToken("app-" + i);
-          });
+      tokens.add(subject == Subject.CONSUL ? consulToken("app-" + i) : musterToken("app-" + i));
     }
   }
 
@@ -203,7 +178,11 @@ final class FleetServer implements AutoCloseable {
 
   private String musterToken(String app) throws IOException {
     List<Map<String, ?>> grants =
-        new ArrayList<>(List.of(grant("read", ""), grant("register", "/services/" + app)));
+        new ArrayList<>(
+            List.of(
+                grant("read", ""),
+                grant("reveal", "/configs/" + SECRET),
+                grant("register", "/services/" + app)));
     if (subject == Subject.CONSUL_API) {
       grants.add(grant("register", ""));
       grants.add(grant("lock", ""));
@@ -221,26 +200,68 @@ final class FleetServer implements AutoCloseable {
   SimulatedProcess newProcess(Fleet fleet, int number) {
     String token = tokens.get(number % tokens.size());
     return subject.usesJavaClient()
-        ? new JavaClientProcess(fleet, number, token)
-        : new ConsulProcess(fleet, number, token);
+        ? new JavaClientProcess(fleet, number, token, hasTeams)
+        : new ConsulProcess(fleet, number, token, hasTeams);
   }
 
-  SimulatedProcess newWatcher(Fleet fleet, int number) {
-    String token = tokens.get(number % tokens.size());
-    return subject.usesJavaClient()
-        ? new WatchingProcess.OfJavaClient(fleet, number, token)
-        : new WatchingProcess.OfConsul(fleet, number, token);
-  }
-
-  /** Writes the shared file, whose versions 1 to 35 differ in the first of 200 lines. */
+  /** Writes the shared file, whose versions differ in the first of 200 lines. */
   void publish(int version) throws IOException {
-    write(
-        FILE,
-        "build="
-            + SimulatedProcess.VERSION_PREFIX
-            + Character.forDigit(version, Character.MAX_RADIX)
-            + "\n"
-            + properties("shared", 199));
+    write(FILE, versionLine(version) + properties("shared", 199));
+  }
+
+  /**
+   * Like {@link #addApplications}, for a fleet with the starter and a shared secret, in which the
+   * applications' own files change.
+   */
+  void addTeams(int count) throws IOException {
+    hasTeams = true;
+    write(FILE, properties("shared", 200));
+    write(SECRET + "?secret=true", "password: hunter2\n");
+    addTokens(count);
+    for (int i = 0; i < count; i++) {
+      publishOwn(i, 1);
+    }
+  }
+
+  void deleteSecret() throws IOException {
+    send("DELETE", NAMESPACE + "/configs/" + SECRET, "").expect(200);
+  }
+
+  void publishOwn(int application, int version) throws IOException {
+    write(ownFile(application), ownContent(version));
+  }
+
+  /** Starts a canary, which takes one of ten processes and lasts until it is aborted. */
+  void startCanary(int application, int version) throws IOException {
+    send(
+            "PUT",
+            NAMESPACE + "/rollouts/" + ownFile(application) + "?steps=10:1h,100",
+            ownContent(version))
+        .expect(200, 201);
+  }
+
+  void abortCanary(int application) throws IOException {
+    send("DELETE", NAMESPACE + "/rollouts/" + ownFile(application), "").expect(200);
+  }
+
+  void listApplications() throws IOException {
+    send(
+            "GET",
+            subject.usesJavaClient() ? NAMESPACE + "/applications" : "/v1/internal/ui/services",
+            "")
+        .expect(200);
+  }
+
+  private static String ownFile(int application) {
+    return "app-" + application + "/" + FILE;
+  }
+
+  private static String ownContent(int version) {
+    return versionLine(version) + properties("own", 9);
+  }
+
+  private static String versionLine(int version) {
+    return "build=" + SimulatedProcess.VERSION_PREFIX + version + "\n";
   }
 
   private static String properties(String prefix, int count) {

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
@@ -34,13 +35,17 @@ final class JavaClientProcess extends LeaseHolder {
   private static final long GATHER_MILLIS = 200;
   private static final long READS_MILLIS_MAX = 5_000;
   private static final long HOUR_MILLIS = 3_600_000;
+  private static final long CONSENT_MILLIS = 5_000;
+  private static final String CONSENT =
+      """
+      {"run":"1","single":false,"ready":true,"holdsLocks":false,"startedWithCanary":false,"losesKeys":false,"exiting":false}""";
   private static final Pattern RESULT =
       Pattern.compile("\\{\"status\":(200|304)(?:,\"revision\":\\d+)?,\"etag\":(\\d+)");
   private static final Pattern LAYER =
       Pattern.compile("\\{\"item\":\"([^\"]+)\",\"revision\":(\\d+)");
 
-  private final String configPath =
-      "namespaces/default/effective/" + application + "?resolve=false";
+  private final String configPath;
+  private final boolean isStarter;
   private final String servicePath =
       "namespaces/default/services/" + watchedService + "/instances?health=passing&limit=1000";
   private final String instance =
@@ -63,8 +68,35 @@ final class JavaClientProcess extends LeaseHolder {
   /** A watch that got news joins the next poll last. */
   private boolean isConfigLast;
 
-  JavaClientProcess(Fleet fleet, int number, String token) {
+  /** Creates a process. One with the starter reads by Spring's rules, and consents to restarts. */
+  JavaClientProcess(Fleet fleet, int number, String token, boolean isStarter) {
     super(fleet, number, token, fleet.tls == null ? 1_000 : 60_000);
+    this.isStarter = isStarter;
+    this.configPath =
+        "namespaces/default/effective/"
+            + application
+            + (isStarter ? "?as=spring" : "?resolve=false");
+  }
+
+  @Override
+  CompletableFuture<Response> deregister(FleetConnection connection) {
+    return connection.send(
+        instance.replaceFirst("PUT", "DELETE"),
+        "Authorization: Bearer " + token + "\r\n",
+        "",
+        30_000);
+  }
+
+  private void consent() {
+    if (isStarter && !isStopped) {
+      String target = "PUT " + FleetServer.NAMESPACE + "/restarts/" + application + "/consent";
+      call(
+          WRITE,
+          target,
+          JSON + named,
+          CONSENT,
+          response -> fleet.after(CONSENT_MILLIS, this::consent));
+    }
   }
 
   @Override
@@ -182,6 +214,7 @@ final class JavaClientProcess extends LeaseHolder {
               service -> {
                 onService(service.number("ETag"));
                 fleet.after(GATHER_MILLIS, () -> joined.complete(null));
+                consent();
                 then.run();
               });
         });
@@ -250,34 +283,51 @@ final class JavaClientProcess extends LeaseHolder {
   }
 
   /** Returns a matcher that finds the item and the revision of each layer. */
-  static Matcher layers(String configuration) {
+  private static Matcher layers(String configuration) {
     int start = configuration.indexOf("\"layers\":");
     return LAYER.matcher(configuration).region(start, configuration.indexOf(']', start));
   }
 
   private void onConfiguration(String text) {
     onContent(text);
+    Map<String, String> before = Map.copyOf(layers);
     Matcher layer = layers(text);
     while (layer.find()) {
       if (!layer.group(2).equals(layers.put(layer.group(1), layer.group(2)))) {
         unreported.put(layer.group(1), layer.group(2));
       }
     }
+    fleet.repeatedConfigurations += layers.equals(before) ? 1 : 0;
     fleet.after(reportFromMillis - nowMillis(), this::report);
   }
 
+  /** The first report leaves at once, and the others gather while it is under way. */
   private void report() {
-    unreported.forEach(
-        (item, applied) -> {
-          reportsInFlight++;
-          call(
-              WRITE,
-              "PUT " + FleetServer.NAMESPACE + "/reports/" + item + "?revision=" + applied,
-              named,
-              "",
-              stored -> reportsInFlight--);
-        });
+    List<String> items = List.copyOf(unreported.keySet());
+    if (!items.isEmpty()) {
+      report(items.subList(0, 1));
+    }
+    if (items.size() > 1) {
+      report(items.subList(1, items.size()));
+    }
     unreported.clear();
+  }
+
+  private void report(List<String> items) {
+    String path = FleetServer.NAMESPACE + "/reports";
+    Consumer<Response> then = stored -> reportsInFlight--;
+    reportsInFlight++;
+    if (items.size() == 1) {
+      String item = items.get(0);
+      call(
+          WRITE, "PUT " + path + "/" + item + "?revision=" + unreported.get(item), named, "", then);
+    } else {
+      String body =
+          items.stream()
+              .map(item -> "{\"name\":\"" + item + "\",\"revision\":" + unreported.get(item) + "}")
+              .collect(Collectors.joining(",", "{\"reports\":[", "]}"));
+      call(WRITE, "POST " + path, JSON + named, body, then);
+    }
   }
 
   private String reading() {

@@ -19,7 +19,13 @@ abstract class LeaseHolder extends SimulatedProcess {
     renewedMillis = nowMillis();
     fleet.after(
         RENEWAL_MILLIS - random.nextLong(RENEWAL_MILLIS / 10),
-        () -> fleet.serverUp.thenRunAsync(() -> renew(this::onRenewal), fleet.loop));
+        () -> fleet.serverUp.thenRunAsync(this::renewUnlessStopped, fleet.loop));
+  }
+
+  private void renewUnlessStopped() {
+    if (!isStopped) {
+      renew(this::onRenewal);
+    }
   }
 
   private void onRenewal(Response response) {

@@ -47,7 +47,7 @@ final class Results {
   private void print(Row row, String subject, List<Double> ours, List<Double> theirs) {
     System.out.printf(
         Locale.ROOT, "  %-24s %,9.0f", subject, Latencies.median(ours, Double::doubleValue));
-    if (!subject.equals(peer)) {
+    if (theirs != null && !subject.equals(peer)) {
       double[] ratios =
           IntStream.range(0, ours.size())
               .mapToDouble(i -> ours.get(i) / theirs.get(i))

@@ -3,8 +3,10 @@ package dev.muster.bench;
 import dev.muster.bench.FleetConnection.Response;
 import java.net.URI;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -37,20 +39,24 @@ abstract class SimulatedProcess {
   /** The idle connections, oldest first, as in the JDK's HTTP client. */
   private final Map<Pool, Deque<FleetConnection>> idle = new HashMap<>();
 
+  private final List<FleetConnection> opened = new ArrayList<>();
   private int version;
+  boolean isStopped;
 
   SimulatedProcess(Fleet fleet, int number, String token, int connectMillis) {
     this.fleet = fleet;
     this.token = token;
     this.connectMillis = connectMillis;
     name = "process-" + number;
-    address = "127.1." + number / 250 + "." + (1 + number % 250);
-    application = "app-" + number % Fleet.APPLICATIONS;
-    watchedService = "app-" + (number + 1) % Fleet.APPLICATIONS;
+    address = "127." + (1 + number / 62_500) + "." + number / 250 % 250 + "." + (1 + number % 250);
+    application = "app-" + number % fleet.applications;
+    watchedService = "app-" + (number + 1) % fleet.applications;
     random = new SplittableRandom(number);
   }
 
   abstract void register(Runnable then);
+
+  abstract CompletableFuture<Response> deregister(FleetConnection connection);
 
   /** Reads the configuration and the service, and starts watching them. */
   abstract void load(Runnable then);
@@ -62,10 +68,13 @@ abstract class SimulatedProcess {
     return System.nanoTime() / 1_000_000;
   }
 
-  /** Notes which version of the shared file a text contains. */
+  /** Notes which version of the changing file a text contains. */
   final void onContent(String text) {
     int start = text.indexOf(VERSION_PREFIX) + VERSION_PREFIX.length();
-    int found = Character.digit(text.charAt(start), Character.MAX_RADIX);
+    int found = 0;
+    for (int i = start; Character.isDigit(text.charAt(i)); i++) {
+      found = 10 * found + Character.digit(text.charAt(i), 10);
+    }
     if (found != version) {
       version = found;
       fleet.delivery(found).countDown();
@@ -101,7 +110,27 @@ abstract class SimulatedProcess {
     Deque<FleetConnection> pool =
         idle.computeIfAbsent(new Pool(to, isForPolls), key -> new ArrayDeque<>());
     pool.removeIf(pooled -> !pooled.isOpen());
-    return pool.isEmpty() ? new FleetConnection(this, to, connectMillis, pool::add) : pool.remove();
+    if (!pool.isEmpty()) {
+      return pool.remove();
+    }
+    var connection = new FleetConnection(this, to, connectMillis, pool::add);
+    opened.removeIf(each -> !each.isOpen());
+    opened.add(connection);
+    return connection;
+  }
+
+  /** Deregisters, closes all connections, and ignores any later response. */
+  final void stop(Runnable then) {
+    isStopped = true;
+    deregister(connection(fleet.servers.get(0), false))
+        .thenAccept(
+            response -> {
+              if (response.status() >= 300) {
+                fleet.failure = new IllegalStateException("A deregistration got " + response);
+              }
+              List.copyOf(opened).forEach(FleetConnection::close);
+              then.run();
+            });
   }
 
   /** Passes on the outcome of a request. An unexpected one fails the whole fleet. */
@@ -112,6 +141,9 @@ abstract class SimulatedProcess {
       Runnable onFailure) {
     outcome.whenComplete(
         (response, failure) -> {
+          if (isStopped) {
+            return;
+          }
           try {
             if (failure != null || response.isRetryable()) {
               onFailure.run();

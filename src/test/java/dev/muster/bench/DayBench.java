@@ -1,0 +1,213 @@
+package dev.muster.bench;
+
+import dev.muster.bench.FleetServer.Subject;
+import io.netty.util.ResourceLeakDetector;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Measures what one team's work costs in fleets of different sizes, beside Consul. Takes the
+ * numbers of processes. See {@code docs/reference/performance.md}.
+ */
+public final class DayBench {
+  private static final int PROCESSES_PER_APPLICATION = 10;
+  private static final int REPETITIONS = 10;
+  private static final long DAY_MILLIS = 1_000 * Long.getLong("bench.day-seconds", 300);
+
+  /** By default, each phase has one renewal of every long poll. */
+  private static final long PHASE_MILLIS = 1_000 * Long.getLong("bench.phase-seconds", 30);
+
+  /** In this time of a day, one team publishes, one starts a canary and one deploys. */
+  private static final long TURN_MILLIS = 5_000;
+
+  private final Subject subject;
+  private final FleetServer server;
+  private final Fleet fleet;
+  private final Results results;
+  private final int size;
+  private int version = 1;
+  private int deployments;
+
+  /** The server's CPU time per millisecond in the latest idle phase. */
+  private double idleCores;
+
+  private interface Work {
+    void run(int repetition) throws Exception;
+  }
+
+  private DayBench(Subject subject, FleetServer server, Fleet fleet, Results results, int size) {
+    this.subject = subject;
+    this.server = server;
+    this.fleet = fleet;
+    this.results = results;
+    this.size = size;
+  }
+
+  public static void main(String[] arguments) throws Exception {
+    Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "bench-");
+    var tls = FleetServer.trustedCertificate(directory);
+    ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
+    String selected = System.getProperty("bench.subjects");
+    if (selected == null) {
+      try (var server = new FleetServer(Subject.JAVA_CLIENT, directory.resolve("check"), tls)) {
+        server.start();
+        server.addTeams(1);
+        FleetRequests.check(server);
+      }
+      selected =
+          "CONSUL,JAVA_CLIENT" + (System.getProperty("bench.release") == null ? "" : ",RELEASE");
+    }
+    List<Subject> subjects = Stream.of(selected.split(",")).map(Subject::valueOf).toList();
+    Results results = new Results(subjects.get(0).title);
+    for (int round = 0; round < Integer.getInteger("bench.rounds", 1); round++) {
+      for (String size : arguments.length == 0 ? List.of("500", "5000") : List.of(arguments)) {
+        for (Subject subject : subjects) {
+          try (var server =
+                  new FleetServer(subject, directory.resolve(subject + size + "-" + round), tls);
+              var fleet = new Fleet(server.uri)) {
+            new DayBench(subject, server, fleet, results, Integer.parseInt(size)).run();
+          }
+        }
+      }
+    }
+    results.print();
+    Benchmarks.delete(directory); // A failed run keeps the logs.
+  }
+
+  private void run() throws Exception {
+    fleet.applications = size / PROCESSES_PER_APPLICATION;
+    fleet.sendsCounts = true;
+    server.start();
+    server.addTeams(fleet.applications);
+    for (int i = 0; i < size; i++) {
+      fleet.processes.add(server.newProcess(fleet, i));
+    }
+    fleet.start();
+    if (subject.usesJavaClient()) {
+      add("Unchanged configurations sent", day()); // This also warms up the JVM.
+    }
+    idleCores = measureIdle();
+    List<Double> delays = new ArrayList<>();
+    measure("Ten publishes to one application", REPETITIONS, i -> delays.add(publish(0)));
+    add(
+        "A publish until its ten processes have it, ms",
+        Latencies.median(delays, Double::doubleValue));
+    measure("A deployment of ten processes", 1, i -> deploy(0));
+    measure("Ten lists of the applications", REPETITIONS, i -> server.listApplications());
+    add("CPU per idle second, ms", 1_000 * idleCores);
+    if (subject.usesJavaClient()) {
+      // The canaries must not run in the idle phase that follows.
+      measure(
+          "Ten applications start and abort a canary",
+          2 * REPETITIONS,
+          i -> {
+            if (i < REPETITIONS) {
+              startCanary(i);
+            } else {
+              server.abortCanary(i - REPETITIONS);
+            }
+          });
+      server.deleteSecret();
+      publish(0);
+      Thread.sleep(PHASE_MILLIS);
+      add("Unchanged configurations sent without a secret", day());
+    }
+    if (subject == Subject.JAVA_CLIENT && fleet.read(() -> fleet.lostLeases) > 0) {
+      throw new AssertionError("A process has lost its lease");
+    }
+  }
+
+  /** Lets random teams work. Returns how many configurations were sent again meanwhile. */
+  private double day() throws Exception {
+    long before = fleet.read(() -> fleet.repeatedConfigurations);
+    var random = new SplittableRandom(1);
+    spread(
+        DAY_MILLIS,
+        (int) (DAY_MILLIS / TURN_MILLIS),
+        turn -> {
+          publish(random.nextInt(fleet.applications));
+          int tried = random.nextInt(fleet.applications);
+          startCanary(tried);
+          deploy(random.nextInt(fleet.applications));
+          server.listApplications();
+          server.abortCanary(tried);
+        });
+    return (double) (fleet.read(() -> fleet.repeatedConfigurations) - before);
+  }
+
+  /** Returns the milliseconds from sending a write until all of its readers have it. */
+  private double publish(int application) throws Exception {
+    CountDownLatch delivery = fleet.delivery(++version, PROCESSES_PER_APPLICATION);
+    long startNanos = System.nanoTime();
+    server.publishOwn(application, version);
+    await(delivery, "a publish");
+    return (System.nanoTime() - startNanos) / 1e6;
+  }
+
+  private void startCanary(int application) throws Exception {
+    CountDownLatch delivery = fleet.delivery(++version, 1);
+    server.startCanary(application, version);
+    await(delivery, "a canary");
+  }
+
+  /** Replaces an application's processes one at a time, with processes that have new names. */
+  private void deploy(int application) throws InterruptedException {
+    deployments++;
+    for (int i = 0; i < PROCESSES_PER_APPLICATION; i++) {
+      int place = application + i * fleet.applications;
+      SimulatedProcess next = server.newProcess(fleet, deployments * size + place);
+      var replaced = new CountDownLatch(1);
+      Runnable stopPrevious = () -> fleet.processes.set(place, next).stop(replaced::countDown);
+      fleet.loop.execute(() -> next.register(() -> next.load(stopPrevious)));
+      await(replaced, "a deployment");
+    }
+  }
+
+  private void await(CountDownLatch done, String work) throws InterruptedException {
+    if (!done.await(1, TimeUnit.MINUTES) || fleet.failure != null) {
+      throw new AssertionError("The fleet has not completed " + work, fleet.failure);
+    }
+  }
+
+  /**
+   * Does some work in the first half of a phase, so that the phase includes the reports and the
+   * leader's rounds that follow. Subtracts the mean of the idle phases before and after it.
+   */
+  private void measure(String row, int repetitions, Work work) throws Exception {
+    double cpu = server.cpuMillis();
+    long startMillis = SimulatedProcess.nowMillis();
+    spread(PHASE_MILLIS / 2, repetitions, work);
+    Thread.sleep(PHASE_MILLIS / 2);
+    double used = server.cpuMillis() - cpu;
+    long millis = SimulatedProcess.nowMillis() - startMillis;
+    double idleBefore = idleCores;
+    idleCores = measureIdle();
+    add(row + ", CPU ms above idle", used - (idleBefore + idleCores) / 2 * millis);
+    add(row + ", CPU ms between its idle phases", Math.abs(idleBefore - idleCores) * millis);
+  }
+
+  private double measureIdle() throws InterruptedException {
+    double cpu = server.cpuMillis();
+    Thread.sleep(PHASE_MILLIS);
+    return (server.cpuMillis() - cpu) / PHASE_MILLIS;
+  }
+
+  private static void spread(long millis, int repetitions, Work work) throws Exception {
+    long startMillis = SimulatedProcess.nowMillis();
+    for (int i = 0; i < repetitions; i++) {
+      work.run(i);
+      Thread.sleep(
+          Math.max(0, startMillis + (i + 1) * millis / repetitions - SimulatedProcess.nowMillis()));
+    }
+  }
+
+  private void add(String row, double value) {
+    results.add(Results.Row.cost(size + " processes: " + row), subject.title, value);
+  }
+}
