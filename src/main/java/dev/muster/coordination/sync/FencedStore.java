@@ -11,6 +11,7 @@ import dev.muster.store.replicated.DiskUsage;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.WhenFull;
 import dev.muster.store.watch.Changes;
+import dev.muster.store.watch.KeyIndex;
 import dev.muster.store.watch.Scope;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,6 +117,11 @@ public final class FencedStore implements ReplicatedStore {
   @Override
   public CompletableFuture<Changes> changes(Scope scope, Path path, long afterRevision) {
     return store.changes(scope, path, afterRevision);
+  }
+
+  @Override
+  public void maintain(KeyIndex index) {
+    store.maintain(index);
   }
 
   @Override

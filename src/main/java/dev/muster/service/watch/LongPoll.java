@@ -12,6 +12,7 @@ import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +30,6 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
   private int existingDepth;
 
   private long version;
-
-  /** Whether changes that cannot affect the value have happened since the last evaluation. */
-  private boolean hasSkipped;
 
   private boolean isEvaluating;
   private boolean isExpired;
@@ -62,7 +60,7 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
     }
 
     boolean isKnown(Observation<T> observation) {
-      return options.known().contains(observation.version());
+      return observation.isUnchanged() || options.known().contains(observation.version());
     }
 
     /**
@@ -169,6 +167,10 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
   protected void await() {
     watch(request.point, revision);
     request.query.dependencies().forEach(point -> watch(point, revision));
+    CompletableFuture<?> further = request.query.watch(revision);
+    if (further != null) {
+      watch(further, any -> evaluateAgain());
+    }
     // An absent node gets no event when its namespace is deleted, so watch its nearest ancestor.
     Path path = request.point.path();
     if (existingDepth < path.depth()) {
@@ -178,32 +180,24 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
 
   @Override
   protected void changed(WatchPoint point, Changes changes) {
-    if (point.equals(request.point)
-        && changes instanceof Changes.Batch batch
-        && !request.query.mayBeAffectedBy(batch)) {
-      hasSkipped = true;
-      watch(point, batch.upTo());
-    } else {
-      evaluateAgain();
-    }
+    evaluateAgain();
   }
 
-  /**
-   * A skipped change may have raised the version, which the caller needs for its next poll. An
-   * evaluation on a worker is awaited, because it may record a delivery.
-   */
+  /** An evaluation on a worker is awaited, because it may record a delivery. */
   @Override
   protected void expire() {
     isExpired = true;
-    if (hasSkipped) {
+    if (isEvaluating) {
+      return;
+    }
+    if (request.query.mayHaveNewVersion(latest(), revision)) {
       evaluateAgain();
-    } else if (!isEvaluating) {
+    } else {
       super.expire();
     }
   }
 
   private void evaluateAgain() {
-    hasSkipped = false;
     isEvaluating = true;
     unwatchAll();
     State state = latest();

@@ -21,9 +21,21 @@ public record Observation<T>(
     Supplier<T> value,
     boolean slow,
     @Nullable Supplier<byte[]> fingerprint,
-    @Nullable String cacheKey) {
+    @Nullable String cacheKey,
+    boolean isUnchanged) {
   public static <T> Observation<T> of(long version, Supplier<T> value) {
-    return new Observation<>(version, value, false, null, null);
+    return new Observation<>(version, value, false, null, null, false);
+  }
+
+  /**
+   * Observes that the caller has the current value, although it may know it by an older version.
+   */
+  public static <T> Observation<T> unchanged(long version) {
+    Supplier<T> none =
+        () -> {
+          throw new IllegalStateException("An unchanged value is never built.");
+        };
+    return new Observation<>(version, none, false, null, null, true);
   }
 
   /** Observes a collection, whose version changes with anything below its node. */
@@ -41,19 +53,19 @@ public record Observation<T>(
   }
 
   public Observation<T> withVersion(long newVersion) {
-    return new Observation<>(newVersion, value, slow, fingerprint, cacheKey);
+    return new Observation<>(newVersion, value, slow, fingerprint, cacheKey, isUnchanged);
   }
 
   public Observation<T> slowIf(boolean condition) {
-    return new Observation<>(version, value, condition, fingerprint, cacheKey);
+    return new Observation<>(version, value, condition, fingerprint, cacheKey, isUnchanged);
   }
 
   public Observation<T> withFingerprint(Supplier<byte[]> bytes) {
-    return new Observation<>(version, value, slow, bytes, cacheKey);
+    return new Observation<>(version, value, slow, bytes, cacheKey, isUnchanged);
   }
 
   public Observation<T> cachedAs(@Nullable String key) {
-    return new Observation<>(version, value, slow, fingerprint, key);
+    return new Observation<>(version, value, slow, fingerprint, key, isUnchanged);
   }
 
   /** Builds the value on the current thread. */

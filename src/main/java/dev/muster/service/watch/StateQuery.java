@@ -1,8 +1,8 @@
 package dev.muster.service.watch;
 
 import dev.muster.store.core.State;
-import dev.muster.store.watch.Changes;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A read that is repeated after every change to what it watches, and so must be cheap. */
@@ -17,11 +17,19 @@ public interface StateQuery<T> {
   }
 
   /**
-   * Returns whether changes to the watched part of the tree may alter the value that was last
-   * observed. If not, the query is repeated only when the wait ends, to learn the newest version.
+   * Starts a further watch, for the inputs of the last observation that no {@link WatchPoint}
+   * describes. Returns null if there are none.
    */
-  default boolean mayBeAffectedBy(Changes.Batch changes) {
-    return true;
+  default @Nullable CompletableFuture<?> watch(long afterRevision) {
+    return null;
+  }
+
+  /**
+   * Returns whether an unwatched change after a revision may have raised the version. The query is
+   * then repeated when the wait ends, so that the caller's next poll has the newest version.
+   */
+  default boolean mayHaveNewVersion(State state, long afterRevision) {
+    return false;
   }
 
   /** Returns other parts of the tree that can change the result. */

@@ -30,7 +30,7 @@ public abstract class Wait<T> {
   private final BlockingQueries queries;
   private final Call call;
   private final ContextInternal loop;
-  private final List<CompletableFuture<Changes>> watches = new ArrayList<>(1);
+  private final List<CompletableFuture<?>> watches = new ArrayList<>(1);
   private @Nullable UniEmitter<? super T> result;
   private WaitingCalls.@Nullable Ticket ticket;
   private @Nullable Future<?> timer;
@@ -110,23 +110,28 @@ public abstract class Wait<T> {
   }
 
   protected final void watch(WatchPoint point, long afterRevision) {
-    CompletableFuture<Changes> watch =
-        queries.store().changes(point.scope(), point.path(), afterRevision);
+    watch(
+        queries.store().changes(point.scope(), point.path(), afterRevision),
+        changes -> changed(point, changes));
+  }
+
+  /** Passes a future's result to a handler on the event loop, unless it is unwatched by then. */
+  protected final <V> void watch(CompletableFuture<V> watch, Consumer<V> handler) {
     watches.add(watch);
     // Unlike whenComplete, handle creates no exception for a cancelled watch.
     var unused =
         watch.handle(
-            (changes, error) -> {
+            (value, error) -> {
               if (!watch.isCancelled()) {
-                onLoop(() -> fired(point, watch));
+                onLoop(() -> fired(watch, handler));
               }
-              return changes;
+              return value;
             });
   }
 
-  private void fired(WatchPoint point, CompletableFuture<Changes> watch) {
+  private <V> void fired(CompletableFuture<V> watch, Consumer<V> handler) {
     if (watches.removeIf(each -> each == watch)) {
-      changed(point, watch.join());
+      handler.accept(watch.join());
     }
   }
 

@@ -37,6 +37,7 @@ import dev.muster.store.replicated.clock.MemberClock;
 import dev.muster.store.replicated.peer.Peers;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.EventLog;
+import dev.muster.store.watch.KeyIndex;
 import dev.muster.store.watch.Scope;
 import java.io.File;
 import java.io.IOException;
@@ -280,13 +281,18 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   }
 
   @Override
+  public void maintain(KeyIndex index) {
+    live.maintain(index);
+  }
+
+  @Override
   public List<Event> events(long revision) {
     return events.eventsAt(revision);
   }
 
   @Override
   public int waitingWatches() {
-    return events.waitingCount();
+    return live.waitingWatches();
   }
 
   @Override

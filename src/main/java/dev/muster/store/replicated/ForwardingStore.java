@@ -5,6 +5,7 @@ import dev.muster.store.core.Event;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.watch.Changes;
+import dev.muster.store.watch.KeyIndex;
 import dev.muster.store.watch.Scope;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -51,6 +52,11 @@ public abstract class ForwardingStore implements ReplicatedStore {
   @Override
   public CompletableFuture<Changes> changes(Scope scope, Path path, long afterRevision) {
     return delegate.changes(scope, path, afterRevision);
+  }
+
+  @Override
+  public void maintain(KeyIndex index) {
+    delegate.maintain(index);
   }
 
   @Override

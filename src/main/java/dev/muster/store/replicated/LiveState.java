@@ -5,6 +5,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.EventLog;
+import dev.muster.store.watch.KeyIndex;
 import dev.muster.store.watch.Scope;
 import dev.muster.store.watch.TrackedFuture;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,7 @@ public final class LiveState implements AutoCloseable {
 
   private final EventLog log;
   private final Executor executor;
+  private final List<KeyIndex> indexes = new ArrayList<>();
   private volatile State state = State.EMPTY;
   private volatile @Nullable RuntimeException closed;
 
@@ -58,25 +61,31 @@ public final class LiveState implements AutoCloseable {
 
   /** Publishes the result of applying an entry. */
   public void publish(ApplyResult result) {
-    setState(result.state());
+    setState(result.state(), (index, wakeUps) -> index.append(result.events(), wakeUps));
     log.append(result.state().revision(), result.events());
     wakeWaiters(result.state());
   }
 
   /** Replaces the state with one restored from a snapshot. */
   public void restore(State restored) {
-    setState(restored);
+    setState(restored, (index, wakeUps) -> index.reset(restored.revision(), wakeUps));
     log.reset(restored.revision());
     wakeWaiters(restored);
   }
 
-  private void setState(State next) {
+  /** Updates the indexes first, so that they cover any state that a reader can have. */
+  private void setState(State next, BiConsumer<KeyIndex, List<Runnable>> update) {
     if (next.applied() < state.applied() || next.revision() < state.revision()) {
       throw new IllegalStateException(
           "Position %d, revision %d cannot follow position %d, revision %d."
               .formatted(next.applied(), next.revision(), state.applied(), state.revision()));
     }
-    state = next;
+    List<Runnable> wakeUps = new ArrayList<>();
+    synchronized (indexes) {
+      indexes.forEach(index -> update.accept(index, wakeUps));
+      state = next;
+    }
+    wakeUps.forEach(executor::execute);
   }
 
   private void wakeWaiters(State reached) {
@@ -137,6 +146,21 @@ public final class LiveState implements AutoCloseable {
     // equivalent. That needs no search, and works even if the history does not reach back that far.
     long from = scope.isCurrent(current, path, after) ? Math.max(after, current.revision()) : after;
     return log.changes(scope, path, from);
+  }
+
+  /** Keeps a new index current from this state on. */
+  public void maintain(KeyIndex index) {
+    synchronized (indexes) {
+      index.reset(state.revision(), List.of());
+      indexes.add(index);
+    }
+  }
+
+  /** Counts the watches of paths and of keys. */
+  public int waitingWatches() {
+    synchronized (indexes) {
+      return log.waitingCount() + indexes.stream().mapToInt(KeyIndex::waitingCount).sum();
+    }
   }
 
   public int waitingForRevision() {

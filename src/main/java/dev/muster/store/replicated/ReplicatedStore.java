@@ -6,6 +6,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.watch.Changes;
+import dev.muster.store.watch.KeyIndex;
 import dev.muster.store.watch.Scope;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -83,6 +84,11 @@ public interface ReplicatedStore {
 
   /** Returns an applied revision's events in order. Empty if it had none or was compacted. */
   List<Event> events(long revision);
+
+  /**
+   * Keeps a new index current from now on. Its function runs on the thread that applies the log.
+   */
+  void maintain(KeyIndex index);
 
   int waitingWatches();
 

@@ -11,6 +11,7 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.EventLog;
+import dev.muster.store.watch.KeyIndex;
 import dev.muster.store.watch.Scope;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -185,6 +186,11 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
   }
 
   @Override
+  public void maintain(KeyIndex index) {
+    live.maintain(index);
+  }
+
+  @Override
   public List<Event> events(long revision) {
     return events.eventsAt(revision);
   }
@@ -192,7 +198,7 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
   /** Counts the clients' watches, without the health check runner's permanent one. */
   @Override
   public int waitingWatches() {
-    return events.waitingCount() - (checkRunnerWatch.isDone() ? 0 : 1);
+    return live.waitingWatches() - (checkRunnerWatch.isDone() ? 0 : 1);
   }
 
   @Override

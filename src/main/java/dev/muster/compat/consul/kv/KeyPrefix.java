@@ -6,7 +6,6 @@ import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Configs;
-import dev.muster.config.rollout.Rollouts;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.config.ItemKey;
@@ -70,11 +69,8 @@ record KeyPrefix(String namespace, String text) {
    * blocks on its prefixes in turn, so a missing one would otherwise delay a change to the others.
    */
   long index(State state, List<StoredKey> keys) {
-    // A rollout can add and delete keys for its clients.
-    long index = Rollouts.lastChanged(state, namespace);
     Stat nearest = Objects.requireNonNull(state.tree().find(nearestFolder(state))).stat();
-    index =
-        Math.max(index, keys.isEmpty() ? nearest.subtreeRevision() : nearest.childrenRevision());
+    long index = keys.isEmpty() ? nearest.subtreeRevision() : nearest.childrenRevision();
     for (Node child : matches(state).values()) {
       index = Math.max(index, child.stat().subtreeRevision());
     }

@@ -21,6 +21,7 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.DeliveryTracker;
 import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.ItemWatches;
 import dev.muster.service.config.SecretAccess;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
@@ -72,6 +73,7 @@ public class KvService {
   private final SecretAccess secrets;
   private final DeliveryTracker tracker;
   private final ReaderTracker readers;
+  private final ItemWatches watches;
   private final Planner planner;
 
   /** The value of each item's latest unconditional write, while that write is in flight. */
@@ -83,7 +85,9 @@ public class KvService {
       SecretAccess secrets,
       DeliveryTracker tracker,
       ReaderTracker readers,
-      Secrets encryption) {
+      Secrets encryption,
+      ItemWatches watches) {
+    this.watches = watches;
     this.queries = queries;
     this.writer = writer;
     this.secrets = secrets;
@@ -161,18 +165,24 @@ public class KvService {
     }
   }
 
-  /** Reads or watches the keys with a prefix. Those that the caller may not read are left out. */
+  /**
+   * Reads or watches the keys with a prefix. Those that the caller may not read are left out.
+   *
+   * @param clientIndex the index that the caller has, or 0
+   */
   public Uni<Versioned<List<KvEntry>>> list(
-      Call call, String namespace, String prefix, ReadOptions options) {
-    return poll(call, new KeyPrefix(namespace, prefix), options, keys -> read(call, keys));
+      Call call, String namespace, String prefix, long clientIndex, ReadOptions options) {
+    return poll(
+        call, new KeyPrefix(namespace, prefix), clientIndex, options, keys -> read(call, keys));
   }
 
   /** Like {@link #list}, but returns only names, and so needs no reveal permission. */
   public Uni<Versioned<List<String>>> keys(
-      Call call, String namespace, String prefix, ReadOptions options) {
+      Call call, String namespace, String prefix, long clientIndex, ReadOptions options) {
     return poll(
         call,
         new KeyPrefix(namespace, prefix),
+        clientIndex,
         options,
         keys -> keys.stream().map(StoredKey::key).toList());
   }
@@ -332,7 +342,11 @@ public class KvService {
   }
 
   private <T> Uni<Versioned<T>> poll(
-      Call call, KeyPrefix prefix, ReadOptions options, Function<List<StoredKey>, T> render) {
+      Call call,
+      KeyPrefix prefix,
+      long clientIndex,
+      ReadOptions options,
+      Function<List<StoredKey>, T> render) {
     String namespace = prefix.namespace();
     StateQuery<T> query =
         new StateQuery<>() {
@@ -345,12 +359,31 @@ public class KvService {
                 prefix.keys(CanaryView.of(state, namespace, call.caller().recipient()));
             List<StoredKey> readable =
                 all.stream().filter(key -> call.isAllowed(Verb.READ, key.id().address())).toList();
-            long index = prefix.index(state, all);
             nearestFolder = prefix.nearestFolder(state);
+            long index = withRollouts(state, prefix.index(state, all));
             // Without keys there is no fingerprint, so that every new index ends the wait.
             return all.isEmpty()
                 ? Observation.of(index, () -> render.apply(all))
                 : observation(index, readable, () -> render.apply(readable));
+          }
+
+          /**
+           * A rollout can add and delete keys for its clients, and an aborted one leaves no
+           * revision of its own. A client keeps its index through the rollouts of other folders,
+           * because Spring refreshes an application for any new index.
+           */
+          private long withRollouts(State state, long ofKeys) {
+            long index = Math.max(ofKeys, Rollouts.lastChanged(state, namespace));
+            boolean isCurrent =
+                ofKeys <= clientIndex
+                    && clientIndex < index
+                    && watches.rolloutsBelow(nearestFolder).lastChange() <= clientIndex;
+            return isCurrent ? clientIndex : index;
+          }
+
+          @Override
+          public CompletableFuture<?> watch(long afterRevision) {
+            return watches.rolloutsBelow(nearestFolder).watch(afterRevision);
           }
 
           @Override
@@ -366,10 +399,9 @@ public class KvService {
           @Override
           public List<WatchPoint> dependencies() {
             var locks = WatchPoint.subtree(KvNodes.LOCKS.path(namespace));
-            var rollouts = WatchPoint.subtree(Rollouts.path(namespace));
             return nearestFolder.equals(prefix.folder())
-                ? List.of(locks, rollouts)
-                : List.of(locks, rollouts, WatchPoint.subtree(nearestFolder));
+                ? List.of(locks)
+                : List.of(locks, WatchPoint.subtree(nearestFolder));
           }
         };
     return call.perform(Action.BROWSE, prefix.address())

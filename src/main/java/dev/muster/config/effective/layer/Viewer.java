@@ -19,6 +19,12 @@ public interface Viewer {
   default void lookedFor(String stem) {}
 
   /**
+   * Called for each folder or missing name whose nearest existing folder adds its list of children
+   * to the layers' revision.
+   */
+  default void listed(String name) {}
+
+  /**
    * Returns whether the caller gets the canary. The result must be the same for all of its items.
    */
   default boolean receives(Rollout rollout) {

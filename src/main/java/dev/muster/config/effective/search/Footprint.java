@@ -1,10 +1,10 @@
 package dev.muster.config.effective.search;
 
 import dev.muster.config.effective.layer.RepositoryLayout;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,8 @@ public final class Footprint {
             .toArray());
   }
 
-  private static String normalize(String stem) {
+  /** Returns the form in which {@link #stemsOf} gives a stem that a search has looked for. */
+  public static String normalize(String stem) {
     if (stem.contains("*")) {
       return ANY_FOLDER + fileName(stem);
     }
@@ -48,18 +49,24 @@ public final class Footprint {
 
   /** Returns the footprint of a write that creates, changes or deletes these items. */
   public static Footprint ofItems(Collection<String> items) {
-    IntStream.Builder hashes = IntStream.builder();
-    for (String item : items) {
-      String file = fileName(item);
-      String folder = item.substring(0, item.length() - file.length());
-      for (int end = 0; end <= file.length(); end++) {
-        if (end == file.length() || SEPARATORS.indexOf(file.charAt(end)) >= 0) {
-          String stem = file.substring(0, end);
-          hashes.add((folder + stem).hashCode()).add((ANY_FOLDER + stem).hashCode());
-        }
+    return new Footprint(
+        items.stream()
+            .flatMap(item -> stemsOf(item, SEPARATORS).stream())
+            .mapToInt(String::hashCode)
+            .toArray());
+  }
+
+  /** Returns an item's name and its parts before each separator, in its own folder and in any. */
+  public static List<String> stemsOf(String item, String separators) {
+    List<String> stems = new ArrayList<>();
+    int start = item.lastIndexOf('/') + 1;
+    for (int end = start; end <= item.length(); end++) {
+      if (end == item.length() || separators.indexOf(item.charAt(end)) >= 0) {
+        stems.add(item.substring(0, end));
+        stems.add(ANY_FOLDER + item.substring(start, end));
       }
     }
-    return new Footprint(hashes.build().toArray());
+    return stems;
   }
 
   private static String fileName(String name) {

@@ -89,6 +89,7 @@ public final class LayerSearch {
     } catch (EffectiveException broken) {
       // The rollout may be the fix. The items that were read until the error still count.
     }
+    removed.forEach(viewer::lookedFor);
     removed.removeAll(found.revisions().keySet());
     found.withheld().forEach(removed::remove);
     List<Layer> layers = new ArrayList<>();
@@ -175,6 +176,7 @@ public final class LayerSearch {
     if (folder == null) {
       return;
     }
+    viewer.listed(name.folder());
     dependOn(folder.stat().childrenRevision());
     List<String> extensions = name.extensions(client.extensions());
     // // A Nacos data ID may be the bare application name, with only a content type for its format.
@@ -291,6 +293,9 @@ public final class LayerSearch {
       Node child = node.child(segment);
       dependOn(child == null ? node.stat().childrenRevision() : child.stat().createdRevision());
       node = child;
+    }
+    if (node == null) {
+      viewer.listed(name);
     }
     return node;
   }

@@ -66,7 +66,7 @@ class KvRoutes implements ConsulRoutes {
       // Consul accepts this misspelling too.
       String separator = exchange.parameter("separator", exchange.parameter("seperator", ""));
       return query.run(
-          options -> kv.keys(call, namespace, prefix, options),
+          options -> kv.keys(call, namespace, prefix, query.index(), options),
           keys ->
               keys.isEmpty() && !prefix.isEmpty()
                   ? HttpResult.of(404)
@@ -78,7 +78,7 @@ class KvRoutes implements ConsulRoutes {
     }
     if (exchange.has("recurse")) {
       return query.run(
-          options -> kv.list(call, namespace, prefix, options),
+          options -> kv.list(call, namespace, prefix, query.index(), options),
           found -> entries(exchange, "consul-prefix\n" + namespace + '\n' + prefix, found));
     }
     String key = requireKey(exchange);

@@ -1,75 +1,43 @@
 package dev.muster.service.config.effective;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.muster.access.permission.Address;
-import dev.muster.access.permission.Verb;
-import dev.muster.config.NodeCache;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.merge.EffectiveConfig;
-import dev.muster.config.effective.search.Footprint;
-import dev.muster.config.item.Configs;
-import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.config.rollout.Withdrawals;
 import dev.muster.config.secret.SecretException;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.DeliveryTracker;
-import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.ItemWatches;
 import dev.muster.service.config.Renderer;
 import dev.muster.service.config.Renderer.CacheKey;
-import dev.muster.service.config.SecretAccess;
 import dev.muster.service.config.Tracking;
 import dev.muster.service.config.effective.EffectiveService.Resolved;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.StateQuery;
-import dev.muster.service.watch.WatchPoint;
-import dev.muster.store.core.Event;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
-import dev.muster.store.memory.Heap;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.watch.Changes;
 import dev.muster.subscription.Subscription;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One read of an effective configuration. Its evaluations run one after another, on the event loop
  * or on a worker.
  */
-final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
-  /** Callers choose the keys, so those are limited by their size in characters. */
-  private static final Caffeine<List<?>, SharedSearch> SEARCH_CACHES =
-      Caffeine.newBuilder()
-          .executor(Runnable::run)
-          .softValues()
-          .maximumWeight(Heap.scaled(1 << 20))
-          .weigher((key, search) -> key.toString().length());
-
-  /** The searches in each version of a namespace's items. None has met a secret. */
-  private static final NodeCache<Cache<List<?>, SharedSearch>> SEARCHES =
-      new NodeCache<>(64, items -> SEARCH_CACHES.build());
-
+final class EffectivePoll<R> implements StateQuery<Resolved<R>> {
   private final EffectiveConfigs configs;
+  private final SharedSearches searches;
   private final DeliveryTracker tracker;
   private final Call call;
   private final AppQuery query;
@@ -80,24 +48,19 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   private final boolean acceptsCanaries;
   private final boolean tracked;
 
-  /** The rollouts that the latest evaluation used, by item. */
-  private final Map<String, Rollout> canaries = new HashMap<>();
+  /**
+   * What the latest evaluation depends on. A waiting poll keeps neither its layers nor its state.
+   */
+  private ItemWatches.@Nullable Names names;
 
-  /** The names that the running evaluation has looked for. */
-  private Set<String> stems = new HashSet<>();
+  /** The fingerprint of the caller's configuration, once an evaluation has found it current. */
+  private @Nullable String held;
 
-  private Set<String> items = new LinkedHashSet<>();
-
-  /** What the latest evaluation depends on; null if any write may affect it. */
-  private @Nullable Footprint footprint;
-
-  private State evaluated = State.EMPTY;
-  private long rolloutRevision;
-  private boolean hasRollouts;
   private @Nullable Subscription subscription;
 
   EffectivePoll(
       EffectiveConfigs configs,
+      SharedSearches searches,
       DeliveryTracker tracker,
       Call call,
       AppQuery query,
@@ -106,6 +69,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
       Tracking tracking,
       Renderer<EffectiveConfig, R> renderer) {
     this.configs = configs;
+    this.searches = searches;
     this.tracker = tracker;
     this.call = call;
     this.query = query;
@@ -119,83 +83,29 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   }
 
   @Override
-  public boolean mayReveal(String item) {
-    return SecretAccess.tryReveal(call, new ItemKey(namespace, item));
+  public CompletableFuture<?> watch(long afterRevision) {
+    return Objects.requireNonNull(names).watch(afterRevision);
   }
 
+  /** An older ETag is current too, but a node that has started since then cannot know that. */
   @Override
-  public void checkRead(String item) {
-    stems.add(item);
-    items.add(item);
-    use(item, Addresses.item(namespace, item));
-  }
-
-  private void use(String item, Address address) {
-    call.require(Verb.READ, address);
-    Rollout rollout = hasRollouts ? Rollouts.find(evaluated, namespace, item) : null;
-    if (rollout != null && receives(rollout)) {
-      canaries.put(item, rollout);
-    }
-  }
-
-  @Override
-  public void lookedFor(String stem) {
-    stems.add(stem);
-  }
-
-  @Override
-  public boolean mayBeAffectedBy(Changes.Batch changes) {
-    if (footprint == null) {
-      return true;
-    }
-    int rootDepth = NamespaceNodes.configs(namespace).depth();
-    List<String> names = new ArrayList<>();
-    for (Event event : changes.events()) {
-      if (event.path().depth() <= rootDepth) {
-        return true;
-      }
-      names.add(Configs.name(event.path()));
-    }
-    return footprint.overlaps(Footprint.ofItems(names));
-  }
-
-  @Override
-  public boolean receives(Rollout rollout) {
-    return query.allCanaries()
-        || (acceptsCanaries && rollout.evaluate(call.caller().recipient()).isTargeted());
-  }
-
-  @Override
-  public @Nullable String client() {
-    return acceptsCanaries ? call.caller().clientId() : null;
-  }
-
-  @Override
-  public List<WatchPoint> dependencies() {
-    WatchPoint settings = WatchPoint.node(NamespaceNodes.path(namespace));
-    return acceptsCanaries
-        ? List.of(settings, WatchPoint.subtree(Rollouts.path(namespace)))
-        : List.of(settings);
+  public boolean mayHaveNewVersion(State state, long afterRevision) {
+    return state.tree().subtreeRevision(NamespaceNodes.configs(namespace)) > afterRevision
+        || Rollouts.lastChanged(state, namespace) > afterRevision;
   }
 
   @Override
   public @Nullable Observation<Resolved<R>> observeInline(State state) {
-    begin(state);
+    CallerView caller = view(state);
+    SharedSearch shared = searches.find(caller);
+    if (shared != null) {
+      return reuse(caller, shared);
+    }
     try {
-      Node root = root(state);
-      var searches = SEARCHES.get(root);
-      List<?> key = searchKey(state);
-      SharedSearch search = searches.getIfPresent(key);
-      if (search == null) {
-        Layers layers = configs.tryLayersInline(state, query.client(), this);
-        if (layers == null || !layers.withheld().isEmpty()) {
-          return null;
-        }
-        search = endSearch(layers);
-        searches.put(key, search);
-      }
-      search.items.forEach(this::use);
-      return observation(state, root, search);
+      Layers layers = configs.tryLayersInline(state, query.client(), caller);
+      return layers == null || !layers.withheld().isEmpty()
+          ? null
+          : observation(caller, searches.add(caller, layers), layers);
     } catch (MusterException e) {
       return null; // Retries on a worker, which checks whether a canary is the cause.
     }
@@ -203,97 +113,105 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
 
   @Override
   public Observation<Resolved<R>> observe(State state) {
-    begin(state);
+    CallerView caller = view(state);
+    SharedSearch shared = searches.find(caller);
+    Observation<Resolved<R>> reused = shared == null ? null : reuse(caller, shared);
+    if (reused != null) {
+      return reused;
+    }
     try {
-      Layers layers = query.requireNoWithheldSecrets(configs.layers(state, query.client(), this));
+      Layers layers = query.requireNoWithheldSecrets(configs.layers(state, query.client(), caller));
       if (!layers.withheld().isEmpty()) {
-        reportFailingCanaries(state, ErrorCode.NOT_ALLOWED, layers.withheld());
+        reportFailingCanaries(caller, caller.items, ErrorCode.NOT_ALLOWED, layers.withheld());
       }
-      return observation(state, root(state), endSearch(layers));
+      // The caller may have lost a right since the shared search was found.
+      return observation(
+          caller,
+          shared != null && layers.withheld().isEmpty() ? shared : searches.add(caller, layers),
+          layers);
     } catch (SecretException keyFailure) {
       throw keyFailure;
     } catch (MusterException e) {
-      throw failure(state, e.at(state.revision()));
+      throw failure(caller, caller.items, e);
     }
   }
 
-  private void begin(State state) {
+  private CallerView view(State state) {
     NamespaceChecks.requireExists(state, namespace);
-    evaluated = state;
-    // The version must also change when a canary is withdrawn, which changes no item.
-    rolloutRevision = acceptsCanaries ? Rollouts.lastChanged(state, namespace) : 0;
-    hasRollouts = acceptsCanaries && !state.tree().children(Rollouts.path(namespace)).isEmpty();
-    canaries.clear();
-    items.clear();
+    return new CallerView(state, call, query, acceptsCanaries);
   }
 
-  private Node root(State state) {
-    return Objects.requireNonNull(state.tree().find(NamespaceNodes.configs(namespace)));
-  }
-
-  /** Returns what a search depends on besides the items, including the caller's canaries. */
-  private List<?> searchKey(State state) {
-    Node settings = Objects.requireNonNull(NamespaceNodes.find(state, namespace));
-    if (!hasRollouts) {
-      return List.of(query, settings.stat().modifiedRevision(), rolloutRevision);
+  /** Returns null if the caller must be sent a secret, which only its own search decrypts. */
+  private @Nullable Observation<Resolved<R>> reuse(CallerView caller, SharedSearch search) {
+    if (search.layers != null) {
+      return observation(caller, search, search.layers);
     }
-    return Arrays.asList(
-        query,
-        settings.stat().modifiedRevision(),
-        rolloutRevision,
-        ChangeRollout.list(state, namespace).stream().map(each -> receives(each.first())).toList(),
-        Withdrawals.items(state, namespace).isEmpty() ? null : client());
+    call.markSecretRevealed(); // Even "not modified" tells something about it.
+    long version = search.version(caller);
+    return confirm(search, version, search.fingerprint(caller))
+        ? Observation.unchanged(version)
+        : null;
   }
 
-  private SharedSearch endSearch(Layers layers) {
-    var search =
-        new SharedSearch(
-            query, layers.dependingOn(rolloutRevision), items, Footprint.ofSearch(stems));
-    stems = new HashSet<>(0); // A waiting poll keeps only the footprint.
-    items = new LinkedHashSet<>(0);
-    return search;
-  }
-
-  private Observation<Resolved<R>> observation(State state, Node root, SharedSearch found) {
-    footprint = canaries.isEmpty() ? found.footprint : null;
-    SharedSearch search =
-        found.visibleTo(query, item -> call.isAllowed(Verb.READ, Addresses.item(namespace, item)));
-    Layers layers = search.layers;
-    if (tracked && knownRevisions.contains(layers.revision())) {
+  /** Returns whether the caller has this configuration already, and if so, makes it a listener. */
+  private boolean confirm(SharedSearch search, long version, String fingerprint) {
+    boolean isCurrent =
+        fingerprint.equals(held)
+            || knownRevisions.stream()
+                .anyMatch(known -> search.sinceRevision <= known && known <= version);
+    if (isCurrent) {
+      held = fingerprint;
+      names = search.names;
       subscribe(search);
     }
-    CacheKey key = new CacheKey(search.responseKey, root);
-    return Observation.of(layers.revision(), () -> deliver(state, search, key))
-        .slowIf((layers.size().isLarge() || !canaries.isEmpty()) && !renderer.isCached(key))
-        .cachedAs(search.hasSecret ? null : search.request)
-        .withFingerprint(() -> search.fingerprint);
+    return isCurrent;
   }
 
-  private Resolved<R> deliver(State state, SharedSearch search, CacheKey key) {
+  private Observation<Resolved<R>> observation(
+      CallerView caller, SharedSearch search, Layers layers) {
+    long version = search.version(caller);
+    String fingerprint = search.fingerprint(caller);
+    if (confirm(search, version, fingerprint)) {
+      return Observation.unchanged(version);
+    }
+    Layers own = layers.filterIgnored(caller::mayRead).dependingOn(version);
+    CacheKey key =
+        search.layers == null
+            ? null
+            : new CacheKey(search.request + '\n' + version + fingerprint, caller.root());
+    return Observation.of(version, () -> deliver(caller, search, own, key))
+        .slowIf(
+            (own.size().isLarge() || search.hasCanary) && (key == null || !renderer.isCached(key)))
+        .cachedAs(key == null ? null : search.request);
+  }
+
+  private Resolved<R> deliver(
+      CallerView caller, SharedSearch search, Layers layers, @Nullable CacheKey key) {
     try {
-      R rendered =
-          renderer.render(
-              search.hasSecret ? null : key,
-              () -> EffectiveConfig.of(search.layers, query.resolve()));
+      R rendered = renderer.render(key, () -> EffectiveConfig.of(layers, query.resolve()));
       if (tracked) {
         tracker.delivered(call, query.client(), search.reading);
       }
-      return new Resolved<>(rendered, !canaries.isEmpty());
+      return new Resolved<>(rendered, search.hasCanary);
     } catch (EffectiveException e) {
-      throw failure(state, e.at(state.revision()));
+      throw failure(caller, layers.revisions().keySet(), e);
     }
   }
 
-  private MusterException failure(State state, MusterException problem) {
+  /** Records an error that the caller gets after some items were read for it. */
+  private MusterException failure(CallerView caller, Set<String> read, MusterException problem) {
     if (tracked) {
       tracker.refused(
-          call, query.client(), problem.code() == ErrorCode.NOT_ALLOWED && canaries.isEmpty());
+          call,
+          query.client(),
+          problem.code() == ErrorCode.NOT_ALLOWED && caller.canaries(read).isEmpty());
     }
     reportFailingCanaries(
-        state,
+        caller,
+        read,
         problem.code(),
         problem.member("item") instanceof String item ? List.of(item) : List.of());
-    return problem;
+    return problem.at(caller.state.revision());
   }
 
   /**
@@ -302,13 +220,15 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
    *
    * @param named the items that the error names. If one is a canary, the others are not blamed
    */
-  private void reportFailingCanaries(State state, ErrorCode code, Collection<String> named) {
-    if (!tracked || canaries.isEmpty() || failsWith(state, null)) {
+  private void reportFailingCanaries(
+      CallerView caller, Set<String> read, ErrorCode code, Collection<String> named) {
+    List<Rollout> canaries = caller.canaries(read);
+    if (!tracked || canaries.isEmpty() || failsWith(caller.state, null)) {
       return;
     }
-    List<Rollout> blamed = named.stream().map(canaries::get).filter(Objects::nonNull).toList();
-    List<Rollout> used = blamed.isEmpty() ? List.copyOf(canaries.values()) : blamed;
-    List<Rollout> broken = used.stream().filter(canary -> failsWith(state, canary)).toList();
+    List<Rollout> blamed = canaries.stream().filter(each -> named.contains(each.item())).toList();
+    List<Rollout> used = blamed.isEmpty() ? canaries : blamed;
+    List<Rollout> broken = used.stream().filter(canary -> failsWith(caller.state, canary)).toList();
     // The error's detail may quote items that readers of the report have no access to.
     String reason = "The effective configuration fails with " + code.text() + ".";
     for (Rollout canary : broken.isEmpty() ? used : broken) {
@@ -318,7 +238,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
 
   private boolean failsWith(State state, @Nullable Rollout canary) {
     try {
-      Layers layers = configs.layers(state, query.client(), new OneCanary(this, canary));
+      Layers layers = configs.layers(state, query.client(), new OneCanary(view(state), canary));
       EffectiveConfig.of(layers, query.resolve());
       return !layers.withheld().isEmpty();
     } catch (SecretException keyFailure) {
@@ -330,7 +250,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
 
   /** Registers the client as a listener of the layers that it has confirmed. */
   private synchronized void subscribe(SharedSearch search) {
-    if (subscription == null) {
+    if (tracked && subscription == null) {
       subscription =
           tracker.poll(call, view, query.client(), search.reading, search.watchlist(tracker));
     }

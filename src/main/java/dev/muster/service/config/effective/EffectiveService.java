@@ -25,6 +25,7 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.DeliveryTracker;
 import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.ItemWatches;
 import dev.muster.service.config.Renderer;
 import dev.muster.service.config.SecretAccess;
 import dev.muster.service.config.Tracking;
@@ -50,12 +51,15 @@ public class EffectiveService {
   private final EffectiveConfigs configs;
   private final BlockingQueries queries;
   private final DeliveryTracker tracker;
+  private final SharedSearches searches;
 
   EffectiveService(
       ItemWriter items,
       EffectiveConfigs configs,
       BlockingQueries queries,
-      DeliveryTracker tracker) {
+      DeliveryTracker tracker,
+      ItemWatches watches) {
+    this.searches = new SharedSearches(watches);
     this.items = items;
     this.configs = configs;
     this.queries = queries;
@@ -80,11 +84,19 @@ public class EffectiveService {
     String namespace = query.client().namespace();
     var poll =
         new EffectivePoll<>(
-            configs, tracker, call, query, withCanaries, options.known(), tracking, renderer);
+            configs,
+            searches,
+            tracker,
+            call,
+            query,
+            withCanaries,
+            options.known(),
+            tracking,
+            renderer);
     Supplier<Uni<Versioned<Resolved<R>>>> read =
         () ->
             queries
-                .poll(call, options, WatchPoint.subtree(NamespaceNodes.configs(namespace)), poll)
+                .poll(call, options, WatchPoint.node(NamespaceNodes.path(namespace)), poll)
                 .onTermination()
                 .invoke((result, failure, cancelled) -> poll.end(result));
     boolean isStart = withCanaries && tracking.delivers() && options.known().isEmpty();

@@ -1,68 +1,146 @@
 package dev.muster.service.config.effective;
 
-import dev.muster.access.permission.Address;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.access.permission.Verb;
 import dev.muster.config.application.process.Reading;
 import dev.muster.config.delivery.Watchlist;
-import dev.muster.config.effective.layer.Layer;
 import dev.muster.config.effective.layer.Layers;
-import dev.muster.config.effective.search.Footprint;
 import dev.muster.config.item.Configs;
 import dev.muster.service.Addresses;
+import dev.muster.service.Permission;
 import dev.muster.service.config.DeliveryTracker;
+import dev.muster.service.config.ItemWatches;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
-import java.nio.charset.StandardCharsets;
-import java.util.Collection;
-import java.util.LinkedHashMap;
+import dev.muster.store.hash.Sha256;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a layer search, with everything that follows from it for any caller. The processes
- * of an application share one, so that a poll only has to check its own permissions. Thread-safe.
+ * The result of a layer search, for all callers that have the same query, canaries and rights. It
+ * holds until one of its own names changes, and keeps no text of a secret. Thread-safe.
  */
 final class SharedSearch {
-  final Layers layers;
+  /**
+   * Null if one of them is secret. A caller that needs the values must then decrypt them itself.
+   */
+  final @Nullable Layers layers;
 
-  /** The items that a caller must be allowed to read, in the order in which the search met them. */
-  final Map<String, Address> items = new LinkedHashMap<>();
-
-  final Footprint footprint;
+  final ItemWatches.Names names;
   final String request;
-  final byte[] fingerprint;
-  final String responseKey;
-  final boolean hasSecret;
   final Reading reading;
+  final boolean hasCanary;
+
+  /** The configuration has been the same since this revision, so any later ETag is current. */
+  final long sinceRevision;
+
+  private final long searchedRevision;
+  private final long layersRevision;
+  private final List<List<String>> folders;
+  private final List<Permission> permissions = new ArrayList<>();
+  private final Map<String, CallerView.Served> trials = new HashMap<>();
+  private final String digest;
+
+  /**
+   * The ignored items that the search has not read, and that a caller may therefore not know of.
+   */
+  private final List<Layers.Ignored> unread;
 
   private final Watchlist watchlist;
   private final AtomicBoolean hasSubscriber = new AtomicBoolean();
 
-  SharedSearch(AppQuery query, Layers layers, Collection<String> read, Footprint footprint) {
-    String namespace = query.client().namespace();
-    String inputs = layers.fingerprint();
-    this.layers = layers;
-    this.footprint = footprint;
-    read.forEach(item -> items.put(item, Addresses.item(namespace, item)));
-    request = query.cacheKey();
-    fingerprint = inputs.getBytes(StandardCharsets.UTF_8);
-    responseKey = request + '\n' + layers.revision() + inputs;
-    hasSecret = layers.layers().stream().anyMatch(Layer::isSecret);
-    reading = Reading.ofEffective(query.client(), layers.revisions());
+  SharedSearch(CallerView searcher, Layers found, ItemWatches watches) {
+    String namespace = searcher.query.client().namespace();
+    layers = searcher.secrets.isEmpty() ? found : null;
+    request = searcher.query.cacheKey();
+    names =
+        watches.items(
+            namespace,
+            Stream.concat(searcher.items.stream(), withProfiles(searcher.stems, found.profiles())));
+    searcher.items.forEach(
+        item -> permissions.add(new Permission(Verb.READ, Addresses.item(namespace, item))));
+    searcher.secrets.forEach(
+        item -> permissions.add(new Permission(Verb.REVEAL, Addresses.item(namespace, item))));
+    searcher
+        .itemsInTrials()
+        .filter(names::includes)
+        .forEach(item -> trials.put(item, searcher.served(item)));
+    hasCanary = searcher.items.stream().map(trials::get).anyMatch(CallerView.Served.CANARY::equals);
+
+    searchedRevision = searcher.state.revision();
+    layersRevision = found.revision();
+    folders = searcher.folders.stream().map(name -> List.of(name.split("/", -1))).toList();
+    sinceRevision = Math.min(version(searcher), names.lastChange());
+
+    unread = found.filterIgnored(item -> !searcher.items.contains(item)).ignored();
+    digest = digest(found.filterIgnored(searcher.items::contains).fingerprint());
+    reading = Reading.ofEffective(searcher.query.client(), found.revisions());
     SortedMap<Path, Long> revisions = new TreeMap<>();
     reading.revisions().forEach((item, at) -> revisions.put(Configs.path(namespace, item), at));
     watchlist = Watchlist.of(revisions);
   }
 
-  /** Returns this search without the ignored items that a caller may not know of. */
-  SharedSearch visibleTo(AppQuery query, Predicate<String> isVisible) {
-    for (Layers.Ignored ignored : layers.ignored()) {
-      if (!isVisible.test(ignored.item())) {
-        return new SharedSearch(query, layers.filterIgnored(isVisible), items.keySet(), footprint);
-      }
+  private static Stream<String> withProfiles(Set<String> stems, List<String> profiles) {
+    return Stream.concat(
+        stems.stream(),
+        profiles.stream().flatMap(profile -> stems.stream().map(stem -> stem + "-" + profile)));
+  }
+
+  boolean isOutdated() {
+    return names.lastChange() > searchedRevision;
+  }
+
+  /** Returns whether the caller's own search would have this result. */
+  boolean holdsFor(CallerView caller) {
+    return searchedRevision <= caller.state.revision()
+        && !isOutdated()
+        && trials.entrySet().stream()
+            .allMatch(each -> caller.served(each.getKey()) == each.getValue())
+        && permissions.stream().allMatch(caller::isAllowed);
+  }
+
+  /**
+   * Returns the ETag, which depends only on the state and so is the same on all nodes. A deleted
+   * item and an aborted canary leave no revision of their own, so it also grows with unrelated
+   * changes.
+   */
+  long version(CallerView caller) {
+    Node root = caller.root();
+    long version = Math.max(layersRevision, caller.rolloutRevision());
+    if (caller.query.client().configServer() != null) {
+      return Math.max(version, root.stat().subtreeRevision());
     }
-    return this;
+    for (List<String> folder : folders) {
+      version = Math.max(version, nearest(root, folder).stat().childrenRevision());
+    }
+    return version;
+  }
+
+  private static Node nearest(Node parent, List<String> path) {
+    Node child = path.isEmpty() ? null : parent.child(path.get(0));
+    return child == null ? parent : nearest(child, path.subList(1, path.size()));
+  }
+
+  /**
+   * Returns a text that changes with anything that the caller would be sent, except the version.
+   */
+  String fingerprint(CallerView caller) {
+    var visible = unread.stream().filter(each -> caller.mayRead(each.item())).toList();
+    return visible.isEmpty() ? digest : digest(digest + visible);
+  }
+
+  private static String digest(String text) {
+    return HexFormat.of().formatHex(Sha256.of(text.getBytes(UTF_8)));
   }
 
   /** Returns the layers' items. Only the first subscriber's list counts as memory of its own. */

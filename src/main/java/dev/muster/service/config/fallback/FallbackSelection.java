@@ -32,7 +32,7 @@ final class FallbackSelection {
   private final Map<String, String> candidates = new LinkedHashMap<>();
 
   private final Map<String, Node> items = new LinkedHashMap<>();
-  private final Set<String> folders = new HashSet<>();
+  private final Set<String> names = new HashSet<>();
   private final StringBuilder fingerprint = new StringBuilder();
   private long version;
 
@@ -62,11 +62,11 @@ final class FallbackSelection {
   }
 
   /**
-   * Returns the existing top-level folders and items that were searched. The selected items change
-   * only with one of them, or with the namespace's direct children.
+   * Returns the items that were looked for, and their folders, which can hide others that differ
+   * only in case.
    */
-  Set<String> folders() {
-    return folders;
+  Set<String> names() {
+    return names;
   }
 
   /** Returns an item that the caller needs but may not read, or null if access is allowed. */
@@ -169,12 +169,10 @@ final class FallbackSelection {
   }
 
   private @Nullable Node find(String item) {
-    Path path = Configs.path(namespace, item);
-    Path top = path.ancestor(NamespaceNodes.CONFIG.depth() + 2);
-    if (state.tree().find(top) != null) {
-      folders.add(top.name());
+    for (int end = item.length(); end > 0; end = item.lastIndexOf('/', end - 1)) {
+      names.add(item.substring(0, end));
     }
-    return Configs.asItem(lookUp(path));
+    return Configs.asItem(lookUp(Configs.path(namespace, item)));
   }
 
   /**

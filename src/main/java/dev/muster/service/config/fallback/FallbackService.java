@@ -15,6 +15,7 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.DeliveryTracker;
 import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.ItemWatches;
 import dev.muster.service.config.SecretAccess;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
@@ -26,7 +27,6 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.watch.Scope;
 import dev.muster.subscription.Subscription;
 import dev.muster.subscription.WatchTargets;
 import io.smallrye.mutiny.Uni;
@@ -43,7 +43,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the first existing item among several candidates, for protocols such as Apollo. */
@@ -51,17 +51,20 @@ import org.jspecify.annotations.Nullable;
 public class FallbackService {
   private static final int INLINE_WATCHES_MAX = 16;
 
-  /** A poll that reads more top-level folders than this watches its whole namespace. */
-  private static final int WATCHED_FOLDERS_MAX = 3;
-
   /** The version of a poll that has nothing to report. */
   private static final long UNCHANGED = 0;
 
   private final BlockingQueries queries;
   private final SecretAccess secrets;
   private final DeliveryTracker tracker;
+  private final ItemWatches itemWatches;
 
-  FallbackService(BlockingQueries queries, SecretAccess secrets, DeliveryTracker tracker) {
+  FallbackService(
+      BlockingQueries queries,
+      SecretAccess secrets,
+      DeliveryTracker tracker,
+      ItemWatches itemWatches) {
+    this.itemWatches = itemWatches;
     this.queries = queries;
     this.secrets = secrets;
     this.tracker = tracker;
@@ -126,8 +129,7 @@ public class FallbackService {
                                     queries.poll(
                                         call,
                                         ReadOptions.LOCAL.waitingFor(List.of(UNCHANGED), timeout),
-                                        new WatchPoint(
-                                            Scope.CHILDREN, NamespaceNodes.configs(namespace)),
+                                        WatchPoint.node(NamespaceNodes.path(namespace)),
                                         poll)))
                     .eventually(poll::end));
   }
@@ -178,8 +180,8 @@ public class FallbackService {
     private final Map<String, Watch> watches;
     private @Nullable Subscription subscription;
 
-    /** The folders of the latest observation. Other applications' items do not wake the poll. */
-    private volatile List<String> folders = List.of();
+    /** The names of the latest observation. Other applications' items do not wake the poll. */
+    private volatile ItemWatches.@Nullable Names names;
 
     Poll(Call call, String namespace, Map<String, Watch> watches) {
       this.call = call;
@@ -188,15 +190,8 @@ public class FallbackService {
     }
 
     @Override
-    public List<WatchPoint> dependencies() {
-      Path root = NamespaceNodes.configs(namespace);
-      Stream<Path> items =
-          folders.size() > WATCHED_FOLDERS_MAX
-              ? Stream.of(root)
-              : folders.stream().map(root::trustedChild);
-      return Stream.concat(items, Stream.of(Rollouts.path(namespace)))
-          .map(WatchPoint::subtree)
-          .toList();
+    public CompletableFuture<?> watch(long afterRevision) {
+      return Objects.requireNonNull(names).watch(afterRevision);
     }
 
     @Override
@@ -214,7 +209,7 @@ public class FallbackService {
       watches.forEach(
           (name, watch) -> {
             FallbackSelection selection = new FallbackSelection(view, namespace, watch.fallbacks());
-            searched.addAll(selection.folders());
+            searched.addAll(selection.names());
             if (!selection.items().isEmpty() && selection.findDenied(call) == null) {
               items.putAll(selection.items());
               fingerprint.append(selection.fingerprint());
@@ -223,7 +218,7 @@ public class FallbackService {
               }
             }
           });
-      folders = List.copyOf(searched);
+      names = itemWatches.items(namespace, searched.stream());
       if (changed.isEmpty()) {
         subscribe(state, items);
       }

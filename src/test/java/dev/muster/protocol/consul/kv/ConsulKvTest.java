@@ -34,6 +34,24 @@ class ConsulKvTest {
   }
 
   @Test
+  void aPrefixKeepsItsIndexThroughTheRolloutsOfOtherFolders() {
+    api.put("kv/config/cart/size", "1");
+    api.put("kv/config/till/size", "1");
+    long index = api.index("kv/config/cart/?recurse");
+    String watch = "kv/config/cart/?recurse&wait=50ms&index=" + index;
+
+    api.rest("PUT", "/rollouts/config/till/size?percent=50", "2");
+    assertEquals(index, api.index(watch));
+    api.rest("DELETE", "/rollouts/config/till/size", "");
+    assertEquals(index, api.index(watch));
+
+    var waiting = api.startBlockingQuery("kv/config/cart/?recurse");
+    api.rest("PUT", "/rollouts/config/cart/size?percent=50", "2");
+    assertTrue(ConsulApi.index(waiting.join()) > index);
+    assertTrue(api.index(watch) > index);
+  }
+
+  @Test
   void roundTripsArbitraryKeyNames() {
     List<String> keys =
         List.of(
