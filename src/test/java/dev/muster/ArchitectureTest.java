@@ -27,6 +27,7 @@ import dev.muster.access.ratelimit.RateLimiter;
 import dev.muster.access.role.Authorizer;
 import dev.muster.audit.AuditLog;
 import dev.muster.concurrent.Scheduler;
+import dev.muster.config.application.process.ProcessReaper;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.change.ConfigWrites;
 import dev.muster.config.change.PlannedWrite;
@@ -252,6 +253,20 @@ class ArchitectureTest {
                             .getPackageName()
                             .matches(".*config.(run|application.process)")
                         && call.getName().matches("instances|instancesOf")))
+        .check(MAIN);
+  }
+
+  /** The reports' own endpoints list the records, and the reaper frees them. */
+  @Test
+  void onlyRunsInterpretDeliveryRecords() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages("..config.delivery..", in("config.run"))
+        .and()
+        .doNotBelongToAnyOf(ProcessReaper.class)
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(Deliveries.DeliveryRecord.class)
         .check(MAIN);
   }
 

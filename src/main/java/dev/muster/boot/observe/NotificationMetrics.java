@@ -1,6 +1,6 @@
 package dev.muster.boot.observe;
 
-import dev.muster.config.application.process.RejectionMonitor;
+import dev.muster.config.run.RejectionMonitor;
 import dev.muster.gitsource.Source;
 import dev.muster.outbox.Delivery.Status;
 import dev.muster.outbox.Outbox;

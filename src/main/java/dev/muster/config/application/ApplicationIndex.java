@@ -106,8 +106,16 @@ public final class ApplicationIndex {
   }
 
   private Stream<IndexedApplication> listed() {
-    return entries.values().stream()
-        .filter(entry -> entry.readsRevision() > 0 || !entry.application().items().isEmpty());
+    return entries.values().stream().filter(ApplicationIndex::isListed);
+  }
+
+  /** Returns whether a name is that of one of the {@link #applications}. */
+  public boolean lists(String name) {
+    return isListed(entries.get(name));
+  }
+
+  private static boolean isListed(@Nullable IndexedApplication entry) {
+    return entry != null && (entry.readsRevision() > 0 || !entry.application().items().isEmpty());
   }
 
   /** Returns one of the {@link #applications}, a registered service or the defaults; else null. */

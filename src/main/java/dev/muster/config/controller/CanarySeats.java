@@ -1,8 +1,8 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.application.process.ProcessIndex;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
-import dev.muster.config.application.process.Processes;
 import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.history.Releases;
@@ -126,7 +126,9 @@ public class CanarySeats {
 
   private static boolean isJudged(State state, String namespace, Identity process) {
     return !process.isReader()
-        || Processes.unjoined(state, namespace).stream()
+        || ProcessIndex.of(state, namespace)
+            .concernedBy(Set.of(), Set.of(process.application()))
+            .stream()
             .noneMatch(
                 each ->
                     process.application().equals(each.application())

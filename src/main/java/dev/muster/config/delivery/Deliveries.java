@@ -205,6 +205,14 @@ public final class Deliveries {
     return records.isEmpty() ? List.of() : groupByClient(records).get(0).records();
   }
 
+  /** Returns the clients that may have a record of an item that was written after a revision. */
+  public static Stream<String> clientsAfter(
+      State state, String namespace, String item, long revision) {
+    return pages(state, namespace, item, revision).stream()
+        .flatMap(page -> page.records().stream())
+        .map(DeliveryRecord::client);
+  }
+
   /** Returns the records of one revision, sorted by client name. */
   public static List<DeliveryRecord> of(State state, String namespace, String item, long revision) {
     return latestPerClient(pages(state, namespace, item, revision), revision, ParsedPage::records);

@@ -80,7 +80,7 @@ public record Restarts(State state, String namespace) {
     return path(namespace).child(RECORDS_FOLDER);
   }
 
-  private Path recordsPath(String application) {
+  public Path recordsPath(String application) {
     return recordsPath().child(Segments.encode(application));
   }
 

@@ -34,6 +34,11 @@ final class GroupReader {
    */
   record Reading(List<Uptake> uptakes, SortedMap<String, String> values, boolean isInTrial) {
 
+    boolean isSettled() {
+      return uptakes.stream()
+          .allMatch(each -> each.run().isEnded() || each.result() == Uptake.Result.CURRENT);
+    }
+
     boolean hasConsents() {
       return uptakes.stream().anyMatch(each -> each.run().consent() != null);
     }

@@ -10,6 +10,7 @@ import dev.muster.config.restart.Restarts;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.Cohort;
+import dev.muster.config.run.RunChanges;
 import dev.muster.config.run.Runs;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Feature;
@@ -37,7 +38,11 @@ final class NamespaceWatch {
   private final Contacts contacts;
   private final Map<String, Application> applications = new HashMap<>();
   private long idleMillis = IDLE_INTERVAL_MILLIS;
-  private long forgottenRevision = -1;
+
+  /** The state in which the idle applications were last brought up to date. */
+  private long sweptRevision = -1;
+
+  private @Nullable Processes sweptProcesses;
 
   /** The latest reading of an application, and the watches of its groups. */
   private static final class Application {
@@ -45,6 +50,14 @@ final class NamespaceWatch {
     SortedMap<Cohort, GroupReader.Reading> readings = new TreeMap<>();
     long readRevision = -1;
     long unobservedMillis;
+
+    /**
+     * Returns whether its processes run what they are served, so that only their own news matter.
+     */
+    boolean isSettled() {
+      return !readings.isEmpty()
+          && readings.values().stream().allMatch(GroupReader.Reading::isSettled);
+    }
   }
 
   NamespaceWatch(RegisteredInstance.Decoder registry, Signals signals, Contacts contacts) {
@@ -77,6 +90,14 @@ final class NamespaceWatch {
     var updates = new RestartUpdates(restarts);
     List<List<Change>> transactions = new ArrayList<>();
     List<Ledger> ledgers = new ArrayList<>();
+    if (includesIdle && changed > sweptRevision) {
+      Processes processes = Processes.of(state, namespace, registry);
+      if (processes != sweptProcesses
+          || Processes.lastChange(state, restarts.consentsPath()) > sweptRevision) {
+        transactions.add(updates.forgetConsents(processes));
+      }
+      sweep(restarts, processes, active);
+    }
     GroupReader reader = null;
     for (String name : names) {
       Application application = applications.computeIfAbsent(name, first -> new Application());
@@ -93,11 +114,6 @@ final class NamespaceWatch {
         observe(restarts, application, ledgers, transactions);
       }
     }
-    if (includesIdle && changed > forgottenRevision) {
-      transactions.add(updates.forgetConsents(Processes.of(state, namespace, registry)));
-      forgottenRevision = state.revision();
-    }
-
     var gates = new Gates(restarts.paused(), freezeMillis(restarts));
     var spread = new Spread(ledgers, records);
     // An application that is down gets its turn first, because the change may be its cure.
@@ -106,6 +122,26 @@ final class NamespaceWatch {
       transactions.add(updates.of(new Restarter(ledger, gates, spread).decide(state.revision())));
     }
     return transactions;
+  }
+
+  /** Marks the readings of the idle applications that no write has concerned as current. */
+  private void sweep(Restarts restarts, Processes processes, Set<String> active) {
+    State state = restarts.state();
+    if (sweptProcesses != null) {
+      var changes =
+          new RunChanges(state, restarts.namespace(), processes, sweptRevision, sweptProcesses);
+      applications.forEach(
+          (name, application) -> {
+            if (application.readRevision == sweptRevision
+                && !active.contains(name)
+                && application.isSettled()
+                && !changes.concern(name)) {
+              application.readRevision = state.revision();
+            }
+          });
+    }
+    sweptProcesses = processes;
+    sweptRevision = state.revision();
   }
 
   /** Adds the ledger of each of an application's groups, or the changes that it needs instead. */

@@ -110,7 +110,7 @@ public final class ProcessStatuses {
     List<Run> found = all.stream().map(runs::of).toList();
     for (Run run : found) {
       ClientProcess process = Objects.requireNonNull(run.process());
-      if (run.isEnded() || run.hasExited()) {
+      if (run.isOver()) {
         List<ItemStatus> rejected =
             items(run, process, null).stream().filter(item -> stands(item, found)).toList();
         if (!rejected.isEmpty()) {
@@ -155,18 +155,11 @@ public final class ProcessStatuses {
     return unattributedByItem;
   }
 
-  /**
-   * Returns whether an ended process's rejection still matters. The value may be why the process
-   * has ended, so the rejection stands until a running one has applied that revision.
-   */
+  /** Returns whether an ended process's rejection still matters. */
   private static boolean stands(ItemStatus item, List<Run> peers) {
     return item.status == Status.REJECTING
         && item.revision == item.published
-        && peers.stream()
-            .filter(each -> !each.isEnded())
-            .flatMap(each -> Stream.ofNullable(each.items().get(item.item)))
-            .map(RunItem::last)
-            .noneMatch(last -> last.revision() == item.revision && last.use().isApplied());
+        && !Rejections.isRefuted(item.item, item.revision, peers.stream());
   }
 
   private ProcessStatus row(Run run, ClientProcess process, @Nullable RegisteredInstance instance) {

@@ -98,6 +98,11 @@ public record Run(
     return says(Consent::exiting);
   }
 
+  /** Returns whether it has ended, or will because its exit is committed. */
+  boolean isOver() {
+    return isEnded() || hasExited();
+  }
+
   /** Returns false once it has ended, has fallen silent or has committed its exit. */
   public boolean isAlive() {
     return phase != Phase.ENDED && phase != Phase.SILENT && !hasExited();

@@ -117,7 +117,7 @@ public final class RunHistory {
         advance(entry, run, serves.test(run), elapsedMillis);
         entry.countedSinceMillis = counted;
       }
-      if (run.isEnded() || run.hasExited()) {
+      if (run.isOver()) {
         nowOver.add(run.client());
       }
       next.put(run.client(), entry);
@@ -145,12 +145,12 @@ public final class RunHistory {
 
   /** A record says "ended" only some seconds after a process has deregistered. */
   private static boolean hasLeft(Run before, Run now) {
-    return now.isEnded() || now.hasExited() || (before.isRegistered() && !now.isRegistered());
+    return now.isOver() || (before.isRegistered() && !now.isRegistered());
   }
 
   private boolean isNextStart(Entry entry, Run run, long countedSinceMillis) {
     Run last = entry.run;
-    if (run.isEnded() || run.hasExited()) {
+    if (run.isOver()) {
       return false;
     } else if (last.consent() != null && run.says(each -> !each.run().equals(runId(last)))) {
       return true;

@@ -33,13 +33,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunItemReader {
 
-  /** After this many lookups of single clients, it is cheaper to index all of an item's records. */
-  private static final int LOOKUPS_MAX = 32;
+  /**
+   * A lookup of one client costs about as much as indexing this many bytes of an item's records.
+   */
+  private static final int LOOKUP_BYTES = 512;
 
   private final State state;
   private final String namespace;
   private final @Nullable Node rollouts;
-  private final Map<String, Integer> lookups = new HashMap<>();
+  private final Map<String, Long> lookupsLeft = new HashMap<>();
   private final Map<String, Map<String, List<DeliveryRecord>>> indexes = new HashMap<>();
   private final Map<String, Optional<Node>> published = new HashMap<>();
 
@@ -151,14 +153,17 @@ final class RunItemReader {
         records.stream().map(each -> receipt(name, each, isReporting)).toList());
   }
 
+  static Use use(DeliveryRecord record, boolean isReporting) {
+    return switch (record.result()) {
+      case RECEIVED -> isReporting ? Use.UNCONFIRMED : Use.RECEIVED;
+      case APPLIED -> record.isOverridden() ? Use.OVERRIDDEN : Use.APPLIED;
+      case NEEDS_RESTART -> Use.NEEDS_RESTART;
+      case FAILED -> Use.REJECTED;
+    };
+  }
+
   private Receipt receipt(String item, DeliveryRecord record, boolean isReporting) {
-    Use use =
-        switch (record.result()) {
-          case RECEIVED -> isReporting ? Use.UNCONFIRMED : Use.RECEIVED;
-          case APPLIED -> record.isOverridden() ? Use.OVERRIDDEN : Use.APPLIED;
-          case NEEDS_RESTART -> Use.NEEDS_RESTART;
-          case FAILED -> Use.REJECTED;
-        };
+    Use use = use(record, isReporting);
     Failure failure = use == Use.REJECTED ? failure(item, record) : null;
     return new Receipt(record.revision(), use, record.keys(), failure, record.millis());
   }
@@ -192,9 +197,17 @@ final class RunItemReader {
   }
 
   private List<DeliveryRecord> records(String item, String client) {
-    return indexes.containsKey(item) || lookups.merge(item, 1, Integer::sum) > LOOKUPS_MAX
+    long left =
+        lookupsLeft.compute(item, (same, before) -> before == null ? lookupsMax(item) : before - 1);
+    return indexes.containsKey(item) || left < 0
         ? index(item).getOrDefault(client, List.of())
         : Deliveries.ofClient(state, namespace, item, client);
+  }
+
+  /** One application's runs must not cause all records of a shared item to be indexed. */
+  private long lookupsMax(String item) {
+    Node pages = state.tree().find(Deliveries.of(namespace, item));
+    return pages == null ? 0 : pages.subtreeBytes() / LOOKUP_BYTES;
   }
 
   private Map<String, List<DeliveryRecord>> index(String item) {

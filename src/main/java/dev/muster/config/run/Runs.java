@@ -8,6 +8,7 @@ import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
 import dev.muster.config.restart.Consent;
 import dev.muster.config.restart.Restarts;
 import dev.muster.config.rollout.Rollouts;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,29 @@ public final class Runs {
     List<Failure> failures = new ArrayList<>();
     revisions.forEach((item, revision) -> failures.addAll(reader.failures(item, revision)));
     return failures;
+  }
+
+  /** Returns the items whose published revision has failed at a client, even if only at first. */
+  static List<String> mayBeRejected(State state, String namespace) {
+    return state.tree().children(Deliveries.of(namespace)).keySet().stream()
+        .map(Segments::decode)
+        .filter(
+            item -> {
+              long revision = Configs.revision(state, Configs.path(namespace, item));
+              return revision != 0 && Deliveries.hasFailure(state, namespace, item, revision);
+            })
+        .toList();
+  }
+
+  /**
+   * Returns what a client has ever made of a revision. Unlike a {@link Run}, this includes its
+   * earlier reports and the earlier starts under its name.
+   */
+  public static Set<Use> everyUse(
+      State state, String namespace, String client, String item, long revision) {
+    return Deliveries.history(state, namespace, item, revision, client)
+        .map(record -> RunItemReader.use(record, false))
+        .collect(Collectors.toSet());
   }
 
   /** Returns a revision that grows whenever one of a namespace's runs may have changed. */

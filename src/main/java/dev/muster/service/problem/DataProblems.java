@@ -1,7 +1,6 @@
 package dev.muster.service.problem;
 
 import dev.muster.config.application.process.Processes;
-import dev.muster.config.application.process.Rejections;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.source.Overtaking;
@@ -11,6 +10,7 @@ import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
+import dev.muster.config.run.Rejections;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.protection.Zones;
 import dev.muster.discovery.registration.HostMaintenance;
@@ -74,7 +74,7 @@ final class DataProblems {
     ChangeRollout.listAll(state).forEach(rollout -> addRollout(rollout, earlierWaits));
     for (var rejection : Rejections.find(store, state, new RegisteredInstances())) {
       var first = rejection.failures().get(0);
-      String detail = first.client() + ": " + first.failure();
+      String detail = first.client() + ": " + first.detail();
       Finding problem = ProblemKind.CONFIG_REJECTED.at(rejection.namespace(), "", detail);
       found.add(problem.ofChange(List.of(rejection.item()), 0).affecting(rejection.applications()));
     }

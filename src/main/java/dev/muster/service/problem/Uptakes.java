@@ -2,12 +2,13 @@ package dev.muster.service.problem;
 
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.change.PlanReaders;
-import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.RecentChanges;
 import dev.muster.config.history.RecentChanges.Change;
 import dev.muster.config.history.Releases;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.run.Runs;
+import dev.muster.config.run.Use;
 import dev.muster.config.traffic.Interval;
 import dev.muster.config.traffic.Traffic;
 import dev.muster.store.core.State;
@@ -190,13 +191,13 @@ final class Uptakes {
       State state, List<Change> parts, List<ClientProcess> processes) {
     return parts.stream()
         .flatMap(part -> processes.stream().flatMap(each -> reports(state, part, each)))
-        .anyMatch(report -> report.result() == Deliveries.Result.NEEDS_RESTART);
+        .anyMatch(Use.NEEDS_RESTART::equals);
   }
 
-  private static Stream<Deliveries.DeliveryRecord> reports(
-      State state, Change part, ClientProcess process) {
-    return Deliveries.history(
-        state, part.namespace(), part.item(), part.release().revision(), process.client());
+  private static Stream<Use> reports(State state, Change part, ClientProcess process) {
+    return Runs.everyUse(
+        state, part.namespace(), process.client(), part.item(), part.release().revision())
+        .stream();
   }
 
   private static long millis(List<Change> parts) {

@@ -117,7 +117,7 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
     if (items.isEmpty()) {
       return uses;
     }
-    for (ClientProcess process : Processes.unjoined(state, namespace)) {
+    for (ClientProcess process : ProcessIndex.of(state, namespace).concernedBy(items, Set.of())) {
       if (process.isEnded()) {
         continue;
       }
@@ -137,8 +137,8 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
     Map<String, Set<String>> readers = analysis.readers();
     Set<String> applications = new HashSet<>();
     items.forEach(item -> applications.addAll(readers.getOrDefault(item, Set.of())));
-    return Processes.unjoined(state, namespace).stream()
-        .filter(process -> !process.isEnded() && applications.contains(process.application()))
+    return ProcessIndex.of(state, namespace).concernedBy(Set.of(), applications).stream()
+        .filter(process -> !process.isEnded())
         .flatMap(ClientProcess::readings)
         .flatMap(reading -> Stream.ofNullable(reading.spec(namespace)))
         .toList();

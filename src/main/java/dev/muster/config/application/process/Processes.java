@@ -7,6 +7,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -34,6 +35,7 @@ public final class Processes {
           .build();
 
   private final long revision;
+  private final ProcessIndex index;
   private final InstanceJoin instances;
   private final List<ClientProcess> all;
   private final Map<String, List<ClientProcess>> byClient = new HashMap<>();
@@ -48,7 +50,8 @@ public final class Processes {
     Map<String, List<RegisteredInstance>> services = new LinkedHashMap<>();
     var stored = state.tree().children(NamespaceNodes.services(namespace));
     stored.forEach((name, node) -> services.put(name, decoder.instances(name, node)));
-    this.instances = new InstanceJoin(unjoined(state, namespace), services);
+    this.index = ProcessIndex.of(state, namespace);
+    this.instances = new InstanceJoin(index.all(), services);
     this.all = instances.join(decoder.trust(state, namespace));
     for (ClientProcess process : all) {
       byClient.computeIfAbsent(process.client(), first -> new ArrayList<>(1)).add(process);
@@ -96,41 +99,27 @@ public final class Processes {
     return Objects.requireNonNull(state.tree().find(parent)).stat().childrenRevision();
   }
 
-  /** Returns a process per client and application, which includes its reads that name none. */
-  public static List<ClientProcess> unjoined(State state, String namespace) {
-    Map<String, List<Node>> nodesByClient = new LinkedHashMap<>();
-    for (Node node : state.tree().children(NamespaceNodes.processes(namespace)).values()) {
-      nodesByClient
-          .computeIfAbsent(ProcessRecord.of(node).identity().client(), any -> new ArrayList<>(1))
-          .add(node);
-    }
-    List<ClientProcess> processes = new ArrayList<>();
-    for (List<Node> nodes : nodesByClient.values()) {
-      ProcessRecord first = ProcessRecord.of(nodes.get(0)); // An empty application sorts first.
-      boolean isShared = first.identity().application().isEmpty() && nodes.size() > 1;
-      for (Node node : nodes.subList(isShared ? 1 : 0, nodes.size())) {
-        ProcessRecord record = ProcessRecord.of(node);
-        String application = record.identity().application();
-        processes.add(
-            new ClientProcess(
-                application.isEmpty() ? null : application,
-                isShared ? List.of(record, first) : List.of(record),
-                List.of(),
-                ProcessRecord.isEnded(node),
-                node.stat().createdRevision()));
-      }
-    }
-    return processes;
-  }
-
   /** Returns all processes, including those that have recently ended, sorted by client. */
   public List<ClientProcess> all() {
-    return all;
+    return ProcessIndex.visit(all);
+  }
+
+  /** Like {@link ProcessIndex#concernedBy}, with their instances. */
+  public List<ClientProcess> concernedBy(
+      Collection<String> items, Collection<String> applications) {
+    return index.select(all, items, applications);
+  }
+
+  /** Returns whether an application has the same processes and instances in another state. */
+  public boolean hasSame(String application, Processes other) {
+    return this == other
+        || (ofApplication(application).equals(other.ofApplication(application))
+            && instances(application).equals(other.instances(application)));
   }
 
   /** Returns an application's processes, including those that have recently ended. */
   public List<ClientProcess> ofApplication(String application) {
-    return byApplication.getOrDefault(application, List.of());
+    return ProcessIndex.visit(byApplication.getOrDefault(application, List.of()));
   }
 
   /** Returns the processes whose application is unknown. */

@@ -3,6 +3,7 @@ package dev.muster.config.change.request;
 import dev.muster.config.application.Application;
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.application.process.ClientProcess;
+import dev.muster.config.application.process.ProcessIndex;
 import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.Reading;
@@ -40,7 +41,7 @@ final class FirstFiles {
             .filter(Objects::nonNull)
             .map(Application::items)
             .allMatch(items -> items.isEmpty())
-        && Processes.unjoined(plan.state(), plan.namespace()).stream()
+        && ProcessIndex.of(plan.state(), plan.namespace()).all().stream()
             .noneMatch(
                 process ->
                     !process.isEnded() && (mayRead(process, names) || readsSecret(plan, process)));

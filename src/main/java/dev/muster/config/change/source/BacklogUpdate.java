@@ -1,7 +1,6 @@
 package dev.muster.config.change.source;
 
 import dev.muster.config.change.source.PendingChange.Stage;
-import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.Lineage;
 import dev.muster.config.history.Origin;
@@ -12,10 +11,12 @@ import dev.muster.config.review.ChangeRequest.Resolution;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
+import dev.muster.config.run.Runs;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -130,7 +131,8 @@ public record BacklogUpdate(
         parts.stream()
             .filter(
                 part ->
-                    !Deliveries.failures(state, namespace, part.item(), part.revision()).isEmpty())
+                    !Runs.failures(state, namespace, Map.of(part.item(), part.revision()))
+                        .isEmpty())
             .map(Rollout::item)
             .toList();
     return reported.isEmpty() ? new ChangeRollout(namespace, parts).suspects() : reported;

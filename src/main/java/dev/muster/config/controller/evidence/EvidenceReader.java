@@ -31,8 +31,7 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the runs that a trial's change affects, and how it has reached each. It visits all of the
- * namespace's process records, so use it on a worker.
+ * Finds the runs that a trial's change affects, and how it has reached each. Use it on a worker.
  */
 public final class EvidenceReader {
   private final State state;
@@ -71,7 +70,7 @@ public final class EvidenceReader {
 
   public Evidence read() {
     List<Member> members = new ArrayList<>();
-    for (ClientProcess process : runs.processes().all()) {
+    for (ClientProcess process : runs.processes().concernedBy(changed, readers.names())) {
       SortedSet<String> items = readers.changedItems(process, runs);
       if (items.isEmpty()) {
         continue;

@@ -1,6 +1,5 @@
 package dev.muster.config.controller.evidence;
 
-import dev.muster.config.application.Application;
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.ProcessRecord;
@@ -76,12 +75,13 @@ final class TrialReaders {
   SortedMap<String, SortedSet<String>> applications() {
     // A registration alone does not show that a service reads a shared item from Muster.
     SortedMap<String, SortedSet<String>> applications = new TreeMap<>();
-    for (Application application : ApplicationIndex.of(state, namespace).applications()) {
-      SortedSet<String> items = itemsByApplication.get(application.name());
-      if (items != null && !application.name().equals(Cohort.UNKNOWN_APPLICATION)) {
-        applications.put(application.name(), items);
-      }
-    }
+    ApplicationIndex index = ApplicationIndex.of(state, namespace);
+    itemsByApplication.forEach(
+        (name, items) -> {
+          if (index.lists(name) && !name.equals(Cohort.UNKNOWN_APPLICATION)) {
+            applications.put(name, items);
+          }
+        });
     return applications;
   }
 

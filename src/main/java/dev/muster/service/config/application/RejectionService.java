@@ -1,9 +1,9 @@
 package dev.muster.service.config.application;
 
 import dev.muster.config.application.process.ProcessLimits;
-import dev.muster.config.application.process.Rejections;
-import dev.muster.config.application.process.Rejections.Rejection;
-import dev.muster.config.delivery.Deliveries.DeliveryRecord;
+import dev.muster.config.run.Failure;
+import dev.muster.config.run.Rejections;
+import dev.muster.config.run.Rejections.Rejection;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
@@ -64,7 +64,7 @@ public class RejectionService {
 
   private static RejectedItem describe(Rejection rejection, Visibility visibility) {
     String namespace = rejection.namespace();
-    DeliveryRecord first = rejection.failures().get(0);
+    Failure first = rejection.failures().get(0);
     return new RejectedItem(
         namespace,
         rejection.item(),
@@ -74,6 +74,6 @@ public class RejectionService {
             .toList(),
         rejection.failures().size(),
         first.client(),
-        first.failure());
+        first.detail());
   }
 }

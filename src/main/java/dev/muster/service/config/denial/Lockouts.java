@@ -6,6 +6,7 @@ import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.application.ChangeAnalysis.SecretReader;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.Credential;
+import dev.muster.config.application.process.ProcessIndex;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.EffectiveLimits;
@@ -55,7 +56,7 @@ public record Lockouts(Set<Lockout> found, boolean isComplete) {
     var now = new ProcessAccess(before, namespace, secrets, Map.of());
     var then = new ProcessAccess(analysis.after(), namespace, secrets, byItem);
     Stream<ClientProcess> running =
-        Processes.unjoined(before, namespace).stream()
+        ProcessIndex.of(before, namespace).concernedBy(byItem.keySet(), affected).stream()
             .filter(each -> !each.isEnded())
             .filter(
                 each ->

@@ -16,6 +16,7 @@ import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutNotes;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.run.Runs;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -39,6 +40,7 @@ import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -204,8 +206,8 @@ public class ChangeProgressQueries {
         .itemNames()
         .flatMap(
             item ->
-                Deliveries.failures(state, namespace, item, revision).stream()
-                    .map(each -> new CanaryFailure(each.client(), item, each.failure())))
+                Runs.failures(state, namespace, Map.of(item, revision)).stream()
+                    .map(each -> new CanaryFailure(each.client(), item, each.detail())))
         .limit(FAILURES_MAX)
         .toList();
   }

@@ -2,20 +2,19 @@ package dev.muster.service.config.traffic;
 
 import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.Reading;
-import dev.muster.config.delivery.Deliveries;
-import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.rollout.Roster;
 import dev.muster.config.rollout.Withdrawals;
+import dev.muster.config.run.Runs;
+import dev.muster.config.run.Use;
 import dev.muster.config.traffic.Arrival.Role;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * What the trials in progress mean for one process.
@@ -39,11 +38,11 @@ record TrialPart(Role role, boolean isWatched) {
             .noneMatch(each -> each.revisions().containsKey(part.item()))) {
           continue;
         }
-        Set<Result> results = results(state, namespace, process, part.item(), part.revision());
-        if (results.contains(Result.APPLIED)) {
+        Set<Use> results = results(state, namespace, process, part.item(), part.revision());
+        if (results.stream().anyMatch(Use::isApplied)) {
           keepsChange |= !hasReturned(state, namespace, process, part);
         } else {
-          awaitsRestart |= results.contains(Result.NEEDS_RESTART);
+          awaitsRestart |= results.contains(Use.NEEDS_RESTART);
         }
       }
       if (!rollout.first().isHalted()) {
@@ -74,15 +73,13 @@ record TrialPart(Role role, boolean isWatched) {
         .allMatch(
             revision ->
                 revision != part.revision()
-                    && results(state, namespace, process, part.item(), revision)
-                        .contains(Result.APPLIED));
+                    && results(state, namespace, process, part.item(), revision).stream()
+                        .anyMatch(Use::isApplied));
   }
 
-  private static Set<Result> results(
+  private static Set<Use> results(
       State state, String namespace, ProcessRecord process, String item, long revision) {
-    return Deliveries.history(state, namespace, item, revision, process.identity().client())
-        .map(Deliveries.DeliveryRecord::result)
-        .collect(Collectors.toSet());
+    return Runs.everyUse(state, namespace, process.identity().client(), item, revision);
   }
 
   private static Role roleByItems(

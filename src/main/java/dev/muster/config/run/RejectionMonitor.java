@@ -1,8 +1,9 @@
-package dev.muster.config.application.process;
+package dev.muster.config.run;
 
 import dev.muster.config.ParseExecutor;
-import dev.muster.config.application.process.Rejections.Rejection;
+import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.run.Rejections.Rejection;
 import dev.muster.outbox.EventType;
 import dev.muster.outbox.ItemNames;
 import dev.muster.outbox.Notification;
@@ -89,7 +90,7 @@ public final class RejectionMonitor implements LeaderTask {
   }
 
   /** Submits the events that are due. Completes with false if the store refuses them. */
-  CompletableFuture<Boolean> report(State state) {
+  public CompletableFuture<Boolean> report(State state) {
     // The second guard stops a repeat if the last write timed out but is still committed.
     List<Guard> guards =
         List.of(
