@@ -8,10 +8,13 @@ import dev.muster.client.Muster;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.gateway.event.RefreshRoutesEvent;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
@@ -72,7 +75,8 @@ class GatewayIT extends Fixture {
   }
 
   @Test
-  void reportsMatchBehavior() throws Exception {
+  @ExtendWith(OutputCaptureExtension.class)
+  void reportsMatchBehavior(CapturedOutput log) throws Exception {
     addRoute(0, "/owners", backendUrl());
     addRoute(1, "/visits", "${visits.url}");
     addRoute(2, "/vets", "lb://vets");
@@ -122,9 +126,12 @@ class GatewayIT extends Fixture {
                         .containsValue(70_000))));
 
     assertRejected("routes[0].filters[0]", "StripPrefx=1", "routes[0]");
+    assertThat(log).contains("GatewayFilterFactory with name StripPrefx");
+    publish("mail.password", "hunter2");
     assertRejected("routes[1].filters[0]", "StripPrefix=hunter2", "routes[1]");
     assertRejected("routes[2].predicates[1]", "Path=/{hunter2", "routes[2]");
     assertRejected("default-filters[0]", "RewritePath=(hunter2,/", "default-filters");
+    assertThat(log).contains("may quote a secret").doesNotContain("hunter2");
     assertARemovedRouteLosesItsWeight();
     assertARouteIsPendingUntilARebuildSucceeds();
     assertCallsAreCountedByRouteBelowAFallback();

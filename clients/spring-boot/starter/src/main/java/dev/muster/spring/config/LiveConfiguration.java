@@ -296,7 +296,7 @@ public final class LiveConfiguration {
           refresher.validateUncreatedBeans();
         } else if (config != accepted) {
           ConfigData documents = Documents.of(config.sources(), List.of());
-          refresher.refresh(documents);
+          refresher.refresh(documents, config.sources());
           imported = documents;
           layers = config.layers();
           rejection = null;

@@ -1,6 +1,7 @@
 package dev.muster.spring.config;
 
 import dev.muster.client.ConfigRejectedException;
+import dev.muster.client.EffectiveConfig;
 import dev.muster.client.internal.framework.FrameworkApplier.Unused;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -105,10 +106,21 @@ final class Refresher {
   /**
    * Applies a version.
    *
+   * @param sources what the documents were made from
    * @throws ConfigRejectedException if it is invalid; the application then has the previous values
    */
-  void refresh(ConfigData documents) {
-    withApplicationClassLoader(() -> validateAndApply(documents));
+  void refresh(ConfigData documents, List<EffectiveConfig.Source> sources) {
+    withApplicationClassLoader(
+        () -> {
+          ConfigurableEnvironment previous = reloader.current();
+          ConfigurableEnvironment next = load(documents);
+          try {
+            validateAndApply(previous, next);
+          } catch (ConfigRejectedException e) {
+            Rejections.logCause(e, new SecretWords(sources, new Values(next)));
+            throw e;
+          }
+        });
   }
 
   private void withApplicationClassLoader(Runnable action) {
@@ -122,14 +134,15 @@ final class Refresher {
     }
   }
 
-  private void validateAndApply(ConfigData documents) {
-    ConfigurableEnvironment previous = reloader.current();
-    ConfigurableEnvironment next;
+  private ConfigurableEnvironment load(ConfigData documents) {
     try {
-      next = reloader.load(documents);
+      return reloader.load(documents);
     } catch (RuntimeException e) {
       throw Rejections.of("", e);
     }
+  }
+
+  private void validateAndApply(ConfigurableEnvironment previous, ConfigurableEnvironment next) {
     Change change = Change.between(new Values(previous), new Values(next));
     for (ConfigurationPropertyName name : change.names()) {
       if (change.after().isUndecryptable(name)) {
@@ -224,13 +237,14 @@ final class Refresher {
       ConfigurableEnvironment previous, ConfigurableEnvironment next, List<ConfiguredBean> beans) {
     Trial trial = trial(next, beans);
     if (!trial.failures().isEmpty()) {
-      Map<String, String> known = trial(previous, beans).failures();
+      Map<String, ConfigRejectedException> known = trial(previous, beans).failures();
       trial
           .failures()
           .forEach(
-              (check, reason) -> {
-                if (!reason.equals(known.get(check))) {
-                  throw new ConfigRejectedException(reason);
+              (check, failure) -> {
+                ConfigRejectedException before = known.get(check);
+                if (before == null || !Objects.equals(failure.getMessage(), before.getMessage())) {
+                  throw failure;
                 }
               });
     }

@@ -21,10 +21,24 @@ final class Rejections {
 
   private Rejections() {}
 
-  /** Returns the rejection for a failure. Only the debug log gets its message. */
+  /** Returns the rejection for a failure. Its reason omits the failure's message. */
   static ConfigRejectedException of(String subject, Throwable cause) {
     LOG.debug("The cause of the rejection", cause);
-    return new ConfigRejectedException(subject + describe(cause));
+    var rejection = new ConfigRejectedException(subject + describe(cause));
+    rejection.initCause(cause);
+    return rejection;
+  }
+
+  /** Writes the cause of a rejection to the application's own log, unless it may quote a secret. */
+  static void logCause(ConfigRejectedException rejection, SecretWords secrets) {
+    Throwable cause = NestedExceptionUtils.getRootCause(rejection);
+    if (cause == null) {
+      return;
+    }
+    LOG.warn(
+        secrets.mayBeQuotedIn(String.valueOf(cause.getMessage()))
+            ? "The cause of the rejection may quote a secret. To see it, set this logger to DEBUG"
+            : "The cause of the rejection: " + cause);
   }
 
   /** Names the invalid keys if binding failed, and otherwise the bean and the exception's class. */

@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.BeanWrapper;
@@ -51,11 +49,9 @@ final class Trial {
    */
   record Copy(Object instance, Map<ConfigurationPropertyName, Object> boundValues) {}
 
-  private static final Log LOG = LogFactory.getLog(Trial.class);
-
   private final Set<String> uninitialized = new HashSet<>();
   private final Map<String, Copy> copies = new HashMap<>();
-  private final Map<String, String> failures = new LinkedHashMap<>();
+  private final Map<String, ConfigRejectedException> failures = new LinkedHashMap<>();
   private final Lookups lookups;
   private final DefaultListableBeanFactory beans;
   private Map<ConfigurationPropertyName, Object> lastBound = Map.of();
@@ -103,8 +99,8 @@ final class Trial {
     }
   }
 
-  /** Returns the descriptions of the failures, by the name of the check. */
-  Map<String, String> failures() {
+  /** Returns the failures, by the name of the check. */
+  Map<String, ConfigRejectedException> failures() {
     return failures;
   }
 
@@ -117,10 +113,9 @@ final class Trial {
     try {
       check.run();
     } catch (ConfigRejectedException e) {
-      failures.putIfAbsent(name, subject + e.getMessage());
+      failures.putIfAbsent(name, e);
     } catch (RuntimeException | LinkageError e) {
-      LOG.debug("The check of " + name + " failed", e); // Its message may contain a secret.
-      failures.putIfAbsent(name, subject + Rejections.describe(e));
+      failures.putIfAbsent(name, Rejections.of(subject, e));
     }
   }
 

@@ -112,14 +112,19 @@ final class Values {
     if (value == null || value.text == null) {
       return value == null ? "unset" : "undecryptable";
     }
-    String text = value.text;
-    try {
-      text = placeholders.resolvePlaceholders(text);
-    } catch (IllegalArgumentException circular) {
-      // The text is compared as written. Validation rejects it if a bean uses it.
-    }
     // The first source with an element of a list defines the whole list.
-    return (isInList(name) ? value.source : "") + '=' + text;
+    return (isInList(name) ? value.source : "") + '=' + text(name);
+  }
+
+  /** Returns a value with its placeholders resolved, or an empty text if there is none. */
+  String text(ConfigurationPropertyName name) {
+    Value value = values.get(name);
+    String text = value == null || value.text == null ? "" : value.text;
+    try {
+      return placeholders.resolvePlaceholders(text);
+    } catch (IllegalArgumentException circular) {
+      return text; // Validation rejects it if a bean uses it.
+    }
   }
 
   private static boolean isInList(ConfigurationPropertyName name) {
