@@ -2,25 +2,34 @@ package dev.muster.client;
 
 import dev.muster.client.MusterException.Outcome;
 import dev.muster.client.internal.codec.Texts;
+import dev.muster.client.internal.framework.CheckedRestartHandler;
 import dev.muster.client.internal.transport.ApiPaths;
 import dev.muster.client.internal.transport.Call;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Encodes and sends the requests of a {@link RestartConsent}. */
 final class ConsentRequests implements RestartConsent.Server {
   private static final long TIMEOUT_MILLIS = 10_000;
+  private static final int CHECK_OUTPUT_CHARS_MAX = 256;
 
   private final Muster.ClientContext context;
   private final EffectiveWatcher watcher;
   private final SessionManager sessions;
+  private final RestartHandler handler;
 
   /** Tells this process from an earlier one with the same name. */
   private final String run;
 
-  ConsentRequests(Muster.ClientContext context, EffectiveWatcher watcher, SessionManager sessions) {
+  ConsentRequests(
+      Muster.ClientContext context,
+      EffectiveWatcher watcher,
+      SessionManager sessions,
+      RestartHandler handler) {
     this.context = context;
     this.watcher = watcher;
     this.sessions = sessions;
+    this.handler = handler;
     this.run = Long.toHexString(context.random().nextLong());
   }
 
@@ -44,7 +53,7 @@ final class ConsentRequests implements RestartConsent.Server {
             .withHeader("Muster-Client", context.clientName());
     return context
         .calls()
-        .tryEachServer(call, TIMEOUT_MILLIS)
+        .tryEachServer(withCheckOutput(call), TIMEOUT_MILLIS)
         .thenApply(
             response -> {
               if (!response.isSuccess()) {
@@ -52,5 +61,15 @@ final class ConsentRequests implements RestartConsent.Server {
               }
               return JsonBody.of(response).flag("restart");
             });
+  }
+
+  /** Uses a header, because servers up to 0.7.0 reject a body with an unknown field. */
+  private Call withCheckOutput(Call call) {
+    Optional<String> failure =
+        handler instanceof CheckedRestartHandler checked ? checked.lastFailure() : Optional.empty();
+    return failure
+        .map(text -> text.substring(0, Math.min(text.length(), CHECK_OUTPUT_CHARS_MAX)))
+        .map(text -> call.withHeader("Muster-Check-Output", text.replaceAll("[^ -~]", "?").strip()))
+        .orElse(call);
   }
 }

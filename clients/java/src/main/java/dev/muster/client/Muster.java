@@ -264,7 +264,7 @@ public final class Muster implements AutoCloseable {
     }
     watcher.allowRestarts(
         new RestartConsent(
-            new ConsentRequests(context, watcher, sessions),
+            new ConsentRequests(context, watcher, sessions, handler),
             options,
             handler,
             context.timer,

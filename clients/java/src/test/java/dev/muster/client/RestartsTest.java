@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.client.EffectivePoll.Version;
 import dev.muster.client.FakeServer.Response;
 import dev.muster.client.internal.codec.Texts;
+import dev.muster.client.internal.framework.CheckedRestartHandler;
 import dev.muster.client.internal.framework.FrameworkApplier.Unused;
 import dev.muster.client.internal.framework.RestartSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,7 +36,7 @@ class RestartsTest extends ClientFixture {
   private static final EffectiveQuery QUERY = EffectiveQuery.ofApp("cart");
 
   /** Never becomes ready, and needs a restart for all its keys after any change. */
-  static final class Application implements ConfigApplier, RestartHandler {
+  static final class Application implements ConfigApplier, CheckedRestartHandler {
     final List<EffectiveConfig> offered = new CopyOnWriteArrayList<>();
 
     /** Exits while a shutdown hook hangs. */
@@ -62,6 +64,11 @@ class RestartsTest extends ClientFixture {
     @Override
     public boolean isReady() {
       return false;
+    }
+
+    @Override
+    public Optional<String> lastFailure() {
+      return Optional.of("DOWN: Zürich\n");
     }
 
     @Override
@@ -115,6 +122,7 @@ class RestartsTest extends ClientFixture {
     FakeServer.Request consent =
         server.requests().stream().filter(isConsent).findFirst().orElseThrow();
     assertEquals(client.clientName(), consent.header("Muster-Client"));
+    assertEquals("DOWN: Z?rich?", consent.header("Muster-Check-Output"));
     assertEquals(
         """
         {"run":"RUN","single":true,"ready":false,"holdsLocks":false,"startedWithCanary":true,"losesKeys":true,"exiting":false}""",

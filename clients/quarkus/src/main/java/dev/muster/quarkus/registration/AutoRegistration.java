@@ -26,6 +26,7 @@ final class AutoRegistration {
   private volatile Runnable withdraw = () -> {};
   private volatile Runnable restore = () -> {};
   private volatile Optional<Boolean> wasReady = Optional.empty();
+  private volatile Optional<String> lastFailure = Optional.empty();
 
   void onStartup(@Observes StartupEvent event, ValueRegistry bound) {
     Config config = ConfigProvider.getConfig();
@@ -70,9 +71,18 @@ final class AutoRegistration {
     monitor.start();
   }
 
-  /** Returns the result of the last readiness check, or empty if this class runs no checks. */
-  Optional<Boolean> wasReady() {
-    return wasReady;
+  /** Returns the result of the monitor's last readiness check or, without a monitor, runs one. */
+  boolean isReady() {
+    return wasReady.orElseGet(
+        () -> {
+          lastFailure = Readiness.failure();
+          return lastFailure.isEmpty();
+        });
+  }
+
+  /** Returns why the last readiness check has failed, if it has. */
+  Optional<String> lastFailure() {
+    return lastFailure;
   }
 
   void withdraw() {
@@ -99,6 +109,7 @@ final class AutoRegistration {
       while (!instance.isStopped()) {
         Optional<String> failure =
             Classpath.HAS_HEALTH && usesReadiness ? Readiness.failure() : Optional.empty();
+        lastFailure = failure;
         wasReady = Optional.of(failure.isEmpty());
         instance.update(failure);
         Thread.sleep(interval.toMillis());

@@ -49,7 +49,7 @@ final class Readiness {
           .filter(failed -> !failed.equals(RESTART_CHECK))
           .map(failed -> "Not ready: " + failed);
     } catch (RuntimeException e) {
-      return Optional.of("Readiness checks did not complete: " + e);
+      return Optional.of("Readiness checks did not complete: " + e.getClass().getSimpleName());
     } finally {
       request.terminate();
     }

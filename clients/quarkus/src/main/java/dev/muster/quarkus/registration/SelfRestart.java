@@ -1,6 +1,6 @@
 package dev.muster.quarkus.registration;
 
-import dev.muster.client.RestartHandler;
+import dev.muster.client.internal.framework.CheckedRestartHandler;
 import dev.muster.client.internal.framework.RestartSettings;
 import dev.muster.quarkus.Classpath;
 import dev.muster.quarkus.internal.ApplicationStart;
@@ -8,6 +8,7 @@ import dev.muster.quarkus.internal.RestartOptIn;
 import io.quarkus.runtime.LaunchMode;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.logging.Logger;
@@ -35,12 +36,15 @@ final class SelfRestart {
 
   private record Handler(
       AutoRegistration registration, boolean usesReadiness, AtomicBoolean isStopped)
-      implements RestartHandler {
+      implements CheckedRestartHandler {
     @Override
     public boolean isReady() {
-      return !Classpath.HAS_HEALTH
-          || !usesReadiness
-          || registration.wasReady().orElseGet(() -> Readiness.failure().isEmpty());
+      return !Classpath.HAS_HEALTH || !usesReadiness || registration.isReady();
+    }
+
+    @Override
+    public Optional<String> lastFailure() {
+      return registration.lastFailure();
     }
 
     @Override

@@ -81,6 +81,21 @@ class RestartIT extends Fixture {
     assertThat(checks).hasValue(1);
   }
 
+  @Test
+  void anApplicationThatWasNeverHealthyNamesItsIndicator() {
+    var context =
+        start(
+            WebApplicationType.NONE,
+            "muster.registration.port=1",
+            "management.health.diskspace.threshold=999999TB");
+    SelfRestart restart = new SelfRestart(context);
+    eventually(
+        () -> {
+          assertThat(restart.isReady()).isFalse();
+          assertThat(restart.lastFailure()).contains("Actuator's health is DOWN: diskSpace");
+        });
+  }
+
   /** A watch that has a consent refuses a second one. Without the opt-in, the call does nothing. */
   private static boolean hasOptedIn(ApplicationContext context) {
     try {

@@ -1,6 +1,7 @@
 package dev.muster.spring.discovery;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -75,7 +76,9 @@ public final class Readiness {
       return Optional.of(
           "Actuator's health is " + result.status() + (failing.isEmpty() ? "" : ": " + failing));
     } catch (ExecutionException | TimeoutException e) {
-      return Optional.of("The health indicators did not complete: " + e);
+      return Optional.of(
+          "The health indicators did not complete: "
+              + Objects.requireNonNullElse(e.getCause(), e).getClass().getSimpleName());
     }
   }
 

@@ -53,6 +53,7 @@ public final class SelfRegistration {
   private volatile @Nullable ManagedInstance managed;
   private volatile int grpcPort;
   private volatile boolean wasReady;
+  private volatile Optional<String> lastFailure = Optional.empty();
 
   public SelfRegistration(
       Muster client,
@@ -183,6 +184,7 @@ public final class SelfRegistration {
   private void update(ManagedInstance instance) {
     try {
       Optional<String> problem = readiness.problem(checks);
+      lastFailure = problem;
       wasReady = problem.isEmpty();
       instance.update(problem);
     } catch (InterruptedException e) {
@@ -212,6 +214,11 @@ public final class SelfRegistration {
   /** Returns the result of the last readiness check, or empty if this class runs no checks. */
   Optional<Boolean> wasReady() {
     return managed == null ? Optional.empty() : Optional.of(wasReady);
+  }
+
+  /** Returns why the last readiness check has failed, if it has. */
+  Optional<String> lastFailure() {
+    return lastFailure;
   }
 
   void withdraw() {

@@ -1,7 +1,7 @@
 package dev.muster.spring.discovery;
 
-import dev.muster.client.RestartHandler;
 import dev.muster.client.internal.concurrent.Threads;
+import dev.muster.client.internal.framework.CheckedRestartHandler;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -10,7 +10,7 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationContext;
 
 /** Takes a Spring application out of traffic for a restart. Only the starter uses this class. */
-public final class SelfRestart implements RestartHandler {
+public final class SelfRestart implements CheckedRestartHandler {
   private final ApplicationContext context;
   private final ApplicationAvailability availability;
   private final Optional<SelfRegistration> registration;
@@ -19,6 +19,7 @@ public final class SelfRestart implements RestartHandler {
   private final Executor checks = Threads.pool("muster-health", 1);
 
   private boolean isStopped;
+  private volatile Optional<String> lastFailure = Optional.empty();
 
   public SelfRestart(ApplicationContext context) {
     this.context = context;
@@ -36,17 +37,23 @@ public final class SelfRestart implements RestartHandler {
     refuseIfStopped(); // The application may have declared itself ready meanwhile.
     Optional<Boolean> checked = registration.flatMap(SelfRegistration::wasReady);
     if (checked.isPresent()) {
+      lastFailure = registration.flatMap(SelfRegistration::lastFailure);
       return checked.get() && !readiness.isRefusingByItself();
     }
     // A worker's runner may never return, in which case Spring Boot never declares it ready.
     boolean isWorking = !hasPort && availability.getState(ReadinessState.class) == null;
     try {
-      return (isWorking ? readiness.healthProblem(checks, true) : readiness.problem(checks))
-          .isEmpty();
+      lastFailure = isWorking ? readiness.healthProblem(checks, true) : readiness.problem(checks);
+      return lastFailure.isEmpty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
     }
+  }
+
+  @Override
+  public Optional<String> lastFailure() {
+    return lastFailure;
   }
 
   @Override
