@@ -56,6 +56,7 @@ public enum ProblemKind {
   ROLLOUT_WAITING("changes", Severity.NOTICE, Scope.ITEM),
   BAKE_FAILED("changes", Severity.CRITICAL, Scope.ITEM),
   REQUESTS_FAILING("changes", Severity.WARNING, Scope.APPLICATION),
+  APPLICATION_FAILING("changes", Severity.NOTICE, Scope.APPLICATION),
   SCHEDULE_MISSED("changes", Severity.WARNING, Scope.REQUEST),
   SOURCE_FAILING("sources", Severity.WARNING, Scope.SOURCE),
   SOURCE_STOPPED("sources", Severity.WARNING, Scope.SOURCE),

@@ -26,6 +26,7 @@ public record ProblemView(Call call, State state) {
   /** The limit is for each kind, so that many problems of one kind hide no other. */
   private static final int LISTED_PER_KIND_MAX = 100;
 
+  private static final int NAMED_ITEMS_MAX = 5;
   private static final int DETAIL_CHARS_MAX = 1_000;
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
   private static final ResourceBundle MESSAGES =
@@ -157,8 +158,9 @@ public record ProblemView(Call call, State state) {
   }
 
   private String nameItems(Finding at) {
-    String first = items(at).findFirst().orElse("a file that you may not read");
-    return at.items().size() > 1 ? first + " and other files" : first;
+    List<String> named = items(at).limit(NAMED_ITEMS_MAX).toList();
+    String first = named.isEmpty() ? "a file that you may not read" : String.join(", ", named);
+    return at.items().size() > Math.max(1, named.size()) ? first + " and other files" : first;
   }
 
   private static String message(String key, Map<String, String> fields) {

@@ -47,6 +47,7 @@ final class RequestProblems {
   private final Map<Traffic.Key, Suspect> suspects = new HashMap<>();
   private final Map<Traffic.Key, Untried> untried = new HashMap<>();
   private final Uptakes uptakes;
+  private final FailingApplications others;
   private long nextUntriedMillis = Long.MIN_VALUE;
   private long nextSearchMillis = Long.MIN_VALUE;
 
@@ -69,6 +70,7 @@ final class RequestProblems {
     this.traffic = traffic;
     this.clock = clock;
     this.uptakes = new Uptakes(traffic, clock);
+    this.others = new FailingApplications(traffic, clock);
   }
 
   List<Finding> find(State state) {
@@ -102,6 +104,7 @@ final class RequestProblems {
         found.add(problem.ofChange(suspect.parts.stream().map(Change::item).toList(), 0));
       }
     }
+    found.addAll(others.find(state, uptakes, suspects.keySet()));
     return found;
   }
 

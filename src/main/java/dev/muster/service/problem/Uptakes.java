@@ -181,7 +181,7 @@ final class Uptakes {
     return all;
   }
 
-  private static boolean hadCanary(State state, Change change) {
+  static boolean hadCanary(State state, Change change) {
     return ChangeRecord.at(state, change.namespace(), change.release().revision())
         .anyMatch(record -> record.canary() != null && record.hasReleases());
   }

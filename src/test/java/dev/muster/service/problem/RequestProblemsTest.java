@@ -53,6 +53,7 @@ class RequestProblemsTest {
   private final List<CountingProcess> running = new ArrayList<>();
   private final Set<String> everBlamed = new HashSet<>();
   private List<Finding> found = List.of();
+  private List<Finding> notices = List.of();
   private int loggedErrors;
 
   @BeforeEach
@@ -267,6 +268,35 @@ class RequestProblemsTest {
     assertEquals(Set.of(), everBlamed);
   }
 
+  @Test
+  void namesAnotherApplicationsChangeWithoutBlamingIt() {
+    run(15 * MINUTE, 0);
+    write("gateway.yml");
+    run(MINUTE, 9, 6);
+    write("later.yml");
+    run(10 * MINUTE, 9, 6);
+    assertEquals(
+        List.of("cart [gateway.yml] 67% get a 5xx status, against 0% before 2027-01-15T08:18:00Z"),
+        notices.stream()
+            .map(each -> each.subject() + " " + each.items() + " " + each.detail())
+            .toList());
+    assertEquals(Set.of(), everBlamed);
+
+    run(MINUTE, 0);
+    assertEquals(List.of(), notices);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void givesNoNoticeWithoutARecentChangeOrBesideAWarning(boolean hasOwnChange) {
+    run(15 * MINUTE, 0);
+    if (hasOwnChange) {
+      change(OWN);
+    }
+    run(MINUTE, 7);
+    assertEquals(List.of(), notices);
+  }
+
   private CountingProcess start(String client, boolean mayRegister) {
     var records = new ManualProcesses(store);
     var identity = new Identity(client, "cart", "", "rest", Kind.OWN, Map.of(), mayRegister);
@@ -318,7 +348,13 @@ class RequestProblemsTest {
         each.sources.log("com.acme.Job", loggedErrors);
         traffic.record(each.report());
       }
-      found = problems.find(store.local());
+      List<Finding> problemsNow = problems.find(store.local());
+      found =
+          problemsNow.stream().filter(each -> each.kind() == ProblemKind.REQUESTS_FAILING).toList();
+      notices =
+          problemsNow.stream()
+              .filter(each -> each.kind() == ProblemKind.APPLICATION_FAILING)
+              .toList();
       found.forEach(problem -> everBlamed.addAll(problem.items()));
     }
   }
