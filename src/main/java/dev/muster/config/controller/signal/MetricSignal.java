@@ -131,13 +131,24 @@ final class MetricSignal implements Signal {
   /** Asks for the value before any process can show the change, if it is not too late for that. */
   private CompletableFuture<Double> valueBefore(Round round, MetricCheck check) {
 
-    List<Observed> group = round.cohort().processes().stream().limit(OTHERS_MAX).toList();
+    // A process that is still starting has loaded the change, but serves nothing with it yet.
+    Set<String> starting =
+        round.cohort().processes().stream()
+            .filter(each -> each.standing() == Standing.STARTING && !each.member().isRegistered())
+            .map(Observed::client)
+            .collect(Collectors.toSet());
+    List<Observed> group =
+        round.cohort().processes().stream()
+            .filter(each -> !starting.contains(each.client()))
+            .limit(OTHERS_MAX)
+            .toList();
     boolean isTooLate =
         retest != null
             || round.members().stream()
                 .anyMatch(
                     each ->
                         each.use() != Use.NONE
+                            && !starting.contains(each.client())
                             && each.exposure().millis() > TrialTimes.UNAFFECTED_MILLIS);
     if (isTooLate || group.isEmpty()) {
       return CompletableFuture.completedFuture(Double.NaN);
