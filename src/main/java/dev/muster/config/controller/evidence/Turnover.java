@@ -142,7 +142,10 @@ public final class Turnover {
   void failedToStart(Observed process, long waitedMillis) {
     lost(Cause.NOT_STARTED, process);
     hasFailedToStart = true;
-    failedStartMillis = watchedMillis - waitedMillis;
+    // A bake time's retest leaves the change to all other starts, so their failures are expected.
+    if (!rules.othersKeepChange() || !isRetesting()) {
+      failedStartMillis = watchedMillis - waitedMillis;
+    }
   }
 
   /** Notes the orderly end of a process that needed a restart, which is no failure. */
