@@ -5,12 +5,13 @@ ApplicationChange:
   profiles: The profiles with which the application sees this change; `default` is a client without one
   labels: The client labels that lead to this change; empty for clients that no variant treats differently
   keyCount: The number of keys whose effective value changes
-  keys: The changed keys; fewer than `keyCount` if a limit is reached
+  keys: The changed keys, without list entries that an insertion or a removal has only moved; fewer than `keyCount` if a limit is reached
   secrets: The changed secret items that the application reads. Their keys and values are never listed
   problem: Why the application's configuration would fail to load; absent if it loads
   instanceCount: The number of registered instances of the service with this name that the labels select, without those that are known to run other profiles
   instances: The first of these instances
   mayRestart: Whether a process with these profiles has opted in to restarts. Muster restarts it if it cannot apply the change while it runs
+  downDuringRestart: Whether that process is the only one with its profiles, so that a restart takes the application down; absent otherwise
 
 ValueChange:
   key: The property's key

@@ -50,6 +50,7 @@ SourcePreview:
   unchanged: The number of items that equal their files
   opensRequest: Whether the commit would become a change request
   mayRestart: The applications that read a changed item and have opted in to restarts
+  downDuringRestart: Those of them that have only one process with some profiles, and are down while Muster restarts it
   warnings: The files that would be skipped or do not parse, and what the sync would wait for
 
 UnpublishedChange:

@@ -122,22 +122,31 @@ final class PlanText {
             entries.forEach(app -> lines.addAll(details(app)));
           }
         });
-    lines.addAll(
-        mayRestart(
-            plan.path("applications")
-                .valueStream()
-                .filter(app -> app.path("mayRestart").asBoolean())
-                .map(app -> app.path("name"))));
+    lines.addAll(restarts(namesWith(plan, "mayRestart"), namesWith(plan, "downDuringRestart")));
     if (plan.path("applicationsTruncated").asBoolean()) {
       lines.add("More applications may be affected. A limit or a missing permission hides them.");
     }
     return lines;
   }
 
-  /** Returns a line that names the applications, if there are any. */
-  static List<String> mayRestart(Stream<JsonNode> applications) {
+  private static Stream<JsonNode> namesWith(JsonNode plan, String flag) {
+    return plan.path("applications")
+        .valueStream()
+        .filter(app -> app.path(flag).asBoolean())
+        .map(app -> app.path("name"));
+  }
+
+  /** Names the applications that Muster may restart, and those that are down meanwhile. */
+  static List<String> restarts(Stream<JsonNode> applications, Stream<JsonNode> down) {
     String names = applications.map(JsonNode::asText).distinct().collect(Collectors.joining(", "));
-    return names.isEmpty() ? List.of() : List.of("Muster may restart processes of " + names + ".");
+    return Stream.concat(
+            names.isEmpty()
+                ? Stream.empty()
+                : Stream.of("Muster may restart processes of " + names + "."),
+            down.map(JsonNode::asText)
+                .distinct()
+                .map(name -> name + " has only one process, and will be down during a restart."))
+        .toList();
   }
 
   private static boolean onlyAddsKeys(JsonNode app) {

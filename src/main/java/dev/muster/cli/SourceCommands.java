@@ -45,7 +45,9 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
     for (String action : List.of("create", "replace", "delete")) {
       preview.path(action + "d").forEach(item -> text.append(action + " " + item.asText() + "\n"));
     }
-    PlanText.mayRestart(preview.path("mayRestart").valueStream())
+    PlanText.restarts(
+            preview.path("mayRestart").valueStream(),
+            preview.path("downDuringRestart").valueStream())
         .forEach(line -> text.append(line + "\n"));
     return text
         + "Plan of commit %s, not applied. Unchanged items: %s"

@@ -1,5 +1,6 @@
 package dev.muster.gitsource;
 
+import dev.muster.config.application.process.Processes;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.PlanReaders;
@@ -18,6 +19,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.git.Commit;
 import dev.muster.gitsource.git.GitClient;
+import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -44,9 +46,7 @@ public class SourceDryRun {
     this.git = git;
   }
 
-  /**
-   * What a sync would do. The first three lists name items, and {@code mayRestart} applications.
-   */
+  /** What a sync would do. The first three lists name items, and the next two applications. */
   public record SourcePreview(
       String commit,
       List<String> created,
@@ -55,6 +55,7 @@ public class SourceDryRun {
       int unchanged,
       boolean opensRequest,
       List<String> mayRestart,
+      List<String> downDuringRestart,
       List<String> warnings) {}
 
   /**
@@ -126,6 +127,7 @@ public class SourceDryRun {
       }
     }
     int unchanged = plan.fileCount() - created.size() - replaced.size();
+    List<String> mayRestart = mayRestart(submission.plan());
     return new SourcePreview(
         commit.id(),
         created,
@@ -133,7 +135,8 @@ public class SourceDryRun {
         deleted,
         unchanged,
         submission.opensRequest(),
-        mayRestart(submission.plan()),
+        mayRestart,
+        mayRestart.stream().filter(name -> hasSingle(submission.plan(), name)).toList(),
         warnings);
   }
 
@@ -144,5 +147,13 @@ public class SourceDryRun {
         : PlanReaders.names(PlanReaders.of(plan).readers()).stream()
             .filter(optedIn::contains)
             .toList();
+  }
+
+  private static boolean hasSingle(Plan plan, String application) {
+    var processes = Processes.of(plan.state(), plan.namespace(), new RegisteredInstances());
+    return new Restarts(plan.state(), plan.namespace())
+        .singles(application, processes.ofApplication(application))
+        .findAny()
+        .isPresent();
   }
 }

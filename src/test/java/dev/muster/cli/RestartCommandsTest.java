@@ -68,7 +68,13 @@ class RestartCommandsTest extends CliFixture {
     ok("apply", folder("all"), "--review");
     Run review = ok("request", "show", "1");
     assertContains(MAY_RESTART, review.out());
+    assertContains("cart has only one process, and will be down", review.out());
     assertContains("lose the key url", review.err());
+
+    given().header("Muster-Client", "peer").get(api("/effective/cart?profile=prod"));
+    Await.until(
+        "a second process keeps cart up",
+        () -> !ok("request", "show", "1").out().contains("will be down"));
   }
 
   @Test

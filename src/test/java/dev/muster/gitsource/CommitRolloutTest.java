@@ -29,7 +29,7 @@ class CommitRolloutTest extends CanaryFixture {
     assertEquals(Map.of("other", "1", "pool", "0", "timeout", "5"), values("cart", true));
     halt("cart.yml");
     assertEquals(
-        "1 process failed to apply the new content. victim (cart.yml): cannot start",
+        "1 process failed to apply the new content. victim (cart.yml): cannot start.",
         rollout().plan().reason());
     advance(2 * STEP_MILLIS);
     assertEquals(Map.of("pool", "1", "timeout", "5"), values("cart", true));
@@ -220,7 +220,7 @@ class CommitRolloutTest extends CanaryFixture {
     report("victim", "application.yml", "cannot start");
     halt("tea.yml");
     assertEquals(
-        "1 process failed to apply the new content. victim (application.yml or tea.yml): cannot start",
+        "1 process failed to apply the new content. victim (application.yml or tea.yml): cannot start.",
         rollout().plan().reason());
   }
 

@@ -191,6 +191,7 @@ class SourceFilesTest extends SourceFixture {
             1,
             false,
             List.of(),
+            List.of(),
             List.of()),
         dryRun(Map.of("exclude", List.of("*.md"))));
     var failure = assertThrows(MusterException.class, () -> dryRun(Map.of("ref", "missing")));
@@ -201,7 +202,7 @@ class SourceFilesTest extends SourceFixture {
   @Test
   void aDryRunNamesTheApplicationsThatMayRestart() {
     var processes = new ManualProcesses(store);
-    var consent = new Consent("1", false, true, false, false, false, false);
+    var consent = new Consent("1", true, true, false, false, false, false, null);
     for (String app : List.of("cart", "till")) {
       processes.record(
           NS,
@@ -211,7 +212,9 @@ class SourceFilesTest extends SourceFixture {
       new RestartWriter(store).consent(NS, app, app, consent).join();
     }
     repository.commit("First", "cart/application.yml", "a: 1", "pay/application.yml", "a: 1");
-    assertEquals(List.of("cart"), dryRun(Map.of()).mayRestart());
+    var preview = dryRun(Map.of());
+    assertEquals(List.of("cart"), preview.mayRestart());
+    assertEquals(List.of("cart"), preview.downDuringRestart());
   }
 
   private SourceDryRun.SourcePreview dryRun(Map<String, ?> fields) {

@@ -19,10 +19,12 @@ import dev.muster.config.rollout.Rollout;
 import dev.muster.config.secret.SecretException;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.format.diff.MovedEntries;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,11 +59,16 @@ public final class ChangeAnalysis {
   /**
    * What changes for a client.
    *
+   * @param edits the same as {@code keys}, for people to read: without the {@link MovedEntries}
    * @param secrets the edited secrets among its layers
    * @param problem why its configuration cannot be computed after the change
    */
-  public record Effect(List<ValueChange> keys, List<String> secrets, @Nullable String problem) {
-    public static final Effect NONE = new Effect(List.of(), List.of(), null);
+  public record Effect(
+      List<ValueChange> keys,
+      List<ValueChange> edits,
+      List<String> secrets,
+      @Nullable String problem) {
+    public static final Effect NONE = new Effect(List.of(), List.of(), List.of(), null);
   }
 
   /** The effect on one client, and the items whose content it may disclose. */
@@ -293,17 +300,33 @@ public final class ChangeAnalysis {
     List<String> secrets = change.secrets().stream().filter(items::contains).toList();
     MusterException problem = changed.check();
     if (problem != null) {
-      return new Comparison(new Effect(List.of(), secrets, problem.detail()), items);
+      return new Comparison(new Effect(List.of(), List.of(), secrets, problem.detail()), items);
     }
     PartialConfig before = old.check() == null ? old.config : new PartialConfig(NO_LAYERS);
     SortedSet<String> compared = before.keysThatMayDiffer(changed.config);
-    List<ValueChange> keys =
-        compared.stream()
-            .map(key -> new ValueChange(key, before.value(key), changed.config.value(key)))
-            .filter(key -> !Objects.equals(key.before, key.after))
-            .toList();
+    Map<String, String> oldValues = values(before, compared);
+    Map<String, String> newValues = values(changed.config, compared);
+    List<ValueChange> keys = differences(compared, oldValues, newValues);
+    var moved = MovedEntries.between(oldValues, newValues);
+    oldValues.keySet().removeAll(moved.before());
+    newValues.keySet().removeAll(moved.after());
+    List<ValueChange> edits = differences(compared, oldValues, newValues);
     budget.merged(before.processed().plus(changed.config.processed()));
-    return new Comparison(new Effect(keys, secrets, null), items);
+    return new Comparison(new Effect(keys, edits, secrets, null), items);
+  }
+
+  private static Map<String, String> values(PartialConfig config, Set<String> keys) {
+    Map<String, String> values = new HashMap<>();
+    keys.forEach(key -> values.computeIfAbsent(key, config::value));
+    return values;
+  }
+
+  private static List<ValueChange> differences(
+      Set<String> keys, Map<String, String> before, Map<String, String> after) {
+    return keys.stream()
+        .map(key -> new ValueChange(key, before.get(key), after.get(key)))
+        .filter(key -> !Objects.equals(key.before, key.after))
+        .toList();
   }
 
   private boolean isEdited(Collection<String> items) {

@@ -25,6 +25,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -171,6 +173,39 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
   @Override
   public Reason describe(Failure rejection, String items) {
     return ReasonKind.REJECTED_BY.of(rejection.client());
+  }
+
+  /**
+   * Leaves a reproduced failure to a person if its retest had no control, and other applications
+   * run the change well. Two outages of a single process look the same, and a rollback would hit
+   * them all.
+   */
+  Findings requireControl(Findings findings) {
+    SortedMap<Cohort, Retest> retests = new TreeMap<>(findings.retests());
+    retests.replaceAll(
+        (cohort, next) -> {
+          Retest open = trial.retest(cohort);
+          boolean lacksControl =
+              next.phase() == Phase.CONFIRMED
+                  && open != null
+                  && open.awaitsResult()
+                  && !open.hadControl();
+          return lacksControl && runsWellBeside(cohort, findings)
+              ? next.then(Phase.UNRESOLVED, next.sinceMillis(), ReasonKind.NO_CONTROL.of())
+              : next;
+        });
+    return new Findings(findings.passing(), findings.passed(), retests, findings.baselines());
+  }
+
+  private static boolean runsWellBeside(Cohort failed, Findings findings) {
+    return findings.passing().verdicts().stream()
+        .filter(each -> each.trends().stream().noneMatch(Trend::isFailing))
+        .map(Verdict::cohort)
+        .filter(each -> each.has(Standing.TRYING))
+        .map(CohortFindings::cohort)
+        .filter(each -> !each.application().equals(failed.application()))
+        .map(each -> findings.retests().get(each))
+        .anyMatch(retest -> retest == null || retest.phase() == Phase.CLEARED);
   }
 
   /** Returns the reason for a rollback, or null. */

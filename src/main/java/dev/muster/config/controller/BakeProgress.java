@@ -166,8 +166,14 @@ final class BakeProgress {
     Evidence evidence = new EvidenceReader(state, trial, policy, registry, clock::ageMillis).read();
     addEarlierCohorts(watched.ranBefore, bake, evidence);
     Findings findings =
-        watched.watch.observe(
-            state, trial, policy, evidence, client -> false, Math.min(elapsedMillis, ageMillis));
+        policy.requireControl(
+            watched.watch.observe(
+                state,
+                trial,
+                policy,
+                evidence,
+                client -> false,
+                Math.min(elapsedMillis, ageMillis)));
     Reason proof = policy.proof(evidence, findings);
     if (proof != null) {
       return rollback.run(fence, trial, bake, proof);

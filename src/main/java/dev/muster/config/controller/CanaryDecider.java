@@ -25,6 +25,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +84,22 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
         : combine(endless, command(ReasonKind.PROMOTE_UNTRIED, trial.items()));
   }
 
+  /** Says why a step is overdue, although it lacks nothing but time. */
+  Wait explainDelay() {
+    Passing passing = findings.passing();
+    List<Reason> reasons =
+        passing.verdicts().stream()
+            .flatMap(verdict -> Stream.ofNullable(passing.objection(verdict)))
+            .filter(each -> !passing.isWaived(each))
+            .map(Objection::reason)
+            .distinct()
+            .toList();
+    return new Wait(
+        reasons.isEmpty() ? ReasonKind.NOT_WATCHED.of() : Wording.first(reasons, each -> each),
+        Pace.RUNNING,
+        Set.of(RolloutCondition.OVERDUE));
+  }
+
   private boolean isStepOver() {
     return findings.stepMillis() >= trial.plan().stepMillis();
   }
@@ -100,13 +117,8 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
   private static Wait combine(List<Wait> waits, Reason advice) {
     List<Reason> reasons =
         waits.stream().map(Wait::reason).filter(each -> !each.isEmpty()).distinct().toList();
-    int unlisted = reasons.size() - Wording.LISTED_MAX;
     return new Wait(
-        reasons.stream()
-            .limit(Wording.LISTED_MAX)
-            .reduce(Reason.NONE, Reason::and)
-            .and(unlisted > 0 ? ReasonKind.MORE.of(unlisted) : Reason.NONE)
-            .and(advice),
+        Wording.first(reasons, each -> each).and(advice),
         waits.stream()
             .map(Wait::pace)
             .filter(each -> each != Pace.RUNNING)
@@ -269,7 +281,7 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
       Objection objection =
           trial.plan().nextPercent() == null ? null : findings.passing().objection(verdict);
       if (objection != null && objection.kind() == Objection.Kind.INCONCLUSIVE) {
-        return halt(cohort, objection.reason(), true);
+        return halt(cohort, objection.reason().and(Clues.ofDoubt(verdict)), true);
       }
     }
     return Reports.halt(trial, policy, evidence);
@@ -277,7 +289,8 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
 
   private Halt halt(CohortFindings cohort, Reason failure, boolean mayBeIntended) {
     return new Halt(
-        failure.and(requestRestart(cohort)).and(mayBeIntended ? override(cohort) : Reason.NONE),
+        failure,
+        requestRestart(cohort).and(mayBeIntended ? override(cohort) : Reason.NONE),
         suspects(cohort),
         mayBeIntended ? Set.of(RolloutCondition.MAY_BE_INTENDED) : Set.of());
   }

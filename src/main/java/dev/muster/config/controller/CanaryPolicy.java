@@ -132,7 +132,7 @@ public record CanaryPolicy(Trial trial) implements Policy {
 
   @Override
   public Reason describe(Failure rejection, String items) {
-    return ReasonKind.CLIENT_MESSAGE.of(
-        rejection.client(), rejection.client() + items, rejection.detail());
+    String sentence = rejection.detail() + (rejection.detail().endsWith(".") ? "" : ".");
+    return ReasonKind.CLIENT_MESSAGE.of(rejection.client(), rejection.client() + items, sentence);
   }
 }

@@ -51,8 +51,10 @@ sealed interface Decision {
   /**
    * Withdraws the change.
    *
+   * @param advice what a person can do. It ends the explanation, because it may end with a command
    * @param suspects the items that may be the cause; never empty
    */
-  record Halt(Reason reason, SortedSet<String> suspects, Set<RolloutCondition> conditions)
+  record Halt(
+      Reason reason, Reason advice, SortedSet<String> suspects, Set<RolloutCondition> conditions)
       implements Decision {}
 }

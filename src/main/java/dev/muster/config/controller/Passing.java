@@ -149,9 +149,9 @@ record Passing(Trial trial, Policy policy, long stepMillis, List<Verdict> verdic
     }
     boolean isLate =
         stepMillis >= plannedMillis && cohort.idleMillis() >= TrialTimes.CONFIRM_MILLIS;
-    return isLate
-        ? Objection.Kind.UNUSED.because(ReasonKind.NOT_CONFIRMED.of(name))
-        : Objection.Kind.NOT_YET_USED.because(Reason.NONE);
+    return new Objection(
+        isLate ? Objection.Kind.UNUSED : Objection.Kind.NOT_YET_USED,
+        ReasonKind.NOT_CONFIRMED.of(name));
   }
 
   /** Returns whether clients have read once and never registered, unlike their application. */
@@ -202,7 +202,30 @@ record Passing(Trial trial, Policy policy, long stepMillis, List<Verdict> verdic
         .of(users(), Wording.processes(running), usedMillis / 1_000)
         .and(evidence)
         .and(requests == 0 ? Reason.NONE : ReasonKind.REQUEST_TOTAL.of(requests))
-        .and(wordings.stream().map(Wording::omitted).reduce(Reason.NONE, Reason::and));
+        .and(
+            wordings.stream()
+                .map(
+                    each ->
+                        each.omitted().without(ReasonKind.NEW_FAILURES).without(ReasonKind.NO_WORK))
+                .reduce(Reason.NONE, Reason::and))
+        .and(trial.storesDetails() ? gaps() : Reason.NONE);
+  }
+
+  /** Lists the failures that no signal could judge, and the applications that seemed idle. */
+  private Reason gaps() {
+    Reason failures = remarks(ReasonKind.NEW_FAILURES);
+    return (failures.isEmpty() ? failures : ReasonKind.TOO_FEW_FAILURES.of().and(failures))
+        .and(remarks(ReasonKind.NO_WORK));
+  }
+
+  private Reason remarks(ReasonKind kind) {
+    return Wording.first(
+        verdicts.stream()
+            .map(each -> each.remarks(kind))
+            .filter(each -> !each.isEmpty())
+            .distinct()
+            .toList(),
+        each -> each);
   }
 
   Stream<CohortFindings> cohorts() {

@@ -4,6 +4,7 @@ import dev.muster.config.controller.Decision.Halt;
 import dev.muster.config.controller.evidence.Evidence;
 import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.controller.signal.Wording;
+import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.RolloutCondition;
@@ -52,7 +53,12 @@ final class Reports {
     return new Halt(
         ReasonKind.REJECTED
             .of(Wording.processes(clients.size()))
-            .and(policy.describe(first, items)),
+            .and(policy.describe(first, items))
+            .and(
+                trial.storesDetails()
+                    ? Clues.log(first.client(), first.firstMillis())
+                    : Reason.NONE),
+        Reason.NONE,
         suspects,
         Set.of(new RolloutCondition(RolloutCondition.Type.REJECTED_BY, first.client())));
   }

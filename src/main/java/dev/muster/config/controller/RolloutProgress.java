@@ -54,6 +54,9 @@ import org.jspecify.annotations.Nullable;
  * rounds drive the {@link BakeProgress}.
  */
 public final class RolloutProgress implements LeaderTask {
+  /** Any step may be this late, because its canaries must get the change and send their counts. */
+  private static final long USUAL_DELAY_MILLIS = 15_000;
+
   private static final Comparator<Watch> BY_CLAIM =
       Comparator.comparing((Watch watch) -> watch.pace)
           .thenComparingLong(
@@ -222,6 +225,9 @@ public final class RolloutProgress implements LeaderTask {
     /** How much longer it takes to repeat the step for the applications that have last changed. */
     private long repeatMillis;
 
+    /** Whether the step is late. Storing the reason resets the time that showed this. */
+    private boolean isOverdue;
+
     Watch(State state, ChangeRollout rollout, TrialWatch canaries) {
       this.canaries = canaries;
       this.revision = rollout.first().revision();
@@ -251,7 +257,10 @@ public final class RolloutProgress implements LeaderTask {
       if (broken.isPresent()) {
         Reason reason = ReasonKind.NO_LONGER_LOADS.of(broken.get());
         return updates.halt(
-            List.of(fence), state, rollout, new Decision.Halt(reason, trial.items(), Set.of()));
+            List.of(fence),
+            state,
+            rollout,
+            new Decision.Halt(reason, Reason.NONE, trial.items(), Set.of()));
       }
       var policy = new CanaryPolicy(trial);
       Evidence evidence =
@@ -265,12 +274,10 @@ public final class RolloutProgress implements LeaderTask {
           plan.promotesNext() && claims.isReserved(applications)
               ? Decision.Wait.forTurn(ReasonKind.EARLIER_STEP.of(), Pace.STALLED)
               : obstacle(state, rollout);
+      var decider = new CanaryDecider(trial, policy, evidence, findings);
       Decision decision =
-          new CanaryDecider(trial, policy, evidence, findings)
-              .decide(
-                  obstacle,
-                  plan.promotesNext() ? overtaking.overtaken(state) : Map.of(),
-                  failedBefore);
+          decider.decide(
+              obstacle, plan.promotesNext() ? overtaking.overtaken(state) : Map.of(), failedBefore);
       // A shared change lets a team have its turn after each step.
       spare = plan.promotesNext() || applications.size() > 1 ? canaries.passedClients() : Set.of();
       if (decision instanceof Decision.Halt halt) {
@@ -289,8 +296,19 @@ public final class RolloutProgress implements LeaderTask {
         } else if (wait.conditions().isEmpty() && pace == Pace.RUNNING && goesFirst(findings)) {
           claims.reserve(applications);
         }
+        isOverdue =
+            trial.storesDetails()
+                && !plan.isWaiting()
+                && wait.equals(Decision.Wait.FOR_TIME)
+                && (isOverdue
+                    || rollout.first().remainingMillis(clock::ageMillis) < -USUAL_DELAY_MILLIS);
         return updates.hold(
-            fence, state, rollout, roster, wait, !announced.contains(wait.reason()));
+            fence,
+            state,
+            rollout,
+            roster,
+            isOverdue ? decider.explainDelay() : wait,
+            !announced.contains(wait.reason()));
       }
       claims.reserve(applications); // Their other changes have not been tried on top of this one.
       Set<Cohort> passed = findings.passed();
@@ -333,8 +351,11 @@ public final class RolloutProgress implements LeaderTask {
         canaries.startStep();
 
         announced.clear();
+        isOverdue = false;
       }
-      announced.add(plan.why());
+      if (plan.isWaiting()) {
+        announced.add(plan.why());
+      }
       return restarts
           ? Math.max(0, Math.min(roundMillis, clock.ageMillis(stat.modifiedMillis())))
           : roundMillis;

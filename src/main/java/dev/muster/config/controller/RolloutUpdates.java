@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -78,20 +79,36 @@ public final class RolloutUpdates {
     var policy = new CanaryPolicy(trial);
     return ParseExecutor.run(
             isSlow,
-            () -> new EvidenceReader(state, trial, policy, registry, state::ageMillis).read())
+            () -> {
+              var reader = new EvidenceReader(state, trial, policy, registry, state::ageMillis);
+              return Optional.ofNullable(Reports.halt(trial, policy, reader.read()))
+                  .map(halt -> withKeys(state, rollout, halt));
+            })
         .thenCompose(
-            evidence -> {
-              Decision.Halt halt = Reports.halt(trial, policy, evidence);
-              return halt == null
-                  ? CompletableFuture.completedFuture(null)
-                  : halt(List.of(), state, rollout, halt);
-            });
+            halt ->
+                halt.isEmpty()
+                    ? CompletableFuture.completedFuture(null)
+                    : storeHalt(List.of(), state, rollout, halt.get()));
   }
 
+  /** Stores a halt, and adds the changed keys to its reason. Call it on a worker. */
   CompletableFuture<Reply> halt(
       List<Guard> fences, State state, ChangeRollout rollout, Decision.Halt halt) {
-    RolloutPlan now =
-        rollout.plan().withStatus(RolloutStatus.HALTED, halt.reason(), halt.conditions());
+    return storeHalt(fences, state, rollout, withKeys(state, rollout, halt));
+  }
+
+  private static Decision.Halt withKeys(State state, ChangeRollout rollout, Decision.Halt halt) {
+    if (!state.settings().has(Feature.ROLLING_RESTARTS)) {
+      return halt;
+    }
+    Reason reason = halt.reason().and(Clues.changedKeys(state, rollout, halt.suspects()));
+    return new Decision.Halt(reason, halt.advice(), halt.suspects(), halt.conditions());
+  }
+
+  private CompletableFuture<Reply> storeHalt(
+      List<Guard> fences, State state, ChangeRollout rollout, Decision.Halt halt) {
+    Reason why = halt.reason().and(halt.advice());
+    RolloutPlan now = rollout.plan().withStatus(RolloutStatus.HALTED, why, halt.conditions());
     Notification event = ConfigEvents.halted(rollout.namespace(), halt.suspects().first(), now);
     // The rollout's progress names the processes that still run the change, for as long as they do.
     RolloutPlan plan =

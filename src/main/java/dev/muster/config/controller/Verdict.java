@@ -96,13 +96,13 @@ record Verdict(
   }
 
   private Retest accuse(Trend trend) {
-    return accuse(trend, trend.latest().wording().failure().apply(trend.latest().suspects()));
+    List<Observed> suspects = trend.latest().suspects();
+    return accuse(trend, suspects, trend.latest().wording().failure().apply(suspects));
   }
 
-  private Retest accuse(Trend trend, Reason failure) {
-    Reason reason = about(failure);
-
+  private Retest accuse(Trend trend, List<Observed> named, Reason failure) {
     List<Observed> suspects = trend.latest().suspects();
+    Reason reason = about(failure).and(Clues.ofFailure(this, named.get(0).member()));
     // A suspicion that replaces an open one must not shorten its probation.
     Retest open = trial.retest(cohort.cohort());
     long onsetMillis = open != null && open.awaitsResult() ? open.onsetMillis() : 0;
@@ -274,10 +274,7 @@ record Verdict(
   private Retest awaitRelapse(Retest retest, Trend raising) {
     for (Trend trend : trends) {
       if (hasComeBack(retest, raising, trend)) {
-        // The first failure was the canaries' alone, so one that hits everybody is another matter.
-        boolean isAnother =
-            retest.hadControl() && !policy.othersKeepChange() && othersFail(trend.latest());
-        return isAnother ? withdraw(trend) : confirm(retest, trend);
+        return confirm(retest, trend);
       }
     }
     for (Trend trend : trends) {
@@ -332,13 +329,14 @@ record Verdict(
         suspects.stream().filter(retested(retest).or(each -> !each.isAlive())).toList();
     if (!policy.needsProof() && !again.isEmpty() && cohort.startedWithChange().containsAll(again)) {
       return accuse(
-          trend, wording.failure().apply(again).and(ReasonKind.FAILED_AGAIN_WITHOUT_RESTART.of()));
+          trend,
+          again,
+          wording.failure().apply(again).and(ReasonKind.FAILED_AGAIN_WITHOUT_RESTART.of()));
     }
-    return accuse(
-        trend,
-        trend.cause() == retest.cause() && !again.isEmpty()
-            ? wording.proof().apply(again)
-            : wording.failure().apply(suspects).and(ReasonKind.FAILED_AGAIN.of()));
+    return trend.cause() == retest.cause() && !again.isEmpty()
+        ? accuse(trend, again, wording.proof().apply(again))
+        : accuse(
+            trend, suspects, wording.failure().apply(suspects).and(ReasonKind.FAILED_AGAIN.of()));
   }
 
   private Retest giveUpIfOverdue(Retest retest, Trend raising, ReasonKind missing) {
@@ -357,6 +355,14 @@ record Verdict(
    */
   private static boolean usesChange(Retest retest, Observed process) {
     return retest.wasInUse() ? process.usesChange() : process.runsChange();
+  }
+
+  /** Returns the statements of a kind about what the signals have not judged. */
+  Reason remarks(ReasonKind kind) {
+    return trends.stream()
+        .map(trend -> trend.latest().wording().omitted())
+        .reduce(Reason.NONE, Reason::and)
+        .filter(each -> each.kind() == kind);
   }
 
   Reason about(Reason reason) {

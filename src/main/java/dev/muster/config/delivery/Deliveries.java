@@ -98,7 +98,7 @@ public final class Deliveries {
      */
     private static final String FAILED_START_MARK = "+";
 
-    private static final String REDACTED_REASON =
+    public static final String REDACTED_REASON =
         "The reason is not stored because it may contain a secret.";
 
     /** Creates a record, and classifies a failure by the reason that the client has sent. */
@@ -333,7 +333,7 @@ public final class Deliveries {
    * Returns whether the item, its canary or a retained release is secret. A failure report may
    * quote it.
    */
-  static boolean mayQuoteSecret(State state, String namespace, String item) {
+  public static boolean mayQuoteSecret(State state, String namespace, String item) {
     Node node = Configs.find(state, namespace, item);
     Node history = state.tree().find(Releases.path(namespace, item));
     Rollout rollout = Rollouts.find(state, namespace, item);

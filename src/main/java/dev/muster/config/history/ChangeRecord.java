@@ -5,6 +5,7 @@ import dev.muster.config.ConfigLimits;
 import dev.muster.config.JsonRecords;
 import dev.muster.config.item.Publication;
 import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Feature;
@@ -68,6 +69,16 @@ public record ChangeRecord(
     public Reason why() {
       return Reason.decode(reason, evidence);
     }
+
+    private Canary withoutKeys() {
+      return new Canary(
+          end,
+          revision,
+          reason,
+          why().without(ReasonKind.CHANGED_KEYS).evidence(),
+          suspects,
+          failed);
+    }
   }
 
   /** The names are stored. */
@@ -104,18 +115,28 @@ public record ChangeRecord(
         : diffs.getOrDefault(item, ItemDiff.missing(ItemDiff.Gap.TOO_LARGE));
   }
 
-  /** Returns the changes that drop the diffs of every record that quotes an item. */
+  /** Returns the changes that drop the diffs and keys of every record that quotes an item. */
   public static List<Change> purgeDiffs(State state, String namespace, String item) {
     List<Change> changes = new ArrayList<>();
     for (var entry : state.tree().children(path(namespace)).entrySet()) {
       ChangeRecord record = hasReleases(entry.getValue()) ? null : read(entry.getValue());
-      if (record != null && record.diff(item).unified() != null) {
+      if (record != null && record.quotes(item)) {
         changes.add(
             new Change.SetData(
-                path(namespace).child(entry.getKey()), JsonRecords.encode(record.withDiffs(null))));
+                path(namespace).child(entry.getKey()), JsonRecords.encode(record.withoutQuotes())));
       }
     }
     return changes;
+  }
+
+  private boolean quotes(String item) {
+    return diff(item).unified() != null
+        || (canary != null && canary.why().has(ReasonKind.CHANGED_KEYS, item));
+  }
+
+  private ChangeRecord withoutQuotes() {
+    return new ChangeRecord(
+        origin, publication, request, items, canary == null ? null : canary.withoutKeys());
   }
 
   public static Path path(String namespace) {

@@ -88,20 +88,23 @@ public record Reason(List<Statement> statements) {
     return without(ReasonKind.RESTART_WITHOUT).without(ReasonKind.MUSTER_RESTARTS);
   }
 
-  /** Returns the words, without the output of any health check. */
-  public String text() {
-    return text(service -> false);
+  public Reason filter(Predicate<Statement> test) {
+    return new Reason(statements.stream().filter(test).toList());
   }
 
-  /** Returns the words, with the output of the health checks of some services. */
-  public String text(Predicate<String> mayReadService) {
-    return shorten(
-        statements.stream()
-            .filter(
-                each ->
-                    each.kind != ReasonKind.CHECK_OUTPUT || mayReadService.test(each.values.get(0)))
-            .map(each -> each.kind.word(each.values))
-            .collect(Collectors.joining(" ")));
+  /**
+   * Returns the words for events and logs, without the {@linkplain ReasonKind#isDetail details}.
+   */
+  public String text() {
+    return shorten(text(each -> !each.kind.isDetail()));
+  }
+
+  /** Returns the words of the statements that a caller may see. */
+  public String text(Predicate<Statement> maySee) {
+    return statements.stream()
+        .filter(maySee)
+        .map(each -> each.kind.word(each.values))
+        .collect(Collectors.joining(" "));
   }
 
   static String shorten(String text) {

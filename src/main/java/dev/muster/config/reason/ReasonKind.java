@@ -40,6 +40,16 @@ public enum ReasonKind {
   METRIC_VALUE("The metric is %s for %s, above its limit of %s."),
   METRIC_EXCEEDED("The metric is above its limit for %s."),
 
+  // Where to look for the cause.
+  /** An item and a client's report on it, which may contain a secret. */
+  START_REPORT("It reported: \"%2$s\"."),
+  /** An application, and its sources with their counts. */
+  NEW_FAILURES("%s had more failures than before: %s."),
+  SEE_LOG("See the log of %s around %s."),
+  /** An item and some of its keys. */
+  CHANGED_KEYS("The change edits %2$s in %1$s."),
+  CHANGED_ITEM("The change edits %s."),
+
   // The course of a retest.
   TAKEN_FROM_CANARIES("Muster took the change from the canaries."),
   NO_LONGER_SERVED(
@@ -59,6 +69,8 @@ public enum ReasonKind {
   NOT_REPEATED("The failure did not come back."),
   NO_RECOVERY("No recovery followed within %s minutes."),
   NO_RESULT("The retest had no result within %s minutes."),
+  NO_CONTROL(
+      "Other applications run the change well, and no second process could rule out an outage, so the change stays."),
   OUT_OF_TIME("The time ran out before the result."),
   NOT_WITHDRAWN("That failed, because %s."),
 
@@ -78,7 +90,7 @@ public enum ReasonKind {
   USED_BRIEFLY("No process of %s has used the change for long enough."),
   NOT_WATCHED("No leader has watched the change for long enough."),
   NOT_RECORDED("No leader has recorded a result."),
-  FIRST_COUNTS_DUE("The first counts of %s are due."),
+  FIRST_COUNTS_DUE("The latest counts of %s are due."),
   COUNTS_STOPPED("Processes of %s have stopped sending their request counts."),
   TOO_FEW_REQUESTS("The counts of %s look worse, but are too few to tell."),
   FEW_AND_FAILING("Most requests to %s fail with the change, but they are too few to be sure."),
@@ -158,6 +170,8 @@ public enum ReasonKind {
   /** The total of all applications, which a single team may not see. */
   REQUEST_TOTAL("It covers %s requests."),
   LOGGERS_SKIPPED("Errors from `%s` were not compared, because the change turns them on or off."),
+  TOO_FEW_FAILURES("Some failures were too few or too brief to judge."),
+  NO_WORK("No work was seen in %s: it counted no request and no outgoing call."),
   ENDED_BY("Ended by %s.");
 
   private final String format;
@@ -172,6 +186,16 @@ public enum ReasonKind {
         List.of(
             new Reason.Statement(
                 this, Stream.of(values).map(value -> Reason.shorten(value.toString())).toList())));
+  }
+
+  /**
+   * Returns whether events and logs omit it: it may need a permission, and they have little room.
+   */
+  boolean isDetail() {
+    return switch (this) {
+      case CHECK_OUTPUT, START_REPORT, NEW_FAILURES, SEE_LOG, CHANGED_KEYS, CHANGED_ITEM -> true;
+      default -> false;
+    };
   }
 
   String word(List<String> values) {

@@ -1,7 +1,11 @@
 package dev.muster.config.restart;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.DisplayText;
 import dev.muster.error.MusterException;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A process's agreement to be restarted, with what only the process knows. It is stored as JSON,
@@ -12,6 +16,7 @@ import java.util.regex.Pattern;
  * @param ready its own readiness, which a restart in progress does not affect
  * @param losesKeys whether a restart would take values from it that it uses
  * @param exiting whether it is about to use its permit, which then cannot be revoked
+ * @param checkOutput names its failing checks while it is not ready, if its client can
  */
 public record Consent(
     String run,
@@ -20,13 +25,18 @@ public record Consent(
     boolean holdsLocks,
     boolean startedWithCanary,
     boolean losesKeys,
-    boolean exiting) {
+    boolean exiting,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String checkOutput) {
   private static final Pattern RUN = Pattern.compile("\\p{XDigit}{1,16}");
 
   public Consent {
     if (!RUN.matcher(run).matches()) {
       throw MusterException.field("run", "must have 1 to 16 hexadecimal digits");
     }
+    checkOutput =
+        ready || checkOutput == null
+            ? null
+            : DisplayText.oneLine(checkOutput, ConfigLimits.REPORT_REASON_CHARS_MAX);
   }
 
   /**
@@ -47,6 +57,11 @@ public record Consent(
   }
 
   Consent withoutExit() {
-    return new Consent(run, single, ready, holdsLocks, startedWithCanary, losesKeys, false);
+    return new Consent(
+        run, single, ready, holdsLocks, startedWithCanary, losesKeys, false, checkOutput);
+  }
+
+  Consent withoutCheckOutput() {
+    return new Consent(run, single, ready, holdsLocks, startedWithCanary, losesKeys, exiting, null);
   }
 }

@@ -61,6 +61,9 @@ public final class RestartWriter {
             && restarts.permits(application, client, claim.run())
             && (known.consent().losesKeys() || !claim.losesKeys());
     Consent consent = isPermitted ? claim : claim.withoutExit();
+    if (!state.settings().has(Feature.ROLLING_RESTARTS)) {
+      consent = consent.withoutCheckOutput();
+    }
     if (known != null && known.consent().equals(consent)) {
       return new Attempt<>(List.of(), isPermitted);
     }

@@ -2,6 +2,7 @@ package dev.muster.config.restart;
 
 import dev.muster.config.JsonRecords;
 import dev.muster.config.NodeCache;
+import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.ProcessLimits;
 import dev.muster.config.restart.RestartRecord.Stage;
 import dev.muster.config.rollout.Cohort;
@@ -22,6 +23,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -155,6 +159,33 @@ public record Restarts(State state, String namespace) {
     return record != null
         && record.progress().stage() != Stage.MANUAL
         && consent(cohort.application(), client) != null;
+  }
+
+  /**
+   * Returns those of an application's processes that are the only one with their profiles, and that
+   * Muster may restart all the same.
+   */
+  public Stream<ClientProcess> singles(String application, List<ClientProcess> processes) {
+    return processes.stream()
+        .filter(each -> !each.isEnded() && !each.identity().isReader())
+        .collect(Collectors.groupingBy(this::profiles))
+        .values()
+        .stream()
+        .filter(group -> group.size() == 1)
+        .map(group -> group.get(0))
+        .filter(
+            only -> {
+              Consent.Stored stored = consent(application, only.client());
+              return stored != null && stored.consent().single();
+            });
+  }
+
+  private Optional<List<String>> profiles(ClientProcess process) {
+    return process
+        .readings()
+        .flatMap(each -> Stream.ofNullable(each.spec(namespace)))
+        .findFirst()
+        .map(spec -> spec.profiles());
   }
 
   /** Returns whether a run of a process holds a permit, and may use it. */

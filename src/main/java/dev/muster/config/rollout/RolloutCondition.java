@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 public record RolloutCondition(Type type, String subject) {
   public static final RolloutCondition BLOCKED = new RolloutCondition(Type.BLOCKED, "");
   public static final RolloutCondition QUEUED = new RolloutCondition(Type.QUEUED, "");
+  public static final RolloutCondition OVERDUE = new RolloutCondition(Type.OVERDUE, "");
   public static final RolloutCondition START_WITHOUT = new RolloutCondition(Type.START_WITHOUT, "");
   public static final RolloutCondition MAY_BE_INTENDED =
       new RolloutCondition(Type.MAY_BE_INTENDED, "");
@@ -29,6 +30,8 @@ public record RolloutCondition(Type type, String subject) {
     BLOCKED,
     /** It waits for a process that another rollout has, or for that rollout's step. */
     QUEUED,
+    /** It lacks only time, but more than its step had planned. That is no event and no problem. */
+    OVERDUE,
     /** After a whole step, it still cannot overtake the change to the item that is the subject. */
     CANNOT_OVERTAKE,
     /** Its retest needs the canaries that have started with the change to restart without it. */

@@ -231,7 +231,9 @@ public record RolloutPlan(
 
   /** Returns whether the rollout runs, but lacks something that its {@link #reason} names. */
   public boolean isWaiting() {
-    return status == RolloutStatus.RUNNING && !conditions.isEmpty();
+    return status == RolloutStatus.RUNNING
+        && !conditions.isEmpty()
+        && !has(RolloutCondition.OVERDUE);
   }
 
   public boolean has(RolloutCondition condition) {

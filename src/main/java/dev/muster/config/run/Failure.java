@@ -1,5 +1,6 @@
 package dev.muster.config.run;
 
+import dev.muster.config.delivery.Deliveries;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,11 @@ public record Failure(
   /** Returns whether the client had accepted the revision, and not yet refused it, at a time. */
   public boolean wasAcceptedAt(long atMillis) {
     return acceptedMillis != null && acceptedMillis < atMillis && firstMillis >= atMillis;
+  }
+
+  /** Returns whether the server has dropped the client's words, because the item is secret. */
+  public boolean isRedacted() {
+    return detail.endsWith(Deliveries.DeliveryRecord.REDACTED_REASON);
   }
 
   /** Returns the same report about another item, such as a deleted one that cannot have its own. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Compares two files property by property, ignoring format, comments and order. */
@@ -35,10 +36,22 @@ public final class SemanticDiff {
    * document does not shift the others. A key is reported once for each document it changed in.
    */
   public static List<KeyChange> between(Documents before, Documents after) {
+    return compare(before, after, false);
+  }
+
+  /** Like {@link #between}, for people to read: it leaves out the {@link MovedEntries}. */
+  public static List<KeyChange> edits(Documents before, Documents after) {
+    return compare(before, after, true);
+  }
+
+  private static List<KeyChange> compare(Documents before, Documents after, boolean skipsMoves) {
     boolean typed = isTyped(before.format()) && isTyped(after.format());
     boolean byCondition = before.all().size() > 1 || after.all().size() > 1;
     Map<DocumentKey, Property> oldProperties = properties(before, byCondition);
     Map<DocumentKey, Property> newProperties = properties(after, byCondition);
+    if (skipsMoves) {
+      removeMoved(oldProperties, newProperties);
+    }
     List<KeyChange> changes = new ArrayList<>();
     oldProperties.forEach(
         (key, old) -> {
@@ -71,6 +84,27 @@ public final class SemanticDiff {
                     .forEach(
                         (key, property) -> all.put(new DocumentKey(condition, key), property)));
     return all;
+  }
+
+  private static void removeMoved(
+      Map<DocumentKey, Property> before, Map<DocumentKey, Property> after) {
+    var newValues = values(after);
+    values(before)
+        .forEach(
+            (condition, old) -> {
+              var moved = MovedEntries.between(old, newValues.getOrDefault(condition, Map.of()));
+              moved.before().forEach(name -> before.remove(new DocumentKey(condition, name)));
+              moved.after().forEach(name -> after.remove(new DocumentKey(condition, name)));
+            });
+  }
+
+  private static Map<Documents.Condition, Map<String, String>> values(
+      Map<DocumentKey, Property> properties) {
+    return properties.entrySet().stream()
+        .collect(
+            Collectors.groupingBy(
+                each -> each.getKey().condition(),
+                Collectors.toMap(each -> each.getKey().name(), each -> each.getValue().value())));
   }
 
   private static boolean isTyped(Format format) {

@@ -3,6 +3,7 @@ package dev.muster.service.config;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.application.Application;
 import dev.muster.config.application.ApplicationIndex;
+import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
@@ -10,7 +11,6 @@ import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.store.core.State;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,6 +25,7 @@ public final class VisibleApplications {
   private static final Pattern WORD = Pattern.compile("[^\\s'\",:()]*[^\\s'\",:().]");
 
   private final Call call;
+  private final State state;
   private final String namespace;
 
   /** Null if the caller sees everything. */
@@ -32,6 +33,7 @@ public final class VisibleApplications {
 
   public VisibleApplications(Call call, State state, String namespace) {
     this.call = call;
+    this.state = state;
     this.namespace = namespace;
     this.index = isLimited(call, namespace) ? ApplicationIndex.of(state, namespace) : null;
   }
@@ -68,12 +70,28 @@ public final class VisibleApplications {
 
   /** Returns the words of a reason, as far as the caller may see them. */
   public String describe(Reason reason) {
-    Predicate<String> mayRead =
-        service -> call.isAllowed(Verb.READ, Addresses.service(namespace, service));
-    // An application names its own clients, often after the service of another team.
-    String checked = reason.without(ReasonKind.FAILED_CALLS).text(mayRead);
+    // An application names its own clients and keys, often after the service of another team.
+    String checked =
+        reason
+            .without(ReasonKind.FAILED_CALLS)
+            .without(ReasonKind.NEW_FAILURES)
+            .without(ReasonKind.CHANGED_KEYS)
+            .text(this::maySee);
     String redacted = redact(checked);
-    return redacted.equals(checked) ? reason.text(mayRead) : redacted;
+    return redacted.equals(checked) ? reason.text(this::maySee) : redacted;
+  }
+
+  private boolean maySee(Reason.Statement statement) {
+    String subject = statement.values().isEmpty() ? "" : statement.values().get(0);
+    return switch (statement.kind()) {
+      case CHECK_OUTPUT -> call.isAllowed(Verb.READ, Addresses.service(namespace, subject));
+      case NEW_FAILURES, NO_WORK -> includes(subject);
+      case CHANGED_ITEM -> includesItem(subject);
+      case CHANGED_KEYS, START_REPORT ->
+          call.isAllowed(Verb.READ, Addresses.item(namespace, subject))
+              && !Deliveries.mayQuoteSecret(state, namespace, subject);
+      default -> true;
+    };
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.muster.config.controller.Pod.Effect;
 import dev.muster.config.controller.Pod.Style;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.MetricCheck;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -199,7 +201,7 @@ class BakeTest {
     assertEquals(
         "cart (prod): pod-10.0.0.1 was unhealthy both times that it had this change, and healthy without it."
             + " Its check said: \"db is down\".",
-        fleet.bake("cart.yml").why().text(service -> true));
+        fleet.bake("cart.yml").why().text(each -> each.kind() != ReasonKind.SEE_LOG));
   }
 
   @Test
@@ -405,5 +407,61 @@ class BakeTest {
     fleet.publish("cart.yml", fleet.content(Effect.WRONG_TYPE));
     fleet.run(11 * MINUTE);
     assertEquals(Bake.Outcome.UNVERIFIED, fleet.bake("cart.yml").outcome());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 10, true, FAILED",
+    "2, 10, true, ROLLED_BACK",
+    "1, 0, true, ROLLED_BACK",
+    "1, 10, false, ROLLED_BACK"
+  })
+  void aRollbackForOtherApplicationsNeedsAControl(
+      int processes, int others, boolean retests, Bake.Outcome outcome) {
+    List<Pod> carts = fleet.deploy("cart", Style.OWN, processes);
+    IntStream.range(0, others).forEach(i -> fleet.deploy("app" + i, Style.OWN, 1));
+    fleet.run(MINUTE);
+    fleet.configure(
+        ChangeRule.Update.NONE,
+        RolloutPlan.NONE.withChecks(
+            new RolloutChecks(true, null, 5 * MINUTE, false, !retests, false)));
+    fleet.publish("application.yml", Effect.GOOD);
+    // For a single process, these are two outages that happen to follow the retest.
+    fleet.run(3 * MINUTE, pod -> fleet.setUnready(pod, carts.contains(pod) && !pod.hasCanary));
+    fleet.run(5 * MINUTE, pod -> fleet.setUnready(pod, false));
+
+    assertEquals(outcome, fleet.bake("application.yml").outcome());
+    assertOnlyEvent(
+        outcome == Bake.Outcome.FAILED ? "rollout.rollback_failed" : "rollout.rolled_back");
+  }
+
+  @Test
+  void aChangeThatFailsEverySingleProcessIsRolledBack() {
+    List.of("cart", "pay").forEach(name -> fleet.deploy(name, Style.OWN, 1));
+    fleet.run(MINUTE);
+    fleet.configure(ChangeRule.Update.NONE, RolloutPlan.NONE.withChecks(BAKE));
+    fleet.publish("application.yml", Effect.WRONG_PASSWORD);
+    fleet.run(4 * MINUTE);
+    assertOnlyEvent("rollout.rolled_back");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"JOB, false", "OWN, false", "OWN, true"})
+  void aValueThatEachStartRejectsIsRolledBackUnlessTheBuildIsBad(Style style, boolean isBadBuild) {
+    fleet.deploy("cart", style, 6);
+    fleet.run(MINUTE);
+    fleet.configure(
+        ChangeRule.Update.NONE,
+        RolloutPlan.NONE.withChecks(new RolloutChecks(false, null, 3 * MINUTE)));
+    fleet.publish("cart.yml", Effect.RESTART);
+    for (int i = 0; i < 22; i++) {
+      fleet.tick(4_000);
+      fleet.tick(4_000);
+      Pod pod = fleet.create("cart", style);
+      pod.endsAfterRejecting = true;
+      pod.isBadBuild = isBadBuild;
+      fleet.start(pod);
+    }
+    assertEquals(!isBadBuild, latest().isRollback(), fleet.bake("cart.yml").roster()::toString);
   }
 }

@@ -384,7 +384,8 @@ class CanaryEvidenceTest {
       fleet.electLeader();
     }
     fleet.run(30 * SECOND); // Only now does the lease of a canary that has died expire.
-    assertOutcome("running: 10%");
+    assertOutcome("running");
+    assertEquals(10, fleet.rollout().plan().audience().percent());
     fleet.kill(fleet.canaries().get(0));
     fleet.run(11 * MINUTE);
     assertHalted("died");

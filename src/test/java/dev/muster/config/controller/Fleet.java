@@ -83,6 +83,8 @@ import org.pcollections.TreePMap;
  */
 final class Fleet implements AutoCloseable {
   static final String NS = "shop";
+  static final String FAILED_START =
+      "The application failed to start: the bean dataSource failed with SQLException";
   static final Precondition NONE = new Precondition.None();
 
   /** The time between two rounds of the leader. */
@@ -577,18 +579,18 @@ final class Fleet implements AutoCloseable {
     if (pod.hasCanary && !isPutOff) {
       exposed.add(pod);
     }
+    boolean rejectsAndEnds = pod.endsAfterRejecting && pod.effects.contains(Effect.RESTART);
     if (!pod.isUp
         && (pod.isBadBuild
+            || rejectsAndEnds
             || pod.effects.contains(Effect.CRASH_AT_START)
             || (!reports && pod.effects.contains(Effect.WRONG_TYPE)))) {
       pods.remove(pod);
-      if (pod.reportsFailedStart) {
+      if (pod.reportsFailedStart || rejectsAndEnds) {
+        String reason = rejectsAndEnds ? "rejected" : FAILED_START;
         news.forEach(
             (item, revision) ->
-                deliveries
-                    .recordReport(
-                        NS, item, pod.client(), revision, "The application failed to start")
-                    .join());
+                deliveries.recordReport(NS, item, pod.client(), revision, reason).join());
       }
       return;
     }

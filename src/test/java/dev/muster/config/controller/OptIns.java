@@ -82,7 +82,8 @@ final class OptIns {
             pod.holdsLocks,
             pod.startedWithCanary,
             pod.losesKeys,
-            isExiting);
+            isExiting,
+            "DOWN: db");
     return writer.consent(Fleet.NS, pod.application, pod.client(), consent).join();
   }
 

@@ -104,6 +104,9 @@ final class Pod {
    */
   boolean rejectsAtStart;
 
+  /** Whether it rejects a new startup value in its own words and ends, like a plain HTTP client. */
+  boolean endsAfterRejecting;
+
   /** Whether its code cannot start with any configuration. */
   boolean isBadBuild;
 

@@ -114,7 +114,7 @@ class RequestSignalTest {
             plan.withChecks(plan.checks().ignoringRequests())
                 .withStatus(RolloutStatus.RUNNING, ""));
     assertOutcome(130 * SECOND, "published");
-    assertTrue(basis().endsWith("rests only on their health."), basis());
+    assertTrue(basis().endsWith("rests only on their status in the registry."), basis());
   }
 
   @Test
@@ -183,7 +183,7 @@ class RequestSignalTest {
     assertTrue(
         basis()
             .matches(
-                "1 of 3 processes .* their health and their requests. It covers \\d+ requests."),
+                "1 of 3 processes .* their status in the registry and their requests. It covers \\d+ requests."),
         basis());
   }
 
@@ -273,6 +273,8 @@ class RequestSignalTest {
             ReasonKind.ABOUT,
             ReasonKind.FEW_AND_FAILING,
             ReasonKind.INCONCLUSIVE,
+            ReasonKind.SEE_LOG,
+            ReasonKind.CHANGED_KEYS,
             ReasonKind.IGNORE_REQUESTS),
         fleet.rollout().plan().why().kinds());
   }

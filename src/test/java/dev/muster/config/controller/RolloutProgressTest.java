@@ -266,7 +266,7 @@ class RolloutProgressTest {
     advanceTime(0);
     assertEquals(RolloutStatus.HALTED, rollout().plan().status());
     assertEquals(
-        "2 processes failed to apply the new content. a: no port", rollout().plan().reason());
+        "2 processes failed to apply the new content. a: no port.", rollout().plan().reason());
     assertEquals(0, Rollouts.revision(store.local(), Configs.path("n", "x")));
     advanceTime(100 * MINUTE);
     assertEquals("1", content());

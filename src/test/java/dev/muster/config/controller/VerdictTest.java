@@ -82,7 +82,7 @@ class VerdictTest {
     String proof =
         "cart (prod): pod-%s was unhealthy both times that it had this change, and healthy without it."
             .formatted(fleet.exposed.iterator().next().address);
-    assertEquals("halted: " + proof + " Its check said: \"db is down\".", fleet.outcome());
+    assertOutcome("halted: " + proof + " Its check said: \"db is down\". See the log");
     assertTrue(fleet.events().get(0).endsWith(proof), "an event quotes no check");
   }
 
@@ -95,18 +95,6 @@ class VerdictTest {
       fleet.run(MINUTE, pod -> fleet.setUnready(pod, false));
       fleet.run(30 * SECOND, pod -> fleet.setUnready(pod, true));
     }
-    fleet.run(6 * MINUTE, pod -> fleet.setUnready(pod, false));
-    assertOutcome("published");
-  }
-
-  @Test
-  void anOutageDoesNotReproduceTheFailureOfOneCanary() {
-    deploy(Style.OWN, 3);
-    fleet.commit(PLAN, Effect.GOOD, "cart.yml");
-    fleet.run(20 * SECOND, pod -> fleet.setUnready(pod, pod.hasCanary));
-    fleet.run(40 * SECOND, pod -> fleet.setUnready(pod, false));
-    assertEquals(1, fleet.canaries().size());
-    fleet.run(30 * SECOND, pod -> fleet.setUnready(pod, true));
     fleet.run(6 * MINUTE, pod -> fleet.setUnready(pod, false));
     assertOutcome("published");
   }
@@ -295,7 +283,7 @@ class VerdictTest {
     bake(null);
     fleet.run(11 * MINUTE);
     assertEquals(
-        "2 of 2 processes used the change, for up to 590 s. The verdict rests only on their health.",
+        "2 of 2 processes used the change, for up to 590 s. The verdict rests only on their status in the registry.",
         fleet.bake("cart.yml").why().text());
     fleet.store.submitFromOtherNode(
         new Command.Transact(List.of(), List.of(new Change.DeleteSubtree(Bake.path(Fleet.NS)))));
@@ -356,6 +344,22 @@ class VerdictTest {
     fleet.canaries().get(0).effects = Set.of();
     fleet.run(MINUTE);
     assertOutcome("published");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aStartRightAfterAWriteDoesNotHideAnOlderIncident(boolean isOlder) {
+    deploy(Style.READS_ONCE, 3);
+    long onsetMillis = isOlder ? 0 : fleet.now() + 10 * SECOND;
+    fleet.prometheus =
+        (namespace, check, query) ->
+            CompletableFuture.completedFuture(OptionalDouble.of(fleet.now() > onsetMillis ? 1 : 0));
+    bake(HostileWorld.metric());
+    Pod first = fleet.create("cart", Style.READS_ONCE);
+    first.startupMillis = 10 * SECOND;
+    fleet.start(first);
+    fleet.run(MINUTE);
+    assertEquals(isOlder, fleet.bake("cart.yml").roster().retests().isEmpty());
   }
 
   @Test

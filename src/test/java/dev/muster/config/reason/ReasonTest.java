@@ -27,8 +27,8 @@ class ReasonTest {
     Reason failure = ReasonKind.UNHEALTHY.of("cart-1");
     Reason quoted = failure.and(ReasonKind.CHECK_OUTPUT.of("cart", "bad password hunter2"));
     assertEquals(failure.text(), quoted.addTo(TreePMap.empty(), "why").get("why"));
-    assertEquals(failure.text(), quoted.text("pay"::equals));
-    assertTrue(quoted.text("cart"::equals).endsWith("\"bad password hunter2\"."));
+    assertEquals(failure.text(), quoted.text(each -> !each.values().contains("cart")));
+    assertTrue(quoted.text(any -> true).endsWith("\"bad password hunter2\"."));
   }
 
   @Test

@@ -283,11 +283,9 @@ public abstract class CountJudge<T, C extends CountJudge.Compared<T>> {
                         clock.ageMillis(each.newest().toMillis())
                             > waitedMillis + Baseline.TOLERANCE_MILLIS);
     if (lacksCounts) {
-      return new Objection(
-          waitedMillis < TrialTimes.EXTENSION_MILLIS
-              ? Objection.Kind.PENDING
-              : Objection.Kind.MISSING,
-          ReasonKind.COUNTS_STOPPED.of(round.name()));
+      return waitedMillis < TrialTimes.EXTENSION_MILLIS
+          ? Objection.Kind.PENDING.because(ReasonKind.FIRST_COUNTS_DUE.of(round.name()))
+          : Objection.Kind.MISSING.because(ReasonKind.COUNTS_STOPPED.of(round.name()));
     }
     // A new process's counts become conclusive only some time after its warm-up.
     Predicate<C> isUndecided =

@@ -52,8 +52,9 @@ final class HealthSignal implements Signal {
                 ReasonKind.UNHEALTHY_TWICE
                     .of(failing.get(0).member().name())
                     .and(Wording.checkOutput(failing)),
-            cohort.count(each -> each.usesChange() && each.member().isRegistered()) > 0
-                ? "their health"
+            // Muster cannot tell whether a process has any health check behind its status.
+            cohort.count(each -> each.usesChange() && each.member().run().isRegistered()) > 0
+                ? "their status in the registry"
                 : "",
             0));
   }

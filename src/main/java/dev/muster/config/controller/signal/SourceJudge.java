@@ -6,13 +6,16 @@ import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.traffic.Interval;
+import dev.muster.config.traffic.NewFailures;
 import dev.muster.config.traffic.RequestHistory;
 import dev.muster.config.traffic.SourceBaseline;
+import dev.muster.config.traffic.SourceCounts;
 import dev.muster.config.traffic.SourceRegression;
 import dev.muster.store.replicated.ClusterClock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +45,7 @@ final class SourceJudge extends CountJudge<SourceBaseline, SourceJudge.Finding> 
    * @param watchedMillis the time that it has reported since it got or lost the change
    * @param silenceMillisMin how long its latest clear failure must stay away to be over
    * @param skipped the loggers that were not compared
+   * @param hasWorked whether it has served a request or made a call
    */
   record Finding(
       Interval newest,
@@ -50,7 +54,9 @@ final class SourceJudge extends CountJudge<SourceBaseline, SourceJudge.Finding> 
       long wellSinceMillis,
       long watchedMillis,
       long silenceMillisMin,
-      List<String> skipped)
+      List<String> skipped,
+      NewFailures risen,
+      boolean hasWorked)
       implements CountJudge.Compared<SourceBaseline> {
     @Override
     public boolean isRaised() {
@@ -64,6 +70,10 @@ final class SourceJudge extends CountJudge<SourceBaseline, SourceJudge.Finding> 
 
     boolean isFailing() {
       return worst != null && worst.isClear();
+    }
+
+    NewFailures unjudged() {
+      return worst != null && worst.isClear() ? risen.without(worst.source()) : risen;
     }
   }
 
@@ -123,7 +133,15 @@ final class SourceJudge extends CountJudge<SourceBaseline, SourceJudge.Finding> 
         worst == null ? wellSinceMillis : clock.millis(),
         newest.toMillis() - fromMillis,
         worst != null && worst.isClear() ? worst.after().silenceMillisMin() : silenceMillisMin,
-        before.skipped(since));
+        before.skipped(since),
+        (last == null ? NewFailures.NONE : last.risen).update(before, since),
+        (last != null && last.hasWorked) || since.stream().anyMatch(SourceJudge::showsWork));
+  }
+
+  private static boolean showsWork(Interval interval) {
+    SourceCounts sources = Objects.requireNonNull(interval.sources());
+    return interval.counts().all() > 0
+        || sources.bySource().values().stream().anyMatch(each -> each.calls() > 0);
   }
 
   @Override
@@ -156,20 +174,29 @@ final class SourceJudge extends CountJudge<SourceBaseline, SourceJudge.Finding> 
 
   @Override
   Basis basis(CountRound round) {
-    List<Finding> judged =
-        comparisons(round, Subject::usesChange).stream()
-            .filter(each -> !each.before.isEmpty())
-            .toList();
+    List<Finding> ofUsers = comparisons(round, Subject::usesChange);
+    List<Finding> judged = ofUsers.stream().filter(each -> !each.before.isEmpty()).toList();
     String skipped =
         judged.stream()
             .flatMap(each -> each.skipped.stream())
             .distinct()
             .collect(Collectors.joining("`, `"));
+    List<String> risen =
+        NewFailures.describe(
+            comparisons(round, Subject::runsChange).stream().map(Finding::unjudged));
+    String application = round.cohort().application();
+    Reason omitted = Reason.NONE;
+    if (!skipped.isEmpty()) {
+      omitted = ReasonKind.ABOUT.of(round.name()).and(ReasonKind.LOGGERS_SKIPPED.of(skipped));
+    }
+    if (!risen.isEmpty()) {
+      omitted = omitted.and(ReasonKind.NEW_FAILURES.of(application, Wording.list(risen)));
+    }
+    if (!ofUsers.isEmpty() && ofUsers.stream().noneMatch(Finding::hasWorked)) {
+      omitted = omitted.and(ReasonKind.NO_WORK.of(application));
+    }
+    // A process that has stopped working logs no errors either.
     return new Basis(
-        judged.isEmpty() ? "" : "their error counts",
-        0,
-        skipped.isEmpty()
-            ? Reason.NONE
-            : ReasonKind.ABOUT.of(round.name()).and(ReasonKind.LOGGERS_SKIPPED.of(skipped)));
+        judged.stream().anyMatch(Finding::hasWorked) ? "their error counts" : "", 0, omitted);
   }
 }

@@ -1,10 +1,13 @@
 package dev.muster.config.controller.signal;
 
+import dev.muster.config.controller.evidence.Member;
 import dev.muster.config.controller.evidence.Observed;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.restart.Consent;
 import dev.muster.config.run.RunHealth;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -12,7 +15,7 @@ import java.util.function.Function;
  *
  * @param failure returns the statement about some failing processes
  * @param proof returns the statement about processes whose failure a retest has reproduced
- * @param basis what a pass rests on, such as "their health"; empty if the signal has contributed
+ * @param basis what a pass rests on, such as "their requests"; empty if the signal has contributed
  *     nothing
  * @param requests how many requests that covers
  * @param omitted what the signal has left out of that basis
@@ -47,10 +50,16 @@ public record Wording(
 
   /** Returns the output of the first process's failing health check, if there is one. */
   static Reason checkOutput(List<Observed> failing) {
-    RunHealth.CheckOutput output = failing.get(0).member().run().health().checkOutput();
-    return output == null
-        ? Reason.NONE
-        : ReasonKind.CHECK_OUTPUT.of(output.service(), output.text());
+    Member member = failing.get(0).member();
+    RunHealth.CheckOutput output = member.run().health().checkOutput();
+    if (output != null) {
+      return ReasonKind.CHECK_OUTPUT.of(output.service(), output.text());
+    }
+    // A worker has no instance, and neither has a process that was never ready.
+    return Optional.ofNullable(member.run().consent())
+        .map(Consent::checkOutput)
+        .map(text -> ReasonKind.CHECK_OUTPUT.of(member.cohort().application(), text))
+        .orElse(Reason.NONE);
   }
 
   public static String processes(long count) {
@@ -64,5 +73,14 @@ public record Wording(
   public static String list(List<String> names) {
     return String.join(", ", names.stream().limit(LISTED_MAX).toList())
         + (names.size() > LISTED_MAX ? " and %d more".formatted(names.size() - LISTED_MAX) : "");
+  }
+
+  /** Describes the first few of some things, and counts the others. */
+  public static <T> Reason first(List<T> all, Function<T, Reason> describe) {
+    return all.stream()
+        .limit(LISTED_MAX)
+        .map(describe)
+        .reduce(Reason.NONE, Reason::and)
+        .and(all.size() > LISTED_MAX ? ReasonKind.MORE.of(all.size() - LISTED_MAX) : Reason.NONE);
   }
 }

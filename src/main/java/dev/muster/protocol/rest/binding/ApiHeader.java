@@ -30,6 +30,9 @@ public enum ApiHeader {
   APPLIED(
       AppliedHeader.NAME,
       "Reports that the client named in `Muster-Client` has applied an item, as in `default application.yaml 42`. See docs/reference/api.md"),
+  CHECK_OUTPUT(
+      "Muster-Check-Output",
+      "The names of the failing checks of a process that is not ready. A halt quotes up to 256 characters"),
   SESSION_EPOCH(
       "Muster-Session-Epoch",
       "A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention`"),

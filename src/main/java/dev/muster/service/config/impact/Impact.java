@@ -21,6 +21,7 @@ public record Impact(List<ApplicationChange> applications, boolean truncated) {
    * @param keys the first of {@code keyCount} keys
    * @param instances the first of {@code instanceCount} instances of the service with this name
    * @param mayRestart whether a process that may see the change has opted in to restarts
+   * @param downDuringRestart true if no other process would serve meanwhile, and otherwise null
    */
   public record ApplicationChange(
       String name,
@@ -32,7 +33,8 @@ public record Impact(List<ApplicationChange> applications, boolean truncated) {
       @Nullable String problem,
       int instanceCount,
       List<AffectedInstance> instances,
-      boolean mayRestart) {}
+      boolean mayRestart,
+      @Nullable Boolean downDuringRestart) {}
 
   public record AffectedInstance(String id, String address, int port, Health health) {}
 }

@@ -137,6 +137,13 @@ public final class ImpactSearch {
             .anyMatch(process -> mayRun(requestedProfiles(candidate, process), profiles));
   }
 
+  private boolean hasSingle(Candidate candidate, Set<String> profiles) {
+    String app = candidate.application().name();
+    return new Restarts(state, namespace)
+        .singles(app, running(app))
+        .anyMatch(process -> mayRun(requestedProfiles(candidate, process), profiles));
+  }
+
   private List<ClientProcess> running(String app) {
     if (processes == null) {
       processes = Processes.of(state, namespace, new RegisteredInstances());
@@ -200,13 +207,14 @@ public final class ImpactSearch {
   private ApplicationChange entry(
       Candidate candidate, Outcome outcome, Clients clients, List<AffectedInstance> affected) {
     Effect effect = outcome.effect;
+    boolean mayRestart = mayRestart(candidate, clients.profiles);
 
     return new ApplicationChange(
         candidate.application().name(),
         List.copyOf(clients.profiles),
         outcome.labels,
-        effect.keys().size(),
-        effect.keys().stream()
+        effect.edits().size(),
+        effect.edits().stream()
             .limit(EffectiveLimits.IMPACT_KEYS_MAX)
             .filter(this::tryReserve)
             .toList(),
@@ -214,7 +222,8 @@ public final class ImpactSearch {
         effect.problem(),
         affected.size(),
         affected.stream().limit(EffectiveLimits.IMPACT_INSTANCES_MAX).toList(),
-        mayRestart(candidate, clients.profiles));
+        mayRestart,
+        (mayRestart && hasSingle(candidate, clients.profiles)) ? true : null);
   }
 
   private boolean tryReserve(ValueChange change) {

@@ -52,6 +52,7 @@ public record RolloutSummary(
     RolloutPlan plan = rollout.plan();
     Audience audience = plan.audience();
     Integer next = plan.nextPercent();
+    boolean isWaiting = plan.isWaiting() || plan.has(RolloutCondition.OVERDUE);
     long dueMillis = state.timeMillis() + rollout.remainingMillis(state::ageMillis);
     List<String> why =
         plan.why().isEmpty()
@@ -67,14 +68,14 @@ public record RolloutSummary(
         why == null ? null : String.join(" ", why),
         why,
         plan.has(RolloutCondition.MAY_BE_INTENDED) ? true : null,
-        plan.isWaiting() ? true : null,
+        isWaiting ? true : null,
         audience.percent(),
         audience.where().toString(),
         List.copyOf(audience.clients()),
         audience.addresses().stream().map(AddressRange::toString).toList(),
         plan.steps().steps().isEmpty() ? null : plan.steps().toString(),
         next,
-        next == null || plan.isWaiting() ? null : Instant.ofEpochMilli(dueMillis).toString(),
+        next == null || isWaiting ? null : Instant.ofEpochMilli(dueMillis).toString(),
         plan.failuresMax(),
         plan.service().isEmpty() ? null : plan.service(),
         plan.checks().untried(),
@@ -90,7 +91,7 @@ public record RolloutSummary(
         Instant.ofEpochMilli(rollout.node().stat().modifiedMillis()).toString());
   }
 
-  /** Words each statement by itself. A reason that is hidden or cut short stays in one piece. */
+  /** Words each statement by itself. A reason that is hidden stays in one piece. */
   private static List<String> parts(Reason reason, VisibleApplications visible) {
     String whole = visible.describe(reason);
     List<String> parts =

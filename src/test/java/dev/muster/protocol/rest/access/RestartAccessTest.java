@@ -60,7 +60,7 @@ class RestartAccessTest extends AccessFixture {
 
     optIn(app);
     assertEquals(
-        new Consent("9f", false, true, false, false, false, false),
+        new Consent("9f", false, true, false, false, false, false, null),
         restarts().consent(app, client(app)).consent());
     var path = restarts().consentPath(app, client(app));
     var stored = store.local().tree().find(path);
@@ -70,6 +70,20 @@ class RestartAccessTest extends AccessFixture {
     as(admin).delete(base + "?force=true").then().statusCode(200);
     consent(admin, app, READY).statusCode(200).body("restart", equalTo(false));
     assertNull(store.local().tree().find(Restarts.path(namespace)));
+  }
+
+  @Test
+  void anUnreadyProcessNamesItsChecks() {
+    optIn("till");
+    as(admin)
+        .header("Muster-Client", client("till"))
+        .header("Muster-Check-Output", "DOWN: db")
+        .contentType(ContentType.JSON)
+        .body("{\"run\":\"9f\"}")
+        .put(base + "/restarts/till/consent")
+        .then()
+        .statusCode(200);
+    assertEquals("DOWN: db", restarts().consent("till", client("till")).consent().checkOutput());
   }
 
   @Test

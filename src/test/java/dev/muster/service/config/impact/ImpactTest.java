@@ -79,6 +79,14 @@ class ImpactTest {
   }
 
   @Test
+  void aRemovedListEntryIsOneChange() {
+    shop.put("web.yaml", "hosts: [a, b, c, d, e, f]");
+    assertEquals(
+        List.of("web [default] {} hosts[1]:b>null []"),
+        lines(put("web.yaml", "hosts: [a, c, d, e, f]")));
+  }
+
+  @Test
   void listsTheImportersOfAChangedFile() {
     shop.put("web.yaml", "spring.config.import: shared/db.yaml\nurl: /${pool}")
         .put("cart.yaml", "spring.config.import: [shared/all.yaml]")

@@ -1,6 +1,7 @@
 package dev.muster.protocol.rest.config.delivery;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
 import dev.muster.config.restart.Consent;
 import dev.muster.protocol.rest.binding.Accepts;
@@ -43,7 +44,7 @@ public class RestartsResource {
       @Nullable Boolean startedWithCanary,
       @Nullable Boolean losesKeys,
       @Nullable Boolean exiting) {
-    Consent toConsent() {
+    Consent toConsent(@Nullable String checkOutput) {
       return new Consent(
           run,
           isSet(single),
@@ -51,7 +52,8 @@ public class RestartsResource {
           isSet(holdsLocks),
           isSet(startedWithCanary),
           isSet(losesKeys),
-          isSet(exiting));
+          isSet(exiting),
+          checkOutput);
     }
 
     private static boolean isSet(@Nullable Boolean flag) {
@@ -75,10 +77,12 @@ public class RestartsResource {
       description =
           "A process sends this every 5 seconds, with the `Muster-Client` that reads its configuration. A repeated body writes nothing.")
   @Performs(Action.RESTART_CONSENT)
-  @Accepts(ApiHeader.CLIENT_NAME)
+  @Accepts({ApiHeader.CLIENT_NAME, ApiHeader.CHECK_OUTPUT})
   public Uni<Versioned<RestartDecision>> consent(
       @RestPath String namespace, @RestPath String app, RestartConsent body) {
-    return restarts.consent(call(), namespace, app, ReportsResource.client(), body.toConsent());
+    Consent consent =
+        body.toConsent(context().request().getHeader(ApiHeader.CHECK_OUTPUT.headerName()));
+    return restarts.consent(call(), namespace, app, ReportsResource.client(), consent);
   }
 
   @POST
