@@ -98,8 +98,13 @@ final class RequestReports implements Interceptor {
   @Override
   public Call beforeSend(Call call) {
     return isStarted && carriesCounts(call)
-        ? withCounts(call, counter.sources().refreshLoggingIfDue())
+        ? withCounts(call, counter.sources().refreshLoggingIfDue(), topics())
         : call;
+  }
+
+  /** A process that is shutting down has closed its consumers, which says nothing of a change. */
+  private List<String> topics() {
+    return counter.sources().isStarted() ? KafkaTopics.entries() : List.of();
   }
 
   /** Keeps the counts off the polls if heartbeats suffice, because a canary's would end early. */
@@ -109,7 +114,8 @@ final class RequestReports implements Interceptor {
         : isHeartbeat(call);
   }
 
-  private synchronized Call withCounts(Call call, @Nullable ErrorLevels levels) {
+  private synchronized Call withCounts(
+      Call call, @Nullable ErrorLevels levels, List<String> topics) {
     List<Snapshot> snapshots = new ArrayList<>(changes);
     snapshots.add(snapshot(levels));
     StringJoiner requests = new StringJoiner(" ").add(namespace).add(run);
@@ -118,7 +124,12 @@ final class RequestReports implements Interceptor {
         call.withHeader("Muster-Client", clientName)
             .withHeader("Muster-Requests", requests.toString());
     String sources = SourceSnapshot.header(snapshots.stream().map(Snapshot::sources).toList());
-    return sources == null ? counted : counted.withHeader("Muster-Sources", sources);
+    if (sources == null) {
+      return counted;
+    }
+    StringJoiner entries = new StringJoiner(" ").add(sources);
+    topics.forEach(entries::add);
+    return counted.withHeader("Muster-Sources", entries.toString());
   }
 
   @Override

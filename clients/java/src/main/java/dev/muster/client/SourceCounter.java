@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The first 16 loggers and 12 clients are counted by name, and the others together. Nothing is
  * counted while the process checks and applies a change.
  *
+ * <p>From {@link #start} on, the client also reports the names of the Kafka topics of which the
+ * process holds partitions.
+ *
  * @see RequestCounter#sources
  */
 public final class SourceCounter {
@@ -118,8 +121,12 @@ public final class SourceCounter {
     }
   }
 
+  boolean isStarted() {
+    return logging != null;
+  }
+
   private boolean isCounting() {
-    return logging != null && pauses.get() == 0;
+    return isStarted() && pauses.get() == 0;
   }
 
   void pause() {

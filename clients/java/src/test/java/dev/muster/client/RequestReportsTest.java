@@ -137,7 +137,7 @@ class RequestReportsTest extends ClientFixture {
     sources.startCall("stock").fail();
     sources.errorLogged("job");
     assertEquals(
-        "log:*=0,0,0 log:job=0,0,1 call:stock=0/0,0/1,1/2 off:kafka=1,1,0",
+        "log:*=0,0,0 log:job=0,0,1 call:stock=0/0,0/1,1/2 off:kafka=1,1,0 topic:*=0",
         respond(3).header("Muster-Sources"));
   }
 
