@@ -84,6 +84,10 @@ public enum ReasonKind {
   FEW_AND_FAILING("Most requests to %s fail with the change, but they are too few to be sure."),
   LOST_TRAFFIC(
       "Almost no requests reach %s with the change, while the other processes still get theirs."),
+  PARTITIONS_DUE("The consumers of %s have yet to show that they keep their partitions."),
+  LOST_TOPICS(
+      "Kafka's partitions of %s are held only by processes without the change, and not by %s."),
+  NEW_TOPICS("Only processes with the change consume %s."),
   INCONCLUSIVE("That has lasted %s minutes, so the trial is inconclusive."),
   METRIC_PENDING("The metric query for %s has no result yet."),
   METRIC_EMPTY("The metric query for %s returns no data."),

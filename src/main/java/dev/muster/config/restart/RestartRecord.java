@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param permit that of release 0.7.0, until {@link Feature#ROLLING_RESTARTS} is enabled
  * @param misses only a leader of release 0.7.0 reads this
  * @param excusedMillis when a person last continued the restarts
+ * @param acceptedRevision the {@link Target#revision} of the latest change if a person has
+ *     continued it despite a doubt, or else 0
  */
 public record RestartRecord(
     String application,
@@ -31,7 +33,8 @@ public record RestartRecord(
     long confirmedRevision,
     @Nullable ReleasedPermit permit,
     List<Long> misses,
-    long excusedMillis) {
+    long excusedMillis,
+    long acceptedRevision) {
 
   /** The names are stored. */
   public enum Stage {
@@ -60,7 +63,7 @@ public record RestartRecord(
 
   public static RestartRecord first(String application, String profiles) {
     Progress idle = Progress.of(Stage.IDLE, new TreeSet<>(), 0);
-    return new RestartRecord(application, profiles, idle, null, null, 0, null, List.of(), 0);
+    return new RestartRecord(application, profiles, idle, null, null, 0, null, List.of(), 0, 0);
   }
 
   public Cohort cohort() {
@@ -101,6 +104,7 @@ public record RestartRecord(
    * Returns the record after a round of the rolling update, which has taken over any old permit.
    */
   public RestartRecord with(Progress next, Update nextUpdate, @Nullable Past nextPast) {
+    Update.Goal goal = nextUpdate.goal();
     return new RestartRecord(
         application,
         profiles,
@@ -110,13 +114,23 @@ public record RestartRecord(
         confirmedRevision,
         null,
         List.of(),
-        excusedMillis);
+        excusedMillis,
+        goal == null || goal.target().revision() == acceptedRevision ? acceptedRevision : 0);
   }
 
   /** Returns the record after a round in which a member of release 0.7.0 may still read it. */
   public RestartRecord with(Progress next, @Nullable ReleasedPermit kept) {
     return new RestartRecord(
-        application, profiles, next, null, past, confirmedRevision, kept, misses, excusedMillis);
+        application,
+        profiles,
+        next,
+        null,
+        past,
+        confirmedRevision,
+        kept,
+        misses,
+        excusedMillis,
+        acceptedRevision);
   }
 
   /**
@@ -125,7 +139,17 @@ public record RestartRecord(
    */
   RestartRecord continued(long revision, long nowMillis) {
     Progress running = Progress.of(Stage.RUNNING, progress.revisions(), nowMillis);
+    Target doubted = progress.inconclusive() ? target() : null;
     return new RestartRecord(
-        application, profiles, running, null, null, revision, null, List.of(), nowMillis);
+        application,
+        profiles,
+        running,
+        null,
+        null,
+        revision,
+        null,
+        List.of(),
+        nowMillis,
+        doubted == null ? acceptedRevision : doubted.revision());
   }
 }

@@ -5,8 +5,10 @@ import dev.muster.config.controller.signal.CountRound;
 import dev.muster.config.controller.signal.CountRound.Role;
 import dev.muster.config.controller.signal.Objection;
 import dev.muster.config.controller.signal.Signals;
+import dev.muster.config.controller.signal.TopicJudge;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.restart.RestartRecord.Past;
+import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.store.replicated.ClusterClock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,21 +20,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Compares the requests and sources of one application and profile with the time before a change,
- * also if the change has neither a rollout nor a bake time. Not thread-safe.
+ * Compares the requests, sources and topics of one application and profile with the time before a
+ * change, also if the change has neither a rollout nor a bake time. Not thread-safe.
  */
 final class CountWatch {
   private final List<CountJudge<?, ?>> judges;
+  private final TopicJudge topics;
   private final ClusterClock clock;
   private final String namespace;
   private final Past past;
 
   CountWatch(Signals signals, String namespace, Past past) {
     this.judges = signals.countJudges();
+    this.topics = signals.topicJudge();
     this.clock = signals.clock();
     this.namespace = namespace;
     this.past = past;
     judges.forEach(judge -> judge.restore(past.baselines().get(judge.cause().name())));
+    topics.restore(past.baselines().get(Cause.TOPICS.name()));
   }
 
   boolean comparesWith(Past other) {
@@ -60,6 +65,9 @@ final class CountWatch {
     Map<String, Reason> failures = new HashMap<>();
     List<Objection> objections = new ArrayList<>();
     SortedMap<String, String> baselines = new TreeMap<>();
+    Optional.ofNullable(topics.judge(round, group::mayLoseTopics).objection())
+        .ifPresent(objections::add);
+    baselines.compute(Cause.TOPICS.name(), (name, none) -> topics.baseline());
     for (CountJudge<?, ?> judge : judges) {
       CountJudge.Result result = judge.judge(round);
       result.failures().forEach(failures::putIfAbsent);
@@ -76,7 +84,9 @@ final class CountWatch {
 
   /** Outdated processes are not judged, because the change may be the cure for their failures. */
   private CountRound.Subject subject(Group group, GroupRun run, long ageMillis) {
-    Role role = group.isUser(run) ? Role.USER : Role.PEER;
+    // The canary of an earlier step has been judged, but is no peer without the change either.
+    Role other = group.hasChange(run) ? Role.NONE : Role.PEER;
+    Role role = group.isUser(run) ? Role.USER : other;
     boolean isNew = run.run().start().millis() >= past.untilMillis();
     return new CountRound.Subject(
         run.run(),

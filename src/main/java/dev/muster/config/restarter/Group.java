@@ -48,6 +48,19 @@ record Group(
         && run.uptake().isUpdated(goal.target());
   }
 
+  /** Returns whether the restarts undo or retest a change, or a person has accepted their doubt. */
+  boolean mayLoseTopics() {
+    return goal == null
+        || !goal.target().spreadsChange()
+        || reading.isUndo()
+        || record.acceptedRevision() == goal.target().revision();
+  }
+
+  /** Returns whether a run has got the change in this step of its rollout, or in an earlier one. */
+  boolean hasChange(GroupRun run) {
+    return goal != null && goal.target().spreadsChange() && run.uptake().isUpdated(goal.target());
+  }
+
   Group with(List<GroupRun> judged, RestartRecord.Past baselines, @Nullable Objection latest) {
     return new Group(record, reading, judged, leavers, goal, baselines, latest);
   }

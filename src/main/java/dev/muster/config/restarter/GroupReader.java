@@ -31,8 +31,10 @@ final class GroupReader {
    * @param values the {@linkplain Needs#values digest} of each item that a restart is needed for,
    *     or that the latest permits were granted for
    * @param isInTrial whether one of those items has a rollout that judges its canaries
+   * @param isUndo whether the latest change of each of them is an undo, with or without a rollout
    */
-  record Reading(List<Uptake> uptakes, SortedMap<String, String> values, boolean isInTrial) {
+  record Reading(
+      List<Uptake> uptakes, SortedMap<String, String> values, boolean isInTrial, boolean isUndo) {
 
     boolean hasConsents() {
       return uptakes.stream().anyMatch(each -> each.run().consent() != null);
@@ -79,6 +81,10 @@ final class GroupReader {
     }
     SortedMap<String, String> values = new TreeMap<>();
     items.forEach(item -> values.put(item, needs.values(cohort, item)));
-    return new Reading(uptakes, values, items.stream().anyMatch(needs::isInTrial));
+    return new Reading(
+        uptakes,
+        values,
+        items.stream().anyMatch(needs::isInTrial),
+        !items.isEmpty() && items.stream().allMatch(needs::isUndo));
   }
 }

@@ -10,6 +10,7 @@ import dev.muster.config.restart.Hold;
 import dev.muster.config.restart.Restarts;
 import dev.muster.config.restart.Target;
 import dev.muster.config.restart.Target.Purpose;
+import dev.muster.config.restart.ValueDigest;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
@@ -180,6 +181,12 @@ final class Needs {
   boolean isInTrial(String item) {
     Served canary = canaries.get(item);
     return canary != null && Objects.requireNonNull(canary.rollout()).plan().hasSteps();
+  }
+
+  /** Returns whether an item's canary, or else its published content, undoes a change. */
+  boolean isUndo(String item) {
+    Served latest = canaries.containsKey(item) ? canaries.get(item) : published(item);
+    return latest != null && latest.isRollback();
   }
 
   /** Returns null if a restart would do nothing for the process. */

@@ -115,7 +115,12 @@ record ProgressReport(Ledger ledger, Gates gates, RollingUpdate policy) {
     List<GroupRun> successors = ledger.successors();
     List<GroupRun> up = successors.stream().filter(GroupRun::isRunning).toList();
     if (up.size() >= permits.size()) {
-      return Status.running(Hold.SUCCESSOR, ReasonKind.SETTLING.of(Group.names(up)));
+      Group group = ledger.group();
+      return Status.running(
+          Hold.SUCCESSOR,
+          group.isInDoubt()
+              ? Objects.requireNonNull(group.objection()).reason()
+              : ReasonKind.SETTLING.of(Group.names(up)));
     }
     boolean isAbsent =
         successors.isEmpty()

@@ -2,11 +2,10 @@ package dev.muster.config.restarter;
 
 import dev.muster.config.controller.evidence.Trial;
 import dev.muster.config.history.ChangeRecord;
-import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
-import dev.muster.config.item.Content;
 import dev.muster.config.restart.Target;
 import dev.muster.config.restart.Target.Purpose;
+import dev.muster.config.restart.Undos;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,12 +42,6 @@ record Served(
     Roster roster,
     @Nullable ChangeRollout rollout) {
 
-  /** As for a Git revert. Processes may depend on a value that has been in use for longer. */
-  private static final long REVERT_MILLIS_MAX = TimeUnit.DAYS.toMillis(1);
-
-  /** The releases that are searched for earlier reverts. */
-  private static final int REVERTS_MAX = 8;
-
   static Served ofCanary(State state, ChangeRollout rollout, Rollout part) {
     return new Served(
         part.item(),
@@ -57,7 +49,7 @@ record Served(
         part.revision(),
         part.content().stat().modifiedMillis(),
         part.isDeletion(),
-        !part.isDeletion() && isRevert(state, rollout.namespace(), part),
+        Undos.isUndo(state, rollout.namespace(), part),
         Trial.of(state, rollout).judgesRequests(),
         part.roster(),
         rollout);
@@ -74,49 +66,11 @@ record Served(
         release.revision(),
         release.millis(),
         release.isDeletion(),
-        release.isRollback() || isRevert(item, releases(state, namespace, item)),
+        Undos.isUndo(state, namespace, item),
         !release.publication().skipsBake()
             && !RolloutNotes.ignoresRequests(state, namespace, release.revision()),
         bake == null ? Roster.EMPTY : bake.roster(),
         null);
-  }
-
-  private static List<Release> releases(State state, String namespace, String item) {
-    return Releases.newestFirst(state, namespace, item).limit(REVERTS_MAX).toList();
-  }
-
-  private static boolean isRevert(State state, String namespace, Rollout canary) {
-    return undoes(
-        canary.item(),
-        Content.of(canary.content()),
-        canary.content().stat().modifiedMillis(),
-        releases(state, namespace, canary.item()));
-  }
-
-  private static boolean isRevert(String item, List<Release> newestFirst) {
-    Release newest = newestFirst.get(0);
-    return !newest.isDeletion()
-        && undoes(
-            item,
-            newest.itemContent(),
-            newest.millis(),
-            newestFirst.subList(1, newestFirst.size()));
-  }
-
-  /**
-   * Returns whether content has the values from before the first of some releases, and that one is
-   * a recent change. To repeat a change that was itself undone is no undo.
-   */
-  private static boolean undoes(String item, Content content, long millis, List<Release> earlier) {
-    if (earlier.size() < 2 || earlier.get(0).isRollback() || earlier.get(1).isDeletion()) {
-      return false;
-    }
-    Release undone = earlier.get(0);
-    String digest = ValueDigest.of(item, content);
-    return millis - undone.millis() <= REVERT_MILLIS_MAX
-        && digest.equals(ValueDigest.of(item, earlier.get(1).itemContent()))
-        && (undone.isDeletion() || !digest.equals(ValueDigest.of(item, undone.itemContent())))
-        && !isRevert(item, earlier);
   }
 
   static Optional<ChangeRecord> record(State state, String namespace, Release release) {

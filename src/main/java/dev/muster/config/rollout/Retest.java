@@ -55,7 +55,9 @@ public record Retest(
     EXITED,
     METRIC,
     REQUESTS,
-    SOURCES;
+    SOURCES,
+    /** It names only a baseline, because a lost topic is a doubt and is not retested. */
+    TOPICS;
 
     /** Returns whether only another start can cure the failure. */
     public boolean endsProcess() {
@@ -72,6 +74,7 @@ public record Retest(
       return switch (this) {
         case REQUESTS -> state.settings().has(Feature.SIGNALS);
         case SOURCES -> state.settings().has(Feature.STARTUP_VALUES);
+        case TOPICS -> state.settings().has(Feature.ROLLING_RESTARTS);
         default -> true;
       };
     }

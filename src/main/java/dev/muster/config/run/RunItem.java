@@ -34,20 +34,16 @@ public record RunItem(String name, long served, boolean isReporting, List<Receip
 
   /** Returns the last revision that it has neither refused nor put off until a restart, or 0. */
   public long inUse() {
-    return latest(use -> use.isInUse() || use == Use.UNCONFIRMED);
+    return latest(each -> each.use.isInUse() || each.use == Use.UNCONFIRMED);
   }
 
-  /** Returns the last revision that it has reported as applied, or 0. */
-  public long applied() {
-    return latest(Use::isApplied);
+  /** Returns the last revision below a given one that it has reported as applied, or 0. */
+  public long appliedBefore(long revision) {
+    return latest(each -> each.use.isApplied() && each.revision < revision);
   }
 
-  private long latest(Predicate<Use> filter) {
-    return receipts.stream()
-        .filter(each -> filter.test(each.use))
-        .mapToLong(Receipt::revision)
-        .findFirst()
-        .orElse(0);
+  private long latest(Predicate<Receipt> filter) {
+    return receipts.stream().filter(filter).mapToLong(Receipt::revision).findFirst().orElse(0);
   }
 
   public boolean hasReported() {

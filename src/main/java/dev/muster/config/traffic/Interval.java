@@ -31,4 +31,9 @@ public record Interval(
   public @Nullable LogLevels levels() {
     return sources == null ? null : sources.levels();
   }
+
+  /** Returns the Kafka topics that the process held at the end, or null if they are unknown. */
+  public @Nullable Topics topics() {
+    return sources == null ? null : sources.topics();
+  }
 }

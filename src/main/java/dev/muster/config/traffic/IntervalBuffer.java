@@ -122,6 +122,7 @@ final class IntervalBuffer {
               && older.appliedMillis() == newer.appliedMillis()
               && older.toMillis() == newer.fromMillis()
               && Objects.equals(older.levels(), newer.levels())
+              && Objects.equals(older.topics(), newer.topics())
               && newer.toMillis() - older.fromMillis() <= lengthMax(newer.toMillis(), newest);
       kept.addFirst(merges ? join(older, kept.removeFirst()) : older);
     }

@@ -4,9 +4,13 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the sources of a process have counted in some time. It omits those without an event. */
-public record SourceCounts(Map<Source, Count> bySource, LogLevels levels) {
-  public static final SourceCounts NONE = new SourceCounts(Map.of(), LogLevels.ALL_ON);
+/**
+ * What the sources of a process have counted in some time. It omits those without an event.
+ *
+ * @param topics those that the process held at the end of that time, or null if they are unknown
+ */
+public record SourceCounts(Map<Source, Count> bySource, LogLevels levels, @Nullable Topics topics) {
+  public static final SourceCounts NONE = new SourceCounts(Map.of(), LogLevels.ALL_ON, null);
 
   /**
    * The events of one source.
@@ -56,7 +60,7 @@ public record SourceCounts(Map<Source, Count> bySource, LogLevels levels) {
   public SourceCounts plus(SourceCounts later) {
     Map<Source, Count> sums = new HashMap<>(bySource);
     later.bySource.forEach((source, count) -> sums.merge(source, count, Count::plus));
-    return new SourceCounts(sums, later.levels);
+    return new SourceCounts(sums, later.levels, later.topics);
   }
 
   /** Returns the events since earlier cumulative counts, or null if a number has decreased. */
@@ -73,7 +77,7 @@ public record SourceCounts(Map<Source, Count> bySource, LogLevels levels) {
       }
     }
     return bySource.keySet().containsAll(earlier.bySource.keySet())
-        ? new SourceCounts(added, levels)
+        ? new SourceCounts(added, levels, topics)
         : null;
   }
 }

@@ -6,30 +6,34 @@ import dev.muster.config.traffic.SourceCounts.Count;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The header {@code Muster-Sources}, which adds the cumulative counts of a process's sources to
- * each snapshot of its {@link RequestReport}. Immutable.
+ * each snapshot of its {@link RequestReport}, and its Kafka topics to the last one. Immutable.
  */
 public final class SourceReport {
   private static final int HEADER_CHARS_MAX = 8_192;
   private static final Pattern NAME = Pattern.compile("\\*|[\\w.$-]{1,100}");
   private static final String FORMAT =
-      "An entry of Muster-Sources must be KIND:NAME=VALUES, with one value for each snapshot.";
+      "An entry of Muster-Sources must be KIND:NAME=VALUES, with one value for each snapshot, or a single one for a topic.";
   private static final String TOO_MANY =
       "Muster-Sources is too long, has too many names of one kind, or repeats a name.";
 
   private final String header;
+  private final int snapshots;
 
   // The numbers of each name, in the order of the header.
   private final Map<String, long[]> loggers = new HashMap<>();
   private final Map<String, long[]> clients = new HashMap<>();
   private final Map<String, long[]> levels = new HashMap<>();
+  private final Map<String, long[]> topics = new HashMap<>();
 
   /** Parses a header. Throws an {@link IgnoredCountsException} if it is malformed or impossible. */
   SourceReport(String header, int snapshots) {
     require(header.length() <= HEADER_CHARS_MAX, TOO_MANY);
     this.header = header;
+    this.snapshots = snapshots;
     for (String entry : header.split(" ", -1)) {
       int colon = entry.indexOf(':');
       int equals = entry.indexOf('=');
@@ -42,6 +46,7 @@ public final class SourceReport {
         case "call" ->
             add(clients, TrafficLimits.CLIENTS_MAX, name, numbers(values, "/,", snapshots));
         case "off" -> add(levels, TrafficLimits.LEVELS_MAX, name, numbers(values, ",", snapshots));
+        case "topic" -> add(topics, TrafficLimits.TOPICS_MAX, name, numbers(values, ",", 1));
         default -> {} // A later release may add a kind.
       }
     }
@@ -91,6 +96,17 @@ public final class SourceReport {
     counts.values().removeIf(Count.NONE::equals);
     Map<String, Boolean> off = new HashMap<>();
     levels.forEach((name, numbers) -> off.put(name, numbers[index] != 0));
-    return new SourceCounts(Map.copyOf(counts), new LogLevels(Map.copyOf(off)));
+    return new SourceCounts(
+        Map.copyOf(counts),
+        new LogLevels(Map.copyOf(off)),
+        index == snapshots - 1 ? topics() : null);
+  }
+
+  /** Returns null without the entry {@code topic:*}, by which a process says that it can look. */
+  private @Nullable Topics topics() {
+    Map<String, Long> partitions = new HashMap<>();
+    topics.forEach((name, numbers) -> partitions.put(name, numbers[0]));
+    Long unlisted = partitions.remove(Source.REST);
+    return unlisted == null ? null : new Topics(Map.copyOf(partitions), unlisted == 0);
   }
 }

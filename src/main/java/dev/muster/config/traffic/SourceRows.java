@@ -16,20 +16,30 @@ final class SourceRows {
 
   private final List<Source> sources = new ArrayList<>();
 
-  /** The levels from each interval in which they change; null while the counts are unknown. */
-  private final Map<Integer, @Nullable LogLevels> levelChanges = new TreeMap<>();
+  /** The state from each interval in which it changes; null while the counts are unknown. */
+  private final Map<Integer, @Nullable State> changes = new TreeMap<>();
 
-  private @Nullable LogLevels lastLevels;
+  private @Nullable State last;
   private int intervals;
   private int nameBytes;
 
+  /** The part of the sources that rarely changes. */
+  private record State(LogLevels levels, @Nullable Topics topics) {
+    int nameBytes() {
+      return length(levels.off()) + (topics == null ? 0 : length(topics.highestPartitions()));
+    }
+
+    private static int length(Map<String, ?> byName) {
+      return byName.keySet().stream().mapToInt(String::length).sum();
+    }
+  }
+
   void add(@Nullable SourceCounts counts) {
-    LogLevels levels = counts == null ? null : counts.levels();
-    if (!Objects.equals(levels, lastLevels)) {
-      levelChanges.put(intervals, levels);
-      lastLevels = levels;
-      nameBytes +=
-          levels == null ? 0 : levels.off().keySet().stream().mapToInt(String::length).sum();
+    State state = counts == null ? null : new State(counts.levels(), counts.topics());
+    if (!Objects.equals(state, last)) {
+      changes.put(intervals, state);
+      last = state;
+      nameBytes += state == null ? 0 : state.nameBytes();
     }
     if (counts != null) {
       counts.bySource().forEach(this::addRow);
@@ -65,11 +75,13 @@ final class SourceRows {
           .put(sources.get((int) row[1]), new Count(row[2], row[3], (double) row[4]));
     }
     List<@Nullable SourceCounts> all = new ArrayList<>();
-    LogLevels levels = null;
+    State state = null;
     for (int i = 0; i < intervals; i++) {
-      levels = levelChanges.containsKey(i) ? levelChanges.get(i) : levels;
+      state = changes.containsKey(i) ? changes.get(i) : state;
       all.add(
-          levels == null ? null : new SourceCounts(byInterval.getOrDefault(i, Map.of()), levels));
+          state == null
+              ? null
+              : new SourceCounts(byInterval.getOrDefault(i, Map.of()), state.levels, state.topics));
     }
     return all;
   }

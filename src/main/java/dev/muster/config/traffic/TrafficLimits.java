@@ -19,6 +19,9 @@ public final class TrafficLimits {
   /** The loggers that a process may report as turned on or off. */
   public static final int LEVELS_MAX = 8;
 
+  /** The Kafka topics that a process may report. */
+  public static final int TOPICS_MAX = 16;
+
   /** How long a process's intervals are kept, also after the process has ended. */
   public static final long HISTORY_MILLIS = TimeUnit.MINUTES.toMillis(15);
 

@@ -16,6 +16,7 @@ import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.service.problem.ProblemScans;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -155,6 +156,18 @@ class RestartedChangeTest extends SupervisedFleet {
     awaitAll(15, commit("cart.yml"));
     awaitAll(15, commit("cart.yml"));
     assertRestarts(4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,true", "1,true", "0,false", "1,false"})
+  void aStandbyThatHasTakenOverIsNotUsuallyBusy(int first, boolean hasCanary) {
+    deploy(2, "cart");
+    var active = new AtomicReference<>(slots.get(first));
+    fleet.afterTick = () -> active.updateAndGet(pod -> serves(pod) ? pod : slots.get(1 - pod.slot));
+    getsNoTraffic = pod -> pod != active.get();
+    run(3 * MINUTE);
+    awaitAll(15, change(hasCanary));
+    assertRestarts(2);
   }
 
   @Test

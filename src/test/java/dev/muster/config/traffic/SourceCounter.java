@@ -17,6 +17,9 @@ public final class SourceCounter {
   private final Map<String, Value> now = new TreeMap<>();
   private final List<Map<String, Value>> snapshots = new ArrayList<>(List.of(now));
 
+  /** The header's entries for Kafka topics. */
+  public List<String> topics = List.of();
+
   public void log(String logger, long errors) {
     now.merge("log:" + (errors == 0 ? Source.REST : logger), new Value(errors, 0), Value::plus);
   }
@@ -48,6 +51,7 @@ public final class SourceCounter {
       }
       header.add(entry.toString());
     }
+    topics.forEach(header::add);
     return now.isEmpty() ? report : report.withSources(header.toString());
   }
 }

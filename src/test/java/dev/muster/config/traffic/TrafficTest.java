@@ -260,20 +260,21 @@ class TrafficTest {
     var report =
         RequestReport.parse("shop 1 600000,0,0,0,0,0,0,0,0,0 609000,0,0,0,0,0,0,0,0,0")
             .withSources(
-                "log:*=0,0 log:a.B$C=0,69 call:stock=2/300,43/344 off:kafka=1,0 later:x=?");
+                "log:*=0,0 log:a.B$C=0,69 call:stock=2/300,43/344 off:kafka=1,0 later:x=? topic:*=0 topic:orders=3");
     traffic.record(new Arrival("cart", "cart-1", process.sender, Role.NONE, now, report));
     var stock = new Source(Source.Kind.CALL, "stock");
     assertEquals(
         List.of(
             new SourceCounts(
-                Map.of(stock, Count.ofReport(2, 300)), new LogLevels(Map.of("kafka", true))),
+                Map.of(stock, Count.ofReport(2, 300)), new LogLevels(Map.of("kafka", true)), null),
             new SourceCounts(
                 Map.of(
                     stock,
                     Count.ofReport(41, 44),
                     new Source(Source.Kind.LOG, "a.B$C"),
                     Count.ofReport(69, 0)),
-                new LogLevels(Map.of("kafka", false)))),
+                new LogLevels(Map.of("kafka", false)),
+                new Topics(Map.of("orders", 3L), true))),
         process.historyIn(traffic).stream().map(Interval::sources).toList());
     assertEquals(
         List.of(new Totals(RequestCounts.NONE, 69, 41)),
@@ -292,6 +293,8 @@ class TrafficTest {
         "log:a=2,1",
         "log:a=1,-1",
         "log:a=1,1 log:a=1,1",
+        "topic:a=1,1",
+        "topic:<b>=1",
         "call:a=1,1,1,1",
         "call:a=0/0,2/1",
         "call:a=0/2,0/1"

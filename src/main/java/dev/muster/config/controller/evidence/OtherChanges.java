@@ -68,14 +68,17 @@ final class OtherChanges {
         .mapToLong(Release::millis);
   }
 
-  /** Returns whether a run has last applied an earlier canary, which was never published. */
+  /**
+   * Returns whether the last content that a run applied before the trial was a canary that was
+   * never published. A resumed rollout has the same values, which such a run applies at once.
+   */
   boolean runsAbandonedCanary(Run run) {
     return run.has(
         trial.revisions().keySet(),
         item -> {
           Release published = Releases.latest(state, trial.namespace(), item.name());
-          return item.applied() < trial.revision()
-              && item.applied() > (published == null ? 0 : published.revision());
+          return item.appliedBefore(trial.revision())
+              > (published == null ? 0 : published.revision());
         });
   }
 

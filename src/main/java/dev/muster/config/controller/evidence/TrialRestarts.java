@@ -9,6 +9,7 @@ import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Roster;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +32,19 @@ public record TrialRestarts(Restarts all, Collection<Long> revisions) {
 
   /** Returns whether a process has failed with the values that Muster has restarted it for. */
   public boolean isBroken(Member member) {
-    RestartRecord record = all.find(member.cohort());
-    return record != null
-        && record.update() != null
-        && record.update().broken().contains(member.client());
+    return broken(member.cohort()).contains(member.client());
+  }
+
+  /** Returns the clients of a cohort's {@linkplain #isBroken broken} processes. */
+  public List<String> broken(Cohort cohort) {
+    RestartRecord record = all.find(cohort);
+    return record == null || record.update() == null ? List.of() : record.update().broken();
+  }
+
+  /** Returns whether a person has continued a cohort's restarts for this change despite a doubt. */
+  public boolean acceptsDoubt(Cohort cohort) {
+    RestartRecord record = all.find(cohort);
+    return record != null && record.acceptedRevision() != 0 && isForChange(record);
   }
 
   /** Returns the progress of a cohort's restarts for this change, or null if it has had none. */

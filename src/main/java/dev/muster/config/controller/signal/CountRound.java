@@ -50,8 +50,8 @@ public record CountRound(
    * @param changeMillis the time since it got the change, or else since the change was made
    * @param wellMillis how long it has been healthy by its checks
    * @param isNew whether it has started with the change
-   * @param ranPublished whether it ran the published content when the change was made, and still
-   *     does
+   * @param ranPublished whether it ran the published content when the change was made, and no
+   *     earlier change had broken it
    */
   public record Subject(
       Run run, Role role, long changeMillis, long wellMillis, boolean isNew, boolean ranPublished) {

@@ -41,7 +41,7 @@ record CountSignal(CountJudge<?, ?> judge, ClusterClock clock) implements Signal
     if (!round.trial().judgesRequests()) {
       return null;
     }
-    CountJudge.Result result = judge.judge(counts(round));
+    CountJudge.Result result = judge.judge(counts(round, clock));
     List<Sample> samples = new ArrayList<>();
     for (Observed process : round.cohort().processes()) {
       Long wellMillis = result.wellMillis().get(process.client());
@@ -61,15 +61,19 @@ record CountSignal(CountJudge<?, ?> judge, ClusterClock clock) implements Signal
         new Wording(failure, failure, basis.words(), basis.requests(), basis.omitted()));
   }
 
-  private CountRound counts(Round round) {
+  /** Translates a round of a trial for the judges, which know no trial. */
+  static CountRound counts(Round round, ClusterClock clock) {
     Map<String, Observed> observed = new HashMap<>();
     round.cohort().processes().forEach(each -> observed.put(each.client(), each));
     Cohort cohort = round.cohort().cohort();
     Retest retest = round.openRetest();
+    List<String> broken = round.trial().restarts().broken(cohort);
     return new CountRound(
         round.trial().namespace(),
         cohort,
-        round.members().stream().map(each -> subject(each, observed.get(each.client()))).toList(),
+        round.members().stream()
+            .map(each -> subject(each, observed.get(each.client()), broken))
+            .toList(),
         round.trial().sinceMillis(),
         round.members().stream()
             .filter(each -> each.isCanary() && each.use() != Use.NONE)
@@ -81,14 +85,14 @@ record CountSignal(CountJudge<?, ?> judge, ClusterClock clock) implements Signal
         round.elapsedMillis());
   }
 
-  private static Subject subject(Member member, @Nullable Observed process) {
+  private static Subject subject(Member member, @Nullable Observed process, List<String> broken) {
     return new Subject(
         member.run(),
         process == null ? Role.NONE : role(process),
         member.exposure().millis(),
         process == null ? 0 : process.wellMillis(),
         member.exposure().startMillis() != null,
-        member.origin() == Member.Origin.PUBLISHED && !member.use().isInUse());
+        member.origin() == Member.Origin.PUBLISHED && !broken.contains(member.client()));
   }
 
   private static Role role(Observed process) {

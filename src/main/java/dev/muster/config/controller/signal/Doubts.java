@@ -3,7 +3,6 @@ package dev.muster.config.controller.signal;
 import dev.muster.config.controller.evidence.TrialTimes;
 import dev.muster.config.controller.signal.CountRound.Role;
 import dev.muster.config.controller.signal.CountRound.Subject;
-import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.traffic.Interval;
 import dev.muster.config.traffic.Regression;
@@ -32,12 +31,15 @@ final class Doubts {
   /** A process has lost its traffic if it gets at most this share of it. */
   private static final double LOST_SHARE = 0.02;
 
+  /** In less time, a process that has just started could be taken for a standby. */
+  private static final long SAMPLE_MILLIS_MIN = 30_000;
+
   private final ClusterClock clock;
 
   /** Requests per millisecond before the change, by client. A long step outlasts the history. */
   private final Map<String, Double> earlierRates = new HashMap<>();
 
-  private long waitedMillis;
+  private final DoubtTimer timer = new DoubtTimer();
 
   Doubts(ClusterClock clock) {
     this.clock = clock;
@@ -79,21 +81,12 @@ final class Doubts {
               : null;
     }
     if (kind == null) {
-      waitedMillis = 0;
+      timer.reset();
       return null;
     }
-    waitedMillis += round.elapsedMillis();
-    Reason doubt =
-        ReasonKind.ABOUT
-            .of(round.name())
-            .and(
-                kind.of(
-                    Wording.list(
-                        users.stream().map(each -> each.run().name()).distinct().toList())));
-    return waitedMillis < TrialTimes.DOUBT_MILLIS
-        ? Objection.Kind.DOUBTFUL.because(doubt)
-        : Objection.Kind.INCONCLUSIVE.because(
-            doubt.and(ReasonKind.INCONCLUSIVE.of(TrialTimes.DOUBT_MILLIS / 60_000)));
+    return timer.object(
+        round,
+        kind.of(Wording.list(users.stream().map(each -> each.run().name()).distinct().toList())));
   }
 
   /**
@@ -146,10 +139,27 @@ final class Doubts {
         () ->
             round.subjects().stream()
                 .filter(each -> showsUsualTraffic(each, round, history))
-                .flatMapToDouble(each -> rate(history.apply(each), any -> true).stream())
+                .flatMapToDouble(
+                    each -> rateBefore(history.apply(each), round.sinceMillis()).stream())
                 .limit(Baseline.PROCESSES_MAX)
                 .min()
                 .orElse(0));
+  }
+
+  /**
+   * Returns the traffic just before a moment. Later traffic says nothing, because a standby serves
+   * while the canary restarts. If the history does not reach back that far, its start stands in.
+   */
+  private static OptionalDouble rateBefore(List<Interval> history, long millis) {
+    if (history.isEmpty()) {
+      return OptionalDouble.empty();
+    }
+    long untilMillis = Math.max(millis, history.get(0).toMillis() + SAMPLE_MILLIS_MIN);
+    return rate(
+        history,
+        each ->
+            each.toMillis() <= untilMillis
+                && each.toMillis() > untilMillis - TrialTimes.REQUESTS_WINDOW_MILLIS);
   }
 
   /**

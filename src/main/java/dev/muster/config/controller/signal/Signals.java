@@ -17,12 +17,17 @@ public record Signals(MetricSource metrics, RequestHistory requests, ClusterCloc
         new ExitSignal(),
         new CountSignal(new RequestJudge(requests, clock), clock),
         new CountSignal(new SourceJudge(requests, clock), clock),
+        new TopicSignal(topicJudge(), clock),
         new MetricSignal(metrics));
   }
 
   /** Returns the judges of what the processes of one cohort count. They need no trial. */
   public List<CountJudge<?, ?>> countJudges() {
     return List.of(new RequestJudge(requests, clock), new SourceJudge(requests, clock));
+  }
+
+  public TopicJudge topicJudge() {
+    return new TopicJudge(requests, clock);
   }
 
   public RecentRequests recentRequests(String namespace, Cohort cohort) {

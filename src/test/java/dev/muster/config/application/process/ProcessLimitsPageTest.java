@@ -44,9 +44,10 @@ class ProcessLimitsPageTest {
             TimeUnit.MILLISECONDS.toMinutes(TrafficLimits.CHART_MILLIS)),
         row(
             "Named sources per process",
-            "%d loggers and %d clients",
+            "%d loggers, %d clients and %d Kafka topics",
             TrafficLimits.LOGGERS_MAX,
-            TrafficLimits.CLIENTS_MAX),
+            TrafficLimits.CLIENTS_MAX,
+            TrafficLimits.TOPICS_MAX),
         row("Processes or rejected items per response", number(ProcessLimits.LISTED_MAX)),
         row(
             "Applications that one rollout affects",

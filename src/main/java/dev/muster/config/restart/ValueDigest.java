@@ -1,4 +1,4 @@
-package dev.muster.config.restarter;
+package dev.muster.config.restart;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Tells whether two contents of an item have the same values, whatever their comments. */
-final class ValueDigest {
+public final class ValueDigest {
   private static final int CACHED_MAX = 10_000;
 
   /** Keyed by the identity of the stored bytes. */
@@ -25,7 +25,7 @@ final class ValueDigest {
   private ValueDigest() {}
 
   /** Returns an empty string for a missing item. A secret's digest changes with each write. */
-  static String of(String item, @Nullable Content content) {
+  public static String of(String item, @Nullable Content content) {
     return content == null ? "" : CACHE.get(content.data(), first -> compute(item, content));
   }
 
