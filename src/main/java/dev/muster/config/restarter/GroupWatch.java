@@ -38,7 +38,8 @@ final class GroupWatch {
     this.signals = signals;
     this.clock = signals.clock();
     this.namespace = namespace;
-    this.service = new ServiceWatch(namespace, signals.recentRequests(namespace, cohort), contacts);
+    this.service =
+        new ServiceWatch(namespace, signals.recentRequests(namespace, cohort), contacts, clock);
   }
 
   /** Takes the runs of one round, which stands for the time since the previous one. */

@@ -9,6 +9,7 @@ import dev.muster.config.restarter.GroupRun.Presence;
 import dev.muster.config.run.RecentRequests;
 import dev.muster.config.run.Run;
 import dev.muster.config.run.RunHistory;
+import dev.muster.store.replicated.ClusterClock;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +32,7 @@ final class ServiceWatch {
   private final String namespace;
   private final RecentRequests requests;
   private final Contacts contacts;
+  private final ClusterClock clock;
   private final RunHistory history;
 
   /** When each client last held an open permit. */
@@ -43,10 +45,11 @@ final class ServiceWatch {
   private long shortMillis;
   private int servingMax;
 
-  ServiceWatch(String namespace, RecentRequests requests, Contacts contacts) {
+  ServiceWatch(String namespace, RecentRequests requests, Contacts contacts, ClusterClock clock) {
     this.namespace = namespace;
     this.requests = requests;
     this.contacts = contacts;
+    this.clock = clock;
     this.history = new RunHistory(requests::countedSinceMillis);
   }
 
@@ -104,10 +107,14 @@ final class ServiceWatch {
         : Presence.COMING;
   }
 
-  /** A process that only registers may have read its configuration once, and so is never heard. */
+  /**
+   * A process that only registers may have read its configuration once, and so is never heard. One
+   * that has just started may be newer than the latest collection of contacts.
+   */
   private boolean isSilent(Run run) {
     return run.process() != null
         && (run.consent() != null || !run.isRegistered())
+        && clock.ageMillis(run.start().millis()) >= Contacts.SILENCE_MILLIS
         && contacts.isSilent(namespace, run.process());
   }
 
