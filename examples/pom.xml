@@ -124,6 +124,8 @@
         <module>canary-test/prices</module>
         <module>canary-test/ledger-starter</module>
         <module>canary-test/ledger-quarkus</module>
+        <module>canary-test/consumer-starter</module>
+        <module>canary-test/consumer-quarkus</module>
         <module>canary-test/test</module>
       </modules>
     </profile>

@@ -52,7 +52,8 @@ final class Pod implements AutoCloseable {
     terminate();
   }
 
-  private synchronized void launch() {
+  /** Starts a process, without waiting for it. */
+  synchronized void launch() {
     if (!isClosed) {
       starts++;
       Process started = launcher.apply(processName());

@@ -24,6 +24,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -78,23 +79,7 @@ final class Servers implements AutoCloseable {
    * Starts the servers. Prometheus scrapes the given ports, at Spring Boot's and Quarkus's paths.
    */
   void start(List<Integer> springPorts, List<Integer> quarkusPorts) throws IOException {
-    String members =
-        "n0@127.0.0.1:%d,n1@127.0.0.1:%d,n2@127.0.0.1:%d"
-            .formatted(freePort(), freePort(), freePort());
-    for (int i = 0; i < nodes.size(); i++) {
-      java(
-          "muster-" + i,
-          MUSTER_JAR,
-          List.of(
-              "quarkus.http.host=127.0.0.1",
-              "quarkus.http.port=" + URI.create(nodes.get(i)).getPort(),
-              "muster.node.name=n" + i,
-              "muster.cluster.members=" + members,
-              "muster.data.dir=" + directory.resolve("data-" + i),
-              "muster.outbound.allow=127.0.0.1/32",
-              "muster.zookeeper.enabled=false",
-              "muster.nacos.enabled=false"));
-    }
+    startMuster(nodes.size());
     startGit();
     Path config =
         Files.writeString(
@@ -116,6 +101,28 @@ final class Servers implements AutoCloseable {
     nodes.forEach(
         node -> until("Muster is ready", () -> get(node + "/q/health/ready").status == 200));
     until("Prometheus is ready", () -> get(prometheus + "/-/ready").status == 200);
+  }
+
+  /** Starts a cluster at the first of the {@link #nodes}, without waiting for it. */
+  void startMuster(int size) {
+    String members =
+        IntStream.range(0, size)
+            .mapToObj(i -> "n" + i + "@127.0.0.1:" + freePort())
+            .collect(Collectors.joining(","));
+    for (int i = 0; i < size; i++) {
+      java(
+          "muster-" + i,
+          MUSTER_JAR,
+          List.of(
+              "quarkus.http.host=127.0.0.1",
+              "quarkus.http.port=" + URI.create(nodes.get(i)).getPort(),
+              "muster.node.name=n" + i,
+              "muster.cluster.members=" + members,
+              "muster.data.dir=" + directory.resolve("data-" + i),
+              "muster.outbound.allow=127.0.0.1/32",
+              "muster.zookeeper.enabled=false",
+              "muster.nacos.enabled=false"));
+    }
   }
 
   void startGit() {
@@ -150,10 +157,16 @@ final class Servers implements AutoCloseable {
     return launch(name, javaCommand(jar, properties));
   }
 
-  static List<String> javaCommand(String jar, List<String> properties) {
+  /** Returns the start of a command, to which the caller adds a program. */
+  static List<String> javaCommand() {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     List<String> command = new ArrayList<>(List.of(java));
     command.addAll(JVM_OPTIONS);
+    return command;
+  }
+
+  static List<String> javaCommand(String jar, List<String> properties) {
+    List<String> command = javaCommand();
     if (jar.equals(MUSTER_JAR)) {
       // The JVM ignores a startup cache that is missing or does not fit.
       command.add("-XX:SharedArchiveFile=" + Path.of(jar).resolveSibling("../cache/server.jsa"));
@@ -198,7 +211,7 @@ final class Servers implements AutoCloseable {
     var request =
         HttpRequest.newBuilder(URI.create(url))
             .timeout(Duration.ofSeconds(30))
-            .header("Content-Type", "application/json")
+            .header("Content-Type", url.contains(".yml") ? "application/yaml" : "application/json")
             .method(method, HttpRequest.BodyPublishers.ofString(json));
     if (!token.isEmpty()) {
       request.header("Authorization", "Bearer " + token);
