@@ -97,7 +97,7 @@ public final class TextEncoding {
     return (before.startsWith(BOM) ? BOM + edited : edited).getBytes(charset);
   }
 
-  static String withoutBom(String text) {
+  public static String withoutBom(String text) {
     return text.startsWith(BOM) ? text.substring(1) : text;
   }
 
