@@ -2,6 +2,7 @@ package dev.muster.gitsource;
 
 import dev.muster.config.DisplayText;
 import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.application.process.EnvFileReaders;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.ItemChange;
@@ -234,6 +235,7 @@ final class CommitPlan {
       }
       edited.stream()
           .filter(item -> bundle.items().containsKey(item))
+          .filter(item -> !EnvFileReaders.isEnvFile(plan.state(), namespace, item))
           .sorted()
           .map(LayerName::misspelling)
           .filter(Objects::nonNull)

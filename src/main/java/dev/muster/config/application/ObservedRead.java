@@ -48,7 +48,7 @@ public sealed interface ObservedRead {
     @Override
     public Bytes encode() {
       ConfigServerRules rules = client.configServer();
-      return lines(
+      List<List<String>> fields =
           List.of(
               List.of(rules == null ? "muster" : "spring"),
               List.of(client.app()),
@@ -56,7 +56,10 @@ public sealed interface ObservedRead {
               client.items(),
               client.extensions(),
               client.sharedApps(),
-              rules == null ? List.of() : rules.searchPaths()));
+              rules == null ? List.of() : rules.searchPaths(),
+              client.envFiles());
+      // Without env files, a read keeps the text and the hash that earlier releases gave it.
+      return lines(client.envFiles().isEmpty() ? fields.subList(0, 7) : fields);
     }
   }
 
@@ -100,7 +103,8 @@ public sealed interface ObservedRead {
                 fields.get(5),
                 kind.equals("spring")
                     ? new ConfigServerRules(fields.get(6), TextCipher.NONE)
-                    : null));
+                    : null,
+                fields.size() > 7 ? fields.get(7) : List.of()));
   }
 
   private static Bytes lines(List<List<String>> fields) {

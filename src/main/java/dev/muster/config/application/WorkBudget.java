@@ -45,15 +45,14 @@ final class WorkBudget {
 
   /** Parses an item by a client's rules. A secret counts as empty. */
   ParsedItem read(ClientSpec client, String item, Node node) {
-    return read(client.configServer() != null, item, node);
+    return read(ParsedItemCache.SHARED.forClient(client), item, node);
   }
 
-  private ParsedItem read(boolean isSpring, String item, Node node) {
+  private ParsedItem read(ParsedItemCache parser, String item, Node node) {
     unitsLeft -= READ_UNITS;
     if (Content.of(node).isEncrypted()) {
       return EMPTY;
     }
-    ParsedItemCache parser = ParsedItemCache.SHARED.forSpring(isSpring);
     ParsedItem cached = parser.getIfCached(item, node);
     return cached == null ? parsed(parser.get(item, node)) : cached;
   }
@@ -62,7 +61,12 @@ final class WorkBudget {
   Outline outline(boolean isSpring, String item, Node node) {
     return outlines.computeIfAbsent(
         new OutlineKey(item, isSpring),
-        key -> Outline.of(item, node, isSpring, read(isSpring, item, node)));
+        key ->
+            Outline.of(
+                item,
+                node,
+                isSpring,
+                read(ParsedItemCache.SHARED.forSpring(isSpring), item, node)));
   }
 
   /** Counts an item that had to be parsed. */

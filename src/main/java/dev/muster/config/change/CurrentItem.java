@@ -1,6 +1,7 @@
 package dev.muster.config.change;
 
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.application.process.EnvFileReaders;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -105,10 +106,11 @@ public final class CurrentItem {
     return schemas;
   }
 
-  /** Returns whether a new version needs encryption or schema validation, which can be slow. */
+  /** Returns whether a new version needs encryption or validation, which can be slow. */
   boolean isSlowToPublish() {
     return !schemas.isEmpty()
         || isSecret()
+        || EnvFileReaders.isEnvFile(state(), namespace(), name())
         || (node() == null && ChangeRule.enforcesCanary(state(), namespace()));
   }
 }

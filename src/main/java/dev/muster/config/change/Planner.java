@@ -2,6 +2,7 @@ package dev.muster.config.change;
 
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.application.process.EnvFileReaders;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.Plan.Step;
 import dev.muster.config.item.Content;
@@ -111,6 +112,12 @@ public final class Planner {
       return new Step(change, Plan.Action.UNCHANGED, before, after);
     }
     Rejected.throwIfPresent(validate(current.state(), change.item(), current.schemas(), after));
+    if (after.origin() == 0 && after.validation() != Validation.NONE) {
+      // A rollback is exempt, because its release may be older than the readers.
+      Rejected.throwIfPresent(
+          EnvFileReaders.checkSyntax(
+              current.state(), current.namespace(), change.item(), after.content()));
+    }
     return new Step(
         change, before == null ? Plan.Action.CREATE : Plan.Action.REPLACE, before, after);
   }

@@ -91,11 +91,12 @@ public class EffectiveConfigs {
    * preview.
    */
   public Layers layersUncached(State state, ClientSpec client, Viewer viewer) {
+    ParsedItemCache items = parsed.forClient(client);
     return LayerSearch.find(
         state,
         client,
         viewer,
-        decryptingReader(state, client.namespace(), parsed, parsed::peekOrParse));
+        decryptingReader(state, client.namespace(), items, items::peekOrParse));
   }
 
   /** Decrypts a secret and parses it by a client's rules. */

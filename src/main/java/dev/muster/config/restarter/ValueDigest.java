@@ -8,6 +8,7 @@ import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.effective.parse.Section;
 import dev.muster.config.item.Content;
+import dev.muster.format.parse.EnvFile;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.hash.Sha256;
 import java.util.HexFormat;
@@ -30,17 +31,27 @@ final class ValueDigest {
   }
 
   private static String compute(String item, Content content) {
-    ParsedItem parsed =
-        content.isEncrypted() || !content.format(item).isStructured()
-            ? null
-            : ParsedItemCache.SHARED.parse(item, content);
+    ParsedItem parsed = content.isEncrypted() ? null : parse(item, content);
     byte[] values =
         parsed == null || parsed.error() != null ? content.data().array() : values(parsed);
     return HexFormat.of().formatHex(Sha256.of(values), 0, Long.BYTES);
   }
 
+  private static @Nullable ParsedItem parse(String item, Content content) {
+    if (content.format(item).isStructured()) {
+      return ParsedItemCache.SHARED.parse(item, content);
+    }
+    return item.contains(".env") ? ParsedItem.ofEnvFile(content) : null;
+  }
+
   private static byte[] values(ParsedItem parsed) {
     StringBuilder text = new StringBuilder();
+    if (parsed.envText() != null) {
+      // The properties do not show whether a dollar sign is quoted.
+      EnvFile.parse(parsed.envText().getBytes(UTF_8))
+          .assignments()
+          .forEach(each -> text.append('\0').append(each.template()));
+    }
     for (Section section : parsed.sections()) {
       text.append('\1').append(section.condition());
       new TreeMap<>(section.properties())

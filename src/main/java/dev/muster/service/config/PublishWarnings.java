@@ -6,6 +6,7 @@ import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.application.HarmlessWrites;
+import dev.muster.config.application.process.EnvFileReaders;
 import dev.muster.config.application.process.LostKeys;
 import dev.muster.config.change.PastStates;
 import dev.muster.config.change.Plan;
@@ -211,7 +212,9 @@ public class PublishWarnings {
           List<String> overridden =
               isNew ? ofNewItems(call, write.before, key.namespace(), items) : List.of();
           List<String> warnings =
-              concat(concat(notes, overridden), concat(broken, ofContents(contents)));
+              concat(
+                  concat(notes, overridden),
+                  concat(broken, ofContents(state, key.namespace(), contents)));
           return result.apply(warnings.isEmpty() ? null : warnings);
         });
   }
@@ -232,7 +235,7 @@ public class PublishWarnings {
         concat(
             concat(
                 ofNewItems(call, plan.state(), namespace, items),
-                ofContents(contents(analysis.after(), namespace, items))),
+                ofContents(plan.state(), namespace, contents(analysis.after(), namespace, items))),
             isOwnEdit ? standbyWarning(plan.state(), namespace) : List.of()));
   }
 
@@ -284,11 +287,13 @@ public class PublishWarnings {
   }
 
   /** Parses contents, keyed by item name, and returns the warnings that each causes alone. */
-  private List<String> ofContents(Map<String, Content> contents) {
+  private List<String> ofContents(State state, String namespace, Map<String, Content> contents) {
     List<String> warnings = new ArrayList<>();
     contents.forEach(
         (item, content) -> {
-          Optional.ofNullable(LayerName.misspelling(item)).ifPresent(warnings::add);
+          if (!EnvFileReaders.isEnvFile(state, namespace, item)) {
+            Optional.ofNullable(LayerName.misspelling(item)).ifPresent(warnings::add);
+          }
           if (!cipher.hasKey() && hasEncryptedValue(item, content)) {
             warnings.add(
                 item

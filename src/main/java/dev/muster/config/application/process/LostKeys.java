@@ -63,6 +63,11 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
       for (Preview.Edit edit : edits) {
         Node node = Configs.find(before, namespace, edit.item());
         Shrinkage shrinkage = Shrinkage.of(node, edit);
+        if (shrinkage == null
+            && node != null
+            && EnvFileReaders.isEnvFile(before, namespace, edit.item())) {
+          shrinkage = Shrinkage.ofEnvFile(node, edit);
+        }
         if (shrinkage != null) {
           shrunk.put(edit.item(), shrinkage);
           if (node == null) {
@@ -105,8 +110,9 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
   /** Returns false if a write has obviously removed nothing. Fast enough for an event loop. */
   public static boolean arePossible(State before, State after, String namespace, String item) {
     return hasProcesses(before, namespace)
-        && Shrinkage.isPossible(
-            item, Configs.find(before, namespace, item), Configs.find(after, namespace, item));
+        && (EnvFileReaders.isEnvFile(before, namespace, item)
+            || Shrinkage.isPossible(
+                item, Configs.find(before, namespace, item), Configs.find(after, namespace, item)));
   }
 
   /** A way in which running processes read an item: alone, or as a layer of a client. */

@@ -40,11 +40,8 @@ record Shrinkage(
   static @Nullable Shrinkage of(@Nullable Node node, Preview.Edit edit) {
     String item = edit.item();
     Content next = edit.content();
-    ItemMetadata metadata = edit.metadata();
     boolean isCleared = next == null || next.data().isEmpty();
-    if ((node != null && !hasKeys(item, Content.of(node)))
-        || (metadata != null && metadata.isSecret())
-        || (next != null && next.isEncrypted())) {
+    if ((node != null && !hasKeys(item, Content.of(node))) || isSecret(edit)) {
       return isCleared && node != null && !node.data().isEmpty() ? OPAQUE : null;
     }
     ParsedItem before = node == null ? NO_KEYS : ParsedItemCache.SHARED.peekOrParse(item, node);
@@ -54,6 +51,22 @@ record Shrinkage(
       return OPAQUE;
     }
     return keepsValues(before, after) ? null : between(before, after);
+  }
+
+  /** Compares two plain, valid versions of a {@code .env} file. Returns null for any other edit. */
+  static @Nullable Shrinkage ofEnvFile(Node node, Preview.Edit edit) {
+    Content next = edit.content();
+    if (next == null || Content.of(node).isEncrypted() || isSecret(edit)) {
+      return null;
+    }
+    ParsedItem after = ParsedItem.ofEnvFile(next);
+    return after.error() == null ? between(ParsedItem.ofEnvFile(Content.of(node)), after) : null;
+  }
+
+  private static boolean isSecret(Preview.Edit edit) {
+    Content next = edit.content();
+    ItemMetadata metadata = edit.metadata();
+    return (metadata != null && metadata.isSecret()) || (next != null && next.isEncrypted());
   }
 
   /** Returns false if a write has obviously removed nothing. Fast enough for an event loop. */

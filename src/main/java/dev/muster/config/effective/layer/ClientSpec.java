@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param extensions the file extensions of the application's layers, lowest precedence first
  * @param sharedApps other applications whose files this one overrides, lowest precedence first
  * @param configServer Spring Cloud Config Server's rules; null for Muster's own
+ * @param envFiles items that are read as {@code .env} files and override all layers, lowest
+ *     precedence first
  */
 public record ClientSpec(
     String namespace,
@@ -29,7 +31,8 @@ public record ClientSpec(
     List<String> items,
     List<String> extensions,
     List<String> sharedApps,
-    @Nullable ConfigServerRules configServer) {
+    @Nullable ConfigServerRules configServer,
+    List<String> envFiles) {
   /** The extensions a layer may have, in their default order. */
   public static final List<String> EXTENSIONS =
       List.of("conf", "json", "toml", "yaml", "yml", "properties");
@@ -46,6 +49,19 @@ public record ClientSpec(
     items = List.copyOf(items);
     extensions = List.copyOf(extensions);
     sharedApps = List.copyOf(sharedApps);
+    envFiles = List.copyOf(envFiles);
+  }
+
+  public ClientSpec(
+      String namespace,
+      String app,
+      List<String> profiles,
+      SortedMap<String, String> labels,
+      List<String> items,
+      List<String> extensions,
+      List<String> sharedApps,
+      @Nullable ConfigServerRules configServer) {
+    this(namespace, app, profiles, labels, items, extensions, sharedApps, configServer, List.of());
   }
 
   public ClientSpec(
@@ -70,12 +86,17 @@ public record ClientSpec(
 
   public ClientSpec withProfiles(List<String> other) {
     return new ClientSpec(
-        namespace, app, other, labels, items, extensions, sharedApps, configServer);
+        namespace, app, other, labels, items, extensions, sharedApps, configServer, envFiles);
   }
 
   public ClientSpec withLabels(SortedMap<String, String> other) {
     return new ClientSpec(
-        namespace, app, profiles, other, items, extensions, sharedApps, configServer);
+        namespace, app, profiles, other, items, extensions, sharedApps, configServer, envFiles);
+  }
+
+  public ClientSpec withEnvFiles(List<String> other) {
+    return new ClientSpec(
+        namespace, app, profiles, labels, items, extensions, sharedApps, configServer, other);
   }
 
   /** Returns this client as a client of Config Server with the default search path. */

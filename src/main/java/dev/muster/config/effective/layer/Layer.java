@@ -2,6 +2,7 @@ package dev.muster.config.effective.layer;
 
 import dev.muster.format.Property;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An item, or one document or profile section of it, as part of a configuration.
@@ -11,6 +12,8 @@ import java.util.Map;
  * @param reason the reason it applies, such as {@code defaults} or {@code profile prod}
  * @param prefixRank the position of its {@code %profile} prefix among the active profiles, or -1
  * @param properties by effective key; each property keeps its key as written in the item
+ * @param envText the text of a {@code .env} file, which the client expands in its own environment;
+ *     null for any other layer
  */
 public record Layer(
     String item,
@@ -21,7 +24,8 @@ public record Layer(
     boolean isSecret,
     boolean isCanary,
     int prefixRank,
-    Map<String, Property> properties) {
+    Map<String, Property> properties,
+    @Nullable String envText) {
   /** The reason given for a Spring client's layer that comes from {@code muster.include}. */
   public static final String INCLUDED = "included";
 
@@ -35,7 +39,7 @@ public record Layer(
   public static final String INACTIVE = "no document applies";
 
   public static Layer removed(String item, long canaryRevision) {
-    return new Layer(item, 0, canaryRevision, "", REMOVED, false, true, -1, Map.of());
+    return new Layer(item, 0, canaryRevision, "", REMOVED, false, true, -1, Map.of(), null);
   }
 
   public boolean isInactive() {
@@ -44,11 +48,29 @@ public record Layer(
 
   public Layer withProperties(Map<String, Property> other) {
     return new Layer(
-        item, section, revision, contentType, reason, isSecret, isCanary, prefixRank, other);
+        item,
+        section,
+        revision,
+        contentType,
+        reason,
+        isSecret,
+        isCanary,
+        prefixRank,
+        other,
+        envText);
   }
 
   public Layer withSecrets(Map<String, Property> decrypted) {
     return new Layer(
-        item, section, revision, contentType, reason, true, isCanary, prefixRank, decrypted);
+        item,
+        section,
+        revision,
+        contentType,
+        reason,
+        true,
+        isCanary,
+        prefixRank,
+        decrypted,
+        envText);
   }
 }

@@ -49,8 +49,12 @@ public record LayerName(String folder, String base) {
       return name == null || !name.isInPlace()
           ? null
           : ("%s is not a layer of any application, so clients can only read it as a single item."
-                  + " To merge its values, convert it to %sproperties.")
-              .formatted(item, start);
+                  + " To merge its values, %s.")
+              .formatted(
+                  item,
+                  extension.equals("env")
+                      ? "use muster run --env-file " + item
+                      : "convert it to " + start + "properties");
     }
     String intended = start + (extension.equals("hocon") ? "conf" : extension);
     return intended.equals(item) || parse(intended) == null

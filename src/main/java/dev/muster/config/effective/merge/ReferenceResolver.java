@@ -90,7 +90,7 @@ public final class ReferenceResolver {
    */
   public static SortedMap<String, Property> resolveAll(
       SortedMap<String, Property> merged, Function<String, Optional<String>> environment) {
-    List<Layer> layers = List.of(new Layer("", 0, 0, "", "", false, false, -1, merged));
+    List<Layer> layers = List.of(new Layer("", 0, 0, "", "", false, false, -1, merged, null));
     var resolver = new ReferenceResolver(key -> Definition.find(layers, key), true, environment);
     SortedMap<String, Property> values = new TreeMap<>(merged);
     values.replaceAll(
@@ -119,7 +119,8 @@ public final class ReferenceResolver {
       return cached;
     }
     Property property = definition.property();
-    Template template = Template.of(property);
+    // A .env file has references of its own kind.
+    Template template = definition.layer().envText() == null ? Template.of(property) : null;
     Resolved result;
     if (template == null) {
       result = Resolved.literal(definition);

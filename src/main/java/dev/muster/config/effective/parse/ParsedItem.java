@@ -8,6 +8,7 @@ import dev.muster.format.Problem;
 import dev.muster.format.Property;
 import dev.muster.format.Value;
 import dev.muster.format.parse.Document;
+import dev.muster.format.parse.EnvFile;
 import dev.muster.format.parse.PropertyView;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,8 +18,29 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** An item parsed as a layer: its sections in source order, or none and an error. */
-public record ParsedItem(List<Section> sections, @Nullable Problem error, ConfigSize size) {
+/**
+ * An item parsed as a layer: its sections in source order, or none and an error.
+ *
+ * @param envText its text if it was parsed as a {@code .env} file
+ */
+public record ParsedItem(
+    List<Section> sections, @Nullable Problem error, ConfigSize size, @Nullable String envText) {
+  public ParsedItem(List<Section> sections, @Nullable Problem error, ConfigSize size) {
+    this(sections, error, size, null);
+  }
+
+  /** Parses a {@code .env} file, in which no key selects profiles or other layers. */
+  public static ParsedItem ofEnvFile(Content content) {
+    int bytes = content.data().length();
+    try {
+      EnvFile file = EnvFile.parse(content.utf8());
+      var section = new Section(Activation.ALWAYS, List.of(), file.properties(), List.of());
+      return new ParsedItem(
+          List.of(section), null, ConfigSize.of(bytes, section.properties().values()), file.text());
+    } catch (FormatException e) {
+      return new ParsedItem(List.of(), e.problems().get(0), ConfigSize.of(bytes, List.of()));
+    }
+  }
 
   static ParsedItem of(String item, Content content) {
     int bytes = content.data().length();

@@ -10,6 +10,7 @@ import dev.muster.format.parse.Document;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.memory.Heap;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,14 +18,20 @@ import org.jspecify.annotations.Nullable;
  * never waits for a worker, and two threads may parse the same item.
  */
 public final class ParsedItemCache {
+  private enum Rules {
+    MUSTER,
+    SPRING,
+    ENV_FILE
+  }
+
   /**
    * A cache key that compares content by identity, because comparing bytes would cost as much as
    * parsing.
    */
-  private record Key(Bytes content, String type, Format format, boolean forSpring) {
-    static Key of(String item, Node node, boolean forSpring) {
+  private record Key(Bytes content, String type, Format format, Rules rules) {
+    static Key of(String item, Node node, Rules rules) {
       Content content = Content.of(node);
-      return new Key(content.data(), content.type(), content.format(item), forSpring);
+      return new Key(content.data(), content.type(), content.format(item), rules);
     }
 
     @Override
@@ -32,7 +39,7 @@ public final class ParsedItemCache {
       return other instanceof Key key
           && key.content == content
           && key.format == format
-          && key.forSpring == forSpring
+          && key.rules == rules
           && key.type.equals(type);
     }
 
@@ -65,6 +72,7 @@ public final class ParsedItemCache {
 
   private final Cache<Key, ParsedItem> cache;
   private final boolean forSpring;
+  private final List<String> envFiles;
 
   ParsedItemCache() {
     this(
@@ -75,30 +83,43 @@ public final class ParsedItemCache {
                 (Key key, ParsedItem item) ->
                     (int) Math.max(WEIGHT_MIN, item.size().retainedBytes()))
             .build(),
-        false);
+        false,
+        List.of());
   }
 
-  private ParsedItemCache(Cache<Key, ParsedItem> cache, boolean forSpring) {
+  private ParsedItemCache(Cache<Key, ParsedItem> cache, boolean forSpring, List<String> envFiles) {
     this.cache = cache;
     this.forSpring = forSpring;
+    this.envFiles = envFiles;
   }
 
   /** Returns a view of the same cache that parses by the client's rules. */
   public ParsedItemCache forClient(ClientSpec client) {
-    return forSpring(client.configServer() != null);
+    return new ParsedItemCache(cache, client.configServer() != null, client.envFiles());
   }
 
   /** Returns a view of the same cache that parses by Spring's rules, or by Muster's. */
   public ParsedItemCache forSpring(boolean isSpring) {
-    return new ParsedItemCache(cache, isSpring);
+    return new ParsedItemCache(cache, isSpring, List.of());
+  }
+
+  private Rules rules(String item) {
+    if (forSpring) {
+      return Rules.SPRING;
+    }
+    return envFiles.contains(item) ? Rules.ENV_FILE : Rules.MUSTER;
   }
 
   public ParsedItem parse(String item, Content content) {
-    return forSpring ? SpringItems.parse(item, content) : ParsedItem.of(item, content);
+    return switch (rules(item)) {
+      case MUSTER -> ParsedItem.of(item, content);
+      case SPRING -> SpringItems.parse(item, content);
+      case ENV_FILE -> ParsedItem.ofEnvFile(content);
+    };
   }
 
   public @Nullable ParsedItem getIfCached(String item, Node node) {
-    return cache.getIfPresent(Key.of(item, node, forSpring));
+    return cache.getIfPresent(Key.of(item, node, rules(item)));
   }
 
   /** Returns the cached item, or parses it without caching the result. */
@@ -137,7 +158,7 @@ public final class ParsedItemCache {
       return cached;
     }
     ParsedItem parsed = parse(item, Content.of(node));
-    cache.put(Key.of(item, node, forSpring), parsed);
+    cache.put(Key.of(item, node, rules(item)), parsed);
     return parsed;
   }
 }

@@ -54,7 +54,8 @@ final class LayerLoader {
           content.isEncrypted(),
           isCanary,
           prefixRank,
-          section.properties());
+          section.properties(),
+          parsed.envText());
     }
   }
 

@@ -24,6 +24,8 @@ import dev.muster.config.label.LabelView;
 import dev.muster.config.rollout.CanaryView;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -125,7 +127,10 @@ public final class LayerSearch {
     ParsedItemCache.Reader memoizing =
         (item, node) -> parsed.computeIfAbsent(item, first -> reader.read(item, node));
     Layers base = new LayerSearch(state, client, viewer, memoizing, List.of()).run();
-    List<String> profiles = ActiveProfiles.of(client.profiles(), base.layers());
+    List<String> profiles =
+        ActiveProfiles.of(
+            client.profiles(),
+            base.layers().stream().filter(layer -> layer.envText() == null).toList());
     return profiles.isEmpty()
         ? base
         : new LayerSearch(state, client, viewer, memoizing, profiles).run();
@@ -166,7 +171,30 @@ public final class LayerSearch {
             optedIn || (isExplicit && name.base().equals(LayerName.DEFAULTS)));
       }
     }
+    client.envFiles().forEach(this::addEnvFile);
     return loader.result(layers, profiles, revision);
+  }
+
+  private void addEnvFile(String item) {
+    viewer.checkRead(item);
+    Node node = lookUp(item);
+    if (node == null || !isItem(node)) {
+      throw new EffectiveException(
+              ErrorCode.UNKNOWN_ITEM,
+              "The env file '%s' is not an item of namespace '%s'."
+                  .formatted(item, client.namespace()))
+          .with("item", item);
+    }
+    // An older leader would not know that the process reads the item.
+    if (!state.settings().has(Feature.ROLLING_RESTARTS)) {
+      throw new EffectiveException(
+          ErrorCode.INAPPLICABLE_CHANGE,
+          "Env files need all members of the cluster to be upgraded.");
+    }
+    LayerLoader.LoadedItem loaded = loader.load(item, node, List.of());
+    if (loaded != null) {
+      addLayer(loaded.layer(loaded.parsed().sections().get(0), "env file", -1));
+    }
   }
 
   /** Adds the items of one name in every format, then their variants. */
@@ -196,7 +224,9 @@ public final class LayerSearch {
     // The names that start with the base and a dot: '/' is the next character.
     for (String file : folder.children().subMap(name.base() + ".", name.base() + "/").keySet()) {
       String misspelling = LayerName.misspelling(name.resolve(file));
-      if (misspelling != null && file.lastIndexOf('.') == name.base().length()) {
+      if (misspelling != null
+          && file.lastIndexOf('.') == name.base().length()
+          && !client.envFiles().contains(name.resolve(file))) {
         loader.ignore(Ignored.because(name.resolve(file), misspelling));
       }
     }
@@ -220,6 +250,9 @@ public final class LayerSearch {
   }
 
   private void add(String item, Node published, String reason) {
+    if (client.envFiles().contains(item)) {
+      return; // It is added last, and only as an env file.
+    }
     LayerLoader.LoadedItem loaded = loader.load(item, published, including);
     if (loaded == null) {
       return;

@@ -42,6 +42,7 @@ public record AppQuery(ClientSpec client, boolean resolve, boolean partial, bool
         .labels()
         .forEach((name, value) -> key.append('\n').append(name).append('=').append(value));
     key.append('\n').append(client.items()).append(client.extensions()).append(client.sharedApps());
+    key.append('\n').append(client.envFiles());
     if (client.configServer() != null) {
       key.append(client.configServer().searchPaths());
     }

@@ -10,6 +10,7 @@ import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.util.stream.Stream;
 
 /** Lets an operator ask for a configuration in the way that the application itself does. */
 @Singleton
@@ -36,7 +37,8 @@ public class ApplicationRules {
         .map(
             found -> {
               ClientSpec client = found.get();
-              for (String item : client.items()) {
+              for (String item :
+                  Stream.concat(client.items().stream(), client.envFiles().stream()).toList()) {
                 // The error must not name an item that the caller does not know.
                 if (!call.isAllowed(Verb.READ, Addresses.item(namespace, item.replace("?", "")))) {
                   call.require(Verb.READ, Addresses.configs(namespace));

@@ -38,7 +38,8 @@ public record Configuration(
       String contentType,
       String why,
       @Nullable Boolean secret,
-      @Nullable Boolean rollout) {
+      @Nullable Boolean rollout,
+      @Nullable String envText) {
     static EffectiveLayer of(Layer layer, long storeRevision) {
       return new EffectiveLayer(
           layer.item(),
@@ -46,7 +47,8 @@ public record Configuration(
           layer.contentType(),
           layer.reason(),
           layer.isSecret() ? true : null,
-          layer.isCanary() ? true : null);
+          layer.isCanary() ? true : null,
+          layer.envText());
     }
   }
 

@@ -49,7 +49,10 @@ public record EffectiveParams(
         @Nullable String items,
     @Parameter(description = "File extensions of the application's layers, lowest first, or `none`")
         @RestQuery
-        @Nullable String extensions) {
+        @Nullable String extensions,
+    @Parameter(description = "Comma-separated items to read as `.env` files, above all layers")
+        @RestQuery
+        @Nullable String envFiles) {
   private static final Pattern EXTENSION_LIST = Pattern.compile("\\w[\\w.-]*(,\\w[\\w.-]*){0,15}");
   private static final Pattern LABEL =
       Pattern.compile(
@@ -76,19 +79,20 @@ public record EffectiveParams(
   AppQuery query() {
     return new AppQuery(
         new ClientSpec(
-            namespace,
-            app,
-            parseProfiles(profile),
-            parseLabels(labels),
-            parseItems(items),
-            parseExtensions(extensions)),
+                namespace,
+                app,
+                parseProfiles(profile),
+                parseLabels(labels),
+                parseItems("items", items),
+                parseExtensions(extensions))
+            .withEnvFiles(parseItems("envFiles", envFiles)),
         resolve,
         isDetailed());
   }
 
   /** Returns whether the request chooses the loader or the layers itself. */
   boolean hasOwnRules() {
-    return isSpring() || items != null || extensions != null;
+    return isSpring() || items != null || extensions != null || envFiles != null;
   }
 
   boolean isSpring() {
@@ -97,8 +101,9 @@ public record EffectiveParams(
 
   /** Returns the query that a Config Server client with these parameters would cause. */
   AppQuery springQuery(ConfigServerSettings settings) {
-    if (items != null || extensions != null) {
-      throw MusterException.invalidParameter("as", "must not be spring with items or extensions");
+    if (items != null || extensions != null || envFiles != null) {
+      throw MusterException.invalidParameter(
+          "as", "must not be spring with items, extensions or envFiles");
     }
     if (app.contains("*")) {
       throw MusterException.invalidParameter("app", "must not contain '*'");
@@ -150,11 +155,11 @@ public record EffectiveParams(
     return labels;
   }
 
-  private static List<String> parseItems(@Nullable String text) {
+  private static List<String> parseItems(String parameter, @Nullable String text) {
     List<String> items = List.of(split(text));
     if (items.contains("") || items.size() > EffectiveLimits.LAYERS_MAX) {
       throw MusterException.invalidParameter(
-          "items", "must be up to " + EffectiveLimits.LAYERS_MAX + " comma-separated item names");
+          parameter, "must be up to " + EffectiveLimits.LAYERS_MAX + " comma-separated item names");
     }
     return items;
   }

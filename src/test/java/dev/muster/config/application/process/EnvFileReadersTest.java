@@ -1,0 +1,114 @@
+package dev.muster.config.application.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.WriteResult;
+import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.application.process.ProcessRecord.Identity;
+import dev.muster.config.application.process.ProcessRecord.Kind;
+import dev.muster.config.change.ItemWriter;
+import dev.muster.config.effective.Preview;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.Publication;
+import dev.muster.store.core.Bytes;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class EnvFileReadersTest extends ProcessFixture {
+  private static final String ITEM = "cart.env";
+  private static final String BROKEN = "A=1\nB='open";
+  private static final ClientSpec CART =
+      ClientSpec.of("n", "cart", List.of()).withEnvFiles(List.of(ITEM));
+
+  private WriteResult write(String text) {
+    return new ItemWriter(store)
+        .put("n", ITEM, Content.TYPE_DEFAULT, Bytes.utf8(text), Publication.ANONYMOUS, NONE)
+        .join();
+  }
+
+  private void startProcess(boolean mayRegister) {
+    assertInstanceOf(WriteResult.Written.class, write("A=1\nB=$A\nC=3"));
+    recorder.record(
+        "n",
+        new Identity("cart@a", "cart", "127.0.0.1", "rest", Kind.OWN, Map.of(), mayRegister),
+        Reading.ofEffective(CART, new TreeMap<>(Map.of(ITEM, 1L))),
+        true);
+    recorder.flush().join();
+  }
+
+  private static List<Preview.Edit> edit(String text) {
+    return List.of(new Preview.Edit(ITEM, new Content(Content.TYPE_DEFAULT, Bytes.utf8(text))));
+  }
+
+  private ChangeAnalysis analyze(String text) {
+    return ChangeAnalysis.of(store.local(), "n", edit(text));
+  }
+
+  @Test
+  void aRunningProcessRefusesASyntaxErrorButNotARollback() {
+    write(BROKEN);
+    startProcess(true);
+
+    assertTrue(
+        assertInstanceOf(WriteResult.Rejected.class, write(BROKEN)).detail().contains("Line 2"));
+    assertInstanceOf(
+        WriteResult.Written.class,
+        new ItemWriter(store).rollback("n", ITEM, 1, Publication.ANONYMOUS, NONE).join());
+  }
+
+  @Test
+  void aProcessThatMayOnlyReadCausesAWarning() {
+    startProcess(false);
+
+    assertOnlyWarns();
+  }
+
+  @Test
+  void anEndedProcessCausesAWarning() {
+    startProcess(true);
+    for (int minute = 0; minute < 6; minute++) {
+      reapAfter(60_000);
+    }
+
+    assertTrue(processes().all().get(0).isEnded());
+    assertOnlyWarns();
+  }
+
+  private void assertOnlyWarns() {
+    assertEquals(1, analyze(BROKEN).failures(ChangeAnalysis.SecretReader.NONE).size());
+    assertEquals(List.of(), analyze(BROKEN).regressions());
+    assertInstanceOf(WriteResult.Written.class, write(BROKEN));
+  }
+
+  @Test
+  void aPlanHasTheChangedAndTheLostKeys() {
+    startProcess(true);
+    String next = "A=2\nB=$A";
+
+    assertEquals(
+        List.of(
+            new ChangeAnalysis.ValueChange("A", "1", "2"),
+            new ChangeAnalysis.ValueChange("B", "1", "2"),
+            new ChangeAnalysis.ValueChange("C", "3", null)),
+        analyze(next).compare(CART).effect().keys());
+    assertEquals(
+        List.of(List.of("C")),
+        LostKeys.of(store.local(), "n", edit(next)).found().stream()
+            .map(LostKeys.Loss::keys)
+            .toList());
+  }
+
+  @Test
+  void aReadWithoutEnvFilesKeepsItsReleasedEncoding() {
+    String released = "muster\ncart\n\n\nconf json toml yaml yml properties\n\n\n";
+
+    assertEquals(
+        released, Reading.ofEffective(CART.withEnvFiles(List.of()), new TreeMap<>()).request());
+    assertEquals(released + "cart.env\n", Reading.ofEffective(CART, new TreeMap<>()).request());
+  }
+}
