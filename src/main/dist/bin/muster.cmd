@@ -16,7 +16,13 @@ if "%~1"=="server" set _options="@%~dp0..\jvm\options"
 set "_help="
 if "%~1"=="" set _help=--help
 
+if not "%~1"=="server" if defined MUSTER_JAVA_OPTS goto own_options
 "%_java%" %_options% %JAVA_OPTS% -jar "%_jar%" %_help% %*
+exit /b %ERRORLEVEL%
+
+:own_options
+rem JAVA_OPTS is left to the program that the command runs.
+"%_java%" %_options% %MUSTER_JAVA_OPTS% -jar "%_jar%" %_help% %*
 exit /b %ERRORLEVEL%
 
 :missing

@@ -4,22 +4,36 @@ import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A command that shares this process's standard streams, with the processes that it starts. */
 final class ChildProcess {
-  private static final long POLL_NANOS = Duration.ofMillis(20).toNanos();
+  private static final long POLL_NANOS = Duration.ofMillis(50).toNanos();
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
 
   private final Process process;
   private final Set<ProcessHandle> descendants = new LinkedHashSet<>();
+  private final Consumer<List<ProcessHandle>> onTracked;
 
   ChildProcess(ProcessBuilder builder) throws IOException {
+    this(builder, processes -> {});
+  }
+
+  /**
+   * Starts the command.
+   *
+   * @param onTracked gets the living processes, including the command's own, whenever they are
+   *     tracked
+   */
+  ChildProcess(ProcessBuilder builder, Consumer<List<ProcessHandle>> onTracked) throws IOException {
+    this.onTracked = onTracked;
     process = builder.inheritIO().start();
   }
 
@@ -43,6 +57,10 @@ final class ChildProcess {
     return process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
+  long pid() {
+    return process.pid();
+  }
+
   boolean isAlive() {
     return process.isAlive();
   }
@@ -57,23 +75,47 @@ final class ChildProcess {
     if (process.isAlive()) {
       process.descendants().forEach(descendants::add);
     }
+    onTracked.accept(
+        Stream.concat(Stream.of(process.toHandle()), descendants.stream())
+            .filter(ProcessHandle::isAlive)
+            .toList());
   }
 
-  /** Sends SIGTERM to all the processes, and SIGKILL to those that outlast the timeout. */
-  synchronized void stop(Duration timeout) {
-    signal(ProcessHandle::destroy, timeout);
-    signal(ProcessHandle::destroyForcibly, KILL_TIMEOUT);
+  /** Stops all the processes at once. */
+  void stop(Duration timeout) {
+    stop(timeout, Duration.ZERO);
   }
 
-  private void signal(Consumer<ProcessHandle> signal, Duration timeout) {
+  /**
+   * Sends SIGTERM to all the processes, and SIGKILL to those that outlast the timeout.
+   *
+   * @param headStart the part of the timeout in which the descendants are spared while the command
+   *     runs, since it may need them to finish its work
+   */
+  synchronized void stop(Duration timeout, Duration headStart) {
+    long startNanos = System.nanoTime();
     trackDescendants();
-    signal.accept(process.toHandle());
-    descendants.forEach(signal);
-    long deadline = System.nanoTime() + timeout.toNanos();
-    while ((process.isAlive() || descendants.stream().anyMatch(ChildProcess::isRunning))
-        && System.nanoTime() - deadline < 0) {
+    process.toHandle().destroy();
+    waitWhile(process::isAlive, startNanos + headStart.toNanos());
+
+    descendants.forEach(ProcessHandle::destroy);
+    waitWhile(this::isAnyRunning, startNanos + timeout.toNanos());
+
+    process.toHandle().destroyForcibly();
+    descendants.forEach(ProcessHandle::destroyForcibly);
+    waitWhile(this::isAnyRunning, System.nanoTime() + KILL_TIMEOUT.toNanos());
+    trackDescendants();
+  }
+
+  private void waitWhile(BooleanSupplier condition, long deadlineNanos) {
+    while (condition.getAsBoolean() && System.nanoTime() - deadlineNanos < 0) {
       LockSupport.parkNanos(POLL_NANOS);
+      trackDescendants();
     }
+  }
+
+  private boolean isAnyRunning() {
+    return process.isAlive() || descendants.stream().anyMatch(ChildProcess::isRunning);
   }
 
   /**

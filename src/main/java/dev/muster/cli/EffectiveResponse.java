@@ -1,16 +1,19 @@
 package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.format.Property;
 import dev.muster.format.Property.ValueKind;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** An application's effective configuration, as a server has sent it. */
 record EffectiveResponse(JsonNode body, String etag, String cluster, boolean isCanary) {
@@ -43,15 +46,35 @@ record EffectiveResponse(JsonNode body, String etag, String cluster, boolean isC
     return revisions;
   }
 
+  /** Returns the layers that are env files, from the lowest precedence to the highest. */
+  List<JsonNode> envFiles() {
+    return body.path("layers").valueStream().filter(layer -> layer.has("envText")).toList();
+  }
+
   /** Returns the properties with their references unresolved. */
   SortedMap<String, Property> written() {
     return byKey(EffectiveResponse::asWritten);
   }
 
+  /**
+   * Reads the properties of the layers that are not env files. That includes one whose key an env
+   * file repeats, because the two can become different variables.
+   */
   <T> SortedMap<String, T> byKey(Function<JsonNode, T> reader) {
+    List<JsonNode> files = envFiles().stream().map(file -> file.path("item")).toList();
     SortedMap<String, T> values = new TreeMap<>();
-    body.path("properties")
-        .forEach(each -> values.put(each.path("key").asText(), reader.apply(each)));
+    for (JsonNode property : body.path("properties")) {
+      String key = property.path("key").asText();
+      Stream<JsonNode> overridden =
+          property
+              .path("overrides")
+              .valueStream()
+              .map(lower -> lower.<ObjectNode>deepCopy().put("key", key).put("kind", "string"));
+      Stream.concat(Stream.of(property), overridden)
+          .filter(each -> !files.contains(each.path("item")))
+          .findFirst()
+          .ifPresent(each -> values.put(key, reader.apply(each)));
+    }
     return values;
   }
 

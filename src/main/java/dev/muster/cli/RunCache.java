@@ -21,12 +21,13 @@ final class RunCache {
   RunCache(ConnectionOptions connection, RunOptions options) {
     String key =
         Arrays.asList(
-                connection.servers(),
-                connection.namespace(),
-                options.app,
-                options.reader.profile,
-                options.reader.labels)
-            .toString();
+                    connection.servers(),
+                    connection.namespace(),
+                    options.app,
+                    options.reader.profile,
+                    options.reader.labels)
+                .toString()
+            + String.join(",", options.envFiles);
     directory = options.cacheDirectory;
     file =
         directory.resolve(UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)) + ".json");

@@ -75,7 +75,11 @@ final class RunClient {
   }
 
   ApiRequest effective() {
-    return options.reader.effective(connection, options.app, name).timeout(CONFIG_TIMEOUT);
+    return options
+        .reader
+        .effective(connection, options.app, name)
+        .param("envFiles", options.envFiles.isEmpty() ? null : String.join(",", options.envFiles))
+        .timeout(CONFIG_TIMEOUT);
   }
 
   /** Reads the configuration. Fails if it has no item, as in a cluster that is being set up. */
@@ -83,11 +87,11 @@ final class RunClient {
     var response = EffectiveResponse.of(api.send(request));
     if (response.revisions().isEmpty()) {
       throw new CliException(
-          "No item configures '%s' in namespace '%s'."
+          "No item configures '%s' in namespace '%s'. A .env file needs --env-file."
               .formatted(options.app, connection.namespace()),
           404);
     }
-    return RunValues.of(response, options.reader.envPrefix, connection);
+    return RunVariables.of(response, options, connection);
   }
 
   /** Sends reports on a version, unless its revisions belong to an earlier cluster. */

@@ -5,8 +5,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,15 +43,37 @@ final class RunCommand implements Callable<Integer> {
     proven =
         cache
             .read()
-            .map(saved -> RunValues.of(saved, options.reader.envPrefix, connection))
+            .map(saved -> RunVariables.of(saved, options, connection))
             .filter(values -> values.problem() == null)
             .orElse(null);
-    OptionalInt exitCode = OptionalInt.empty();
-    for (boolean isSuccessor = false; exitCode.isEmpty(); isSuccessor = true) {
-      RunClient client = new RunClient(api, connection, options, terminal);
-      exitCode = runOnce(client, read(client, isSuccessor), cache);
+    try (var signals = new RunSignals(options.forwardsSighup, terminal)) {
+      OptionalInt exitCode = OptionalInt.empty();
+      for (boolean isSuccessor = false; exitCode.isEmpty(); isSuccessor = true) {
+        RunClient client = new RunClient(api, connection, options, terminal);
+        if (!isSuccessor) {
+          checkPort(client, signals);
+        }
+        exitCode = runOnce(client, read(client, isSuccessor), cache, signals);
+      }
+      return exitCode.getAsInt();
     }
-    return exitCode.getAsInt();
+  }
+
+  /**
+   * Fails if the program of a killed wrapper may still have the port. This precedes the first read,
+   * so no change is blamed. Where programs end with their wrappers, the other process may well be a
+   * proxy, and causes only a warning.
+   */
+  private void checkPort(RunClient client, RunSignals signals) throws InterruptedException {
+    if (new RunHealth(client).passesWithoutProgram()) {
+      String problem =
+          "Another process already answers the health check of "
+              + (options.port == null ? options.health : "port " + options.port);
+      if (!signals.preventsOrphans()) {
+        throw new CliException(problem + ". Stop it first.");
+      }
+      client.note("Warning: " + problem + ".");
+    }
   }
 
   /**
@@ -72,6 +96,8 @@ final class RunCommand implements Callable<Integer> {
         if (proven != null && !triesAgain && (isSuccessor || isOutage || e.hasStatus(404))) {
           client.note("Starting with the last values that ran. " + e.getMessage());
           return null;
+        } else if (e.hasCode("unknown-parameter")) {
+          throw new CliException("The server is too old for --env-file. Upgrade Muster.");
         } else if (!isOutage) {
           throw e;
         }
@@ -82,15 +108,18 @@ final class RunCommand implements Callable<Integer> {
   }
 
   /** Runs the program, and returns its exit code unless it is to be started again. */
-  private OptionalInt runOnce(RunClient client, @Nullable RunValues served, RunCache cache)
+  private OptionalInt runOnce(
+      RunClient client, @Nullable RunValues served, RunCache cache, RunSignals signals)
       throws InterruptedException {
     RunValues values = choose(client, served);
+    announce(client, values);
     boolean hasFallback = options.restarts && proven != null && !values.hasVariablesOf(proven);
     var watch =
         new RunWatch(
             client, values, served, served == null ? null : failures.get(served.variables()));
     var outcome =
-        new RunProcess(client, watch, hasFallback, ran -> remember(client, cache, ran)).run();
+        new RunProcess(client, watch, hasFallback, ran -> remember(client, cache, ran))
+            .run(signals);
     String failure = outcome.failure();
     if (failure != null) {
       client.note(failure);
@@ -105,6 +134,20 @@ final class RunCommand implements Callable<Integer> {
     return (failure == null ? outcome.isRestart() : hasFallback)
         ? OptionalInt.empty()
         : OptionalInt.of(outcome.exitCode());
+  }
+
+  /**
+   * Names the items in use, and warns if all are shared, as after a typing error in {@code --app}.
+   */
+  private void announce(RunClient client, RunValues values) {
+    Set<String> items = values.response().revisions().keySet();
+    client.note("Using " + String.join(", ", items) + ".");
+    values.warnings().forEach(warning -> client.note("Warning: " + warning));
+    String ownItem = "(.*/)?" + Pattern.quote(options.app) + "([-+./].*)?";
+    if (options.envFiles.isEmpty() && items.stream().noneMatch(item -> item.matches(ownItem))) {
+      client.note(
+          "Warning: '" + options.app + "' has no item of its own. Check --app, or add --env-file.");
+    }
   }
 
   private RunValues choose(RunClient client, @Nullable RunValues served) {

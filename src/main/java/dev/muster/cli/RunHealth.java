@@ -66,6 +66,14 @@ final class RunHealth {
     throw new IOException("no address of this host faces Muster; set --address");
   }
 
+  /**
+   * Returns whether the check passes before the program has started, so that another process
+   * answers it.
+   */
+  boolean passesWithoutProgram() throws InterruptedException {
+    return client.options.hasHealthCheck() && probe() == null;
+  }
+
   private void check() throws InterruptedException {
     if (hasPassed) {
       Thread.sleep(INTERVAL_MILLIS);

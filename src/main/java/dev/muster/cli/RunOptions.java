@@ -23,6 +23,19 @@ final class RunOptions {
   @Mixin final ReaderOptions reader = new ReaderOptions();
 
   @Option(
+      names = "--env-file",
+      paramLabel = "ITEM",
+      description = "An item to read as a .env file. Can be repeated; later files win.")
+  List<String> envFiles = new ArrayList<>();
+
+  @Option(
+      names = "--allow-env",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Let the configuration set a reserved variable, such as NODE_OPTIONS.")
+  List<String> allowedVariables = new ArrayList<>();
+
+  @Option(
       names = "--port",
       paramLabel = "PORT",
       description = "Register the program with this port once it is healthy.")
@@ -69,13 +82,27 @@ final class RunOptions {
   int stopSeconds = 30;
 
   @Option(
+      names = "--forward-sighup",
+      description = "Pass SIGHUP to the program, instead of stopping.")
+  boolean forwardsSighup;
+
+  @Option(
       names = "--cache-dir",
       paramLabel = "DIR",
       description = "Keeps the last values that ran. Default: ~/.cache/muster/run.")
-  Path cacheDirectory = Path.of(System.getProperty("user.home"), ".cache", "muster", "run");
+  Path cacheDirectory = Path.of(home(), ".cache", "muster", "run");
+
+  /** For a user ID without an account, as in many containers, Java 17 gives "?" as the home. */
+  private static String home() {
+    String home = System.getProperty("user.home");
+    return home.equals("?") ? System.getenv().getOrDefault("HOME", "/") : home;
+  }
 
   void validate() {
     reader.validEnvPrefix();
+    require(
+        envFiles.stream().allMatch(item -> item.matches("[^,]+")),
+        "--env-file takes one item's name, without commas. Repeat the option for several.");
     require(port == null || (port > 0 && port <= 65_535), "--port must be from 1 to 65535.");
     require(address == null || port != null, "--address requires --port.");
     require(
@@ -88,6 +115,20 @@ final class RunOptions {
     require(startSeconds > 0, "--start-timeout must be positive.");
     require(drainSeconds >= 0 && stopSeconds >= 0, "A timeout must not be negative.");
     ChildProcess.requireExecutable(command.get(0));
+  }
+
+  /**
+   * Returns whether the program inherits a variable of the wrapper. If {@code bin/muster} has set
+   * {@code LC_ALL} for Java, that must not override a configured locale.
+   */
+  boolean passesOn(String variable) {
+    return switch (variable) {
+      case "MUSTER_TOKEN" -> false;
+      case "LC_ALL" ->
+          !Boolean.getBoolean("cli.added-locale")
+              || allowedVariables.stream().noneMatch(name -> name.matches("LANG|LC_.*"));
+      default -> true;
+    };
   }
 
   boolean hasHealthCheck() {

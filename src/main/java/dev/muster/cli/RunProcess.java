@@ -64,11 +64,11 @@ final class RunProcess {
    * Runs the program, and returns once it and its descendants have ended. After a signal, the
    * wrapper exits instead.
    */
-  Outcome run() throws InterruptedException {
+  Outcome run(RunSignals signals) throws InterruptedException {
     int exitCode = 1;
     signal.hold();
     try {
-      Outcome outcome = runChild();
+      Outcome outcome = runChild(signals);
       exitCode = outcome.exitCode;
       return outcome;
     } finally {
@@ -76,13 +76,13 @@ final class RunProcess {
     }
   }
 
-  private Outcome runChild() throws InterruptedException {
+  private Outcome runChild(RunSignals signals) throws InterruptedException {
     ProcessBuilder builder = new ProcessBuilder(options.command);
-    builder.environment().remove("MUSTER_TOKEN");
+    builder.environment().keySet().removeIf(name -> !options.passesOn(name));
     builder.environment().putAll(watch.running.variables());
     ChildProcess child;
     try {
-      child = new ChildProcess(builder);
+      child = signals.start(builder);
     } catch (IOException e) {
       return new Outcome(1, false, FAILED_START + e.getMessage() + ".");
     }
@@ -100,7 +100,8 @@ final class RunProcess {
     } finally {
       client.close();
       instance.deregister();
-      child.stop(Duration.ofSeconds(options.stopSeconds));
+      Duration timeout = Duration.ofSeconds(options.stopSeconds);
+      child.stop(timeout, timeout.dividedBy(2));
     }
     return new Outcome(child.exitCode(), consent.isCommitted(), failure);
   }

@@ -41,7 +41,6 @@ record RunReport(
     Set<String> names = new TreeSet<>(running.keys().keySet());
     names.addAll(served.keys().keySet());
     List<Use> uses = names.stream().map(name -> use(name, running, served, suspects)).toList();
-    boolean isCurrent = served.hasVariablesOf(running); // Also after "a.b" has become "a-b".
     List<RunReport> reports = new ArrayList<>();
     served
         .response()
@@ -50,9 +49,7 @@ record RunReport(
             (item, revision) -> {
               List<Use> own = uses.stream().filter(use -> use.items.contains(item)).toList();
               List<Use> pending =
-                  own.stream()
-                      .filter(use -> !isCurrent && use.isChanged && !use.isOverridden)
-                      .toList();
+                  own.stream().filter(use -> use.isChanged && !use.isOverridden).toList();
               List<Use> overridden = own.stream().filter(Use::isOverridden).toList();
               reports.add(
                   new RunReport(
@@ -83,7 +80,7 @@ record RunReport(
     // A key also changes through a reference, or because its item was deleted.
     List<String> causes = edited.isEmpty() ? suspects : edited;
     return new Use(
-        name,
+        latest.name(),
         isChanged ? causes : List.of(latest.item()),
         isChanged,
         latest.isOverridden(),
@@ -103,6 +100,11 @@ record RunReport(
 
   /** Omits the keys of secrets, because a typing error can make a value part of a key. */
   private static List<String> names(List<Use> uses) {
-    return uses.stream().filter(use -> !use.isSecret).map(Use::key).limit(KEYS_MAX).toList();
+    return uses.stream()
+        .filter(use -> !use.isSecret)
+        .map(Use::key)
+        .sorted()
+        .limit(KEYS_MAX)
+        .toList();
   }
 }

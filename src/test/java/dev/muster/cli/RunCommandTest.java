@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -224,6 +225,82 @@ class RunCommandTest extends CliFixture {
     await(1, this::passing);
     await(true, () -> reports("web.properties", "result").contains("needs-restart"));
     assertEquals(List.of("1"), starts());
+  }
+
+  /** Runs a job, and returns its environment. */
+  private List<String> variables(String... options) throws IOException {
+    Path output = directory.resolve("variables");
+    ok(
+        arguments(
+            Stream.concat(Stream.of(options), Stream.of("--", "sh", "-c", "env >" + output))
+                .toArray(String[]::new)));
+    return Files.readAllLines(output);
+  }
+
+  @Test
+  void envFilesLieBetweenTheLayersAndTheRealEnvironment() throws IOException {
+    environment.putAll(Map.of("REGION", "real", "MUSTER_PASSWORD", "hidden"));
+    put("web.properties", "pool=1\nspare=1\nlink=${pool}/${mail__host}");
+    put("a.env", "POOL=2\nmail__host=a\nREGION=a\nspare=a\nX='${Y}'\nY='${X}'");
+    put("b.env", "POOL=${POOL}3\nTF_VAR_zone=$REGION$MUSTER_PASSWORD");
+
+    List<String> variables = variables("--env-file=a.env", "--env-file=b.env");
+
+    for (String expected :
+        List.of(
+            "POOL=23",
+            "LINK=23/a",
+            "mail__host=a",
+            "TF_VAR_zone=real",
+            "SPARE=1",
+            "spare=a",
+            "X=${Y}")) {
+      assertTrue(variables.contains(expected), expected);
+    }
+    assertFalse(variables.contains("REGION=a"));
+    assertTrue(variables().contains("POOL=1"));
+    proxy.isDown = true;
+    assertEquals(variables, variables("--env-file=a.env", "--env-file=b.env"));
+  }
+
+  @Test
+  void anEnvFileAloneHasStatusesAndWarnings() throws IOException {
+    ok("config", "delete", "application.properties");
+    ok("config", "delete", "web.properties");
+    put("web.env", "POOL=1\nSPARE=pa$word");
+    start("--env-file=web.env");
+    await(List.of("applied"), () -> reports("web.env", "result"));
+    assertContains("web.env, line 2: A reference to an unset", log.toString(UTF_8));
+
+    Run write = ok("config", "put", "web.env", file("upload", "POOL=2"), "--bake=0s");
+
+    assertContains("lose the key SPARE", write.err());
+    assertFalse(write.err().contains("not a layer"));
+    await(List.of("[POOL, SPARE]"), () -> reports("web.env", "restartKeys"));
+  }
+
+  @Test
+  void explainsAnEnvFileThatCannotBeUsed() throws IOException {
+    String[] job = arguments("--env-file=web.env", "true");
+    assertContains("'web.env' is not an item", exits(1, job).err());
+    put("web.env", "A=1\nB='open");
+    assertContains("web.env, line 2", exits(1, job).err());
+    put("web.env", "NODE_OPTIONS=-x\nPAGER=cat");
+    assertContains("--allow-env NODE_OPTIONS,PAGER.", exits(1, job).err());
+    assertTrue(
+        variables("--env-file=web.env", "--allow-env=NODE_OPTIONS,PAGER")
+            .contains("NODE_OPTIONS=-x"));
+  }
+
+  @Test
+  void warnsOfAMisspeltApplicationAndOfAPortInUse() throws IOException {
+    assertFalse(ok(arguments("true")).err().contains("Warning"));
+    String misspelt =
+        ok("run", "--app=wbe", "--cache-dir=" + directory.resolve("cache"), "true").err();
+    assertContains("Using application.properties.", misspelt);
+    assertContains("'wbe' has no item of its own", misspelt);
+    file("up", "");
+    assertContains("health check of port " + proxy.port(), ok(arguments("true")).err());
   }
 
   @Test

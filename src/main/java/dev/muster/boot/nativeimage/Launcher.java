@@ -38,8 +38,13 @@ public final class Launcher {
     if (words.contains("run") && !words.contains("server")) {
       apply("-Xmn4m"); // The wrapper allocates little, but would in time fill any young generation.
     }
-    // JAVA_OPTS may also hold options that only a JVM knows.
-    Arrays.stream(System.getenv().getOrDefault("JAVA_OPTS", "").split("\\s+"))
+    String options = System.getenv().getOrDefault("JAVA_OPTS", "");
+    if (!words.contains("server") && !words.stream().allMatch(word -> word.startsWith("-"))) {
+      // JAVA_OPTS may be meant for the program that a command runs.
+      options = System.getenv().getOrDefault("MUSTER_JAVA_OPTS", options);
+    }
+    // The variables may also hold options that only a JVM knows.
+    Arrays.stream(options.split("\\s+"))
         .filter(option -> option.matches("-(D|Xm[xsn]).+"))
         .forEach(Launcher::applyOrExit);
     int count = 0;

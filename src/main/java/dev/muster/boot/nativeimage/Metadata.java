@@ -59,6 +59,7 @@ final class Metadata {
     addCaffeine();
     addJGit();
     addSsh();
+    addSignals();
   }
 
   /** Returns the bundles with the error messages of the JDK's XML parser. */
@@ -178,6 +179,14 @@ final class Metadata {
             ".jcajce.interfaces.EdDSAKey")
         .flatMap(name -> classPath.load(BOUNCY_CASTLE + name))
         .forEach(instantiated::add);
+  }
+
+  /** {@code muster run} installs its signal handlers by reflection. */
+  private void addSignals() {
+    Stream.of("sun.misc.Signal", "sun.misc.SignalHandler")
+        .flatMap(classPath::load)
+        .forEach(introspected::add);
+    classPath.load("sun.misc.SignalHandler").forEach(proxied::add);
   }
 
   /** Includes the supertypes outside the JDK, which declare inherited members. */

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -55,6 +56,11 @@ public final class EnvText {
 
   private EnvText() {}
 
+  /** Returns whether a variable controls a shell or the programs that it starts. */
+  public static boolean isReserved(String variable) {
+    return RESERVED.matcher(variable).matches();
+  }
+
   /** Returns the environment variable for a key: {@code DB_HOSTS_0} for {@code db.hosts[0]}. */
   public static String variable(String key) {
     String name = String.join("_", SEPARATORS.split(key, 0)).toUpperCase(Locale.ROOT);
@@ -76,7 +82,7 @@ public final class EnvText {
 
   static byte[] write(SortedMap<String, Property> properties, String prefix) {
     StringBuilder out = new StringBuilder();
-    variables(properties, prefix, EnvText::refusal)
+    variables(properties, prefix, name -> false, EnvText::refusal)
         .forEach((name, value) -> out.append(name).append('=').append(quote(value)).append('\n'));
     return out.toString().getBytes(StandardCharsets.UTF_8);
   }
@@ -85,11 +91,13 @@ public final class EnvText {
    * Returns the values by variable, in the order of their keys. Fails if a key is not ASCII, its
    * variable is reserved or is that of another key, or its value contains NUL.
    *
+   * @param isAllowed exempts reserved variables
    * @param error creates the exception from the reason
    */
   public static Map<String, String> variables(
       SortedMap<String, Property> properties,
       String prefix,
+      Predicate<String> isAllowed,
       Function<String, RuntimeException> error) {
     requirePrefix(prefix, rule -> MusterException.invalidParameter("envPrefix", rule));
     Map<String, String> keysByVariable = new HashMap<>();
@@ -101,7 +109,7 @@ public final class EnvText {
             throw error.apply(
                 "'%s' has characters that a variable's name cannot have".formatted(key));
           }
-          if (RESERVED.matcher(variable).matches()) {
+          if (isReserved(variable) && !isAllowed.test(variable)) {
             throw error.apply(
                 "'%s' would set the reserved variable %s. Rename the key, or set a prefix with envPrefix (--env-prefix)"
                     .formatted(key, variable));

@@ -37,12 +37,14 @@ class WrappedProgramsIT {
               servers,
               cluster,
               "node",
+              "cart.env",
               "npm",
               "start",
               "--no-update-notifier",
               "--prefix",
               PROGRAMS);
-      var python = new Copies(servers, cluster, "python", "python3", PROGRAMS + "/cart.py");
+      var python =
+          new Copies(servers, cluster, "python", "cart.yml", "python3", PROGRAMS + "/cart.py");
       var runs =
           threads.invokeAll(List.<Callable<Copies>>of(() -> change(node), () -> change(python)));
       assertAll(runs.stream().map(run -> run::get));
@@ -54,26 +56,26 @@ class WrappedProgramsIT {
   private static Copies change(Copies copies) throws IOException {
     copies.deploy("1");
 
-    copies.put("/rollouts/cart.yml?steps=10:20s,100", "2");
+    copies.put("/rollouts/" + copies.item + "?steps=10:20s,100", "2");
     copies.awaitAllServing("2");
     copies.assertStarts("2", "2", "2");
     copies.awaitSettled();
 
     for (String bad : List.of("many", "0")) {
-      copies.put("/rollouts/cart.yml?steps=10:1m,100", bad);
+      copies.put("/rollouts/" + copies.item + "?steps=10:1m,100", bad);
       copies.await(
           "the rollout halts",
-          () -> copies.read("/rollouts/cart.yml", "/rollout/state").equals("halted"));
+          () -> copies.read("/rollouts/" + copies.item, "/rollout/state").equals("halted"));
       copies.awaitAllServing("2");
       copies.awaitSettled();
       copies.assertStarts(bad, "2");
-      copies.send("DELETE", "/rollouts/cart.yml", "");
+      copies.send("DELETE", "/rollouts/" + copies.item, "");
     }
 
-    copies.put("/configs/cart.yml", "few");
+    copies.put("/configs/" + copies.item, "few");
     copies.await("the restarts stop", () -> copies.restartState().equals("stopped"));
     copies.awaitAllServing("2");
-    copies.put("/configs/cart.yml", "2");
+    copies.put("/configs/" + copies.item, "2");
     copies.awaitSettled();
     copies.assertStarts("few", "2");
     return copies;
@@ -84,20 +86,23 @@ class WrappedProgramsIT {
     private final Servers servers;
     private final SecureCluster cluster;
     private final String namespace;
+    private final String item;
     private final List<String> program;
     private final List<Integer> ports = Stream.generate(Servers::freePort).limit(3).toList();
     private int checkedStarts;
 
-    Copies(Servers servers, SecureCluster cluster, String namespace, String... program) {
+    Copies(
+        Servers servers, SecureCluster cluster, String namespace, String item, String... program) {
       this.servers = servers;
       this.cluster = cluster;
       this.namespace = namespace;
+      this.item = item;
       this.program = List.of(program);
     }
 
     void deploy(String pool) throws IOException {
       send("PUT", "", "{}");
-      put("/configs/cart.yml", pool);
+      put("/configs/" + item, pool);
       String token = cluster.createToken(namespace);
       for (int port : ports) {
         List<String> command =
@@ -113,8 +118,11 @@ class WrappedProgramsIT {
                 "--app=cart",
                 "--port=" + port,
                 "--health=/healthz",
-                "--restart",
-                "--"));
+                "--restart"));
+        if (isEnvFile()) {
+          command.add("--env-file=" + item);
+        }
+        command.add("--");
         command.addAll(program);
         servers.launch(namespace, command);
       }
@@ -124,7 +132,11 @@ class WrappedProgramsIT {
     }
 
     void put(String path, String pool) {
-      send("PUT", path, "pool: " + pool);
+      send("PUT", path, (isEnvFile() ? "export POOL='%s' # per host" : "pool: %s").formatted(pool));
+    }
+
+    private boolean isEnvFile() {
+      return item.endsWith(".env");
     }
 
     JsonNode send(String method, String path, String body) {
