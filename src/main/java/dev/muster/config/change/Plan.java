@@ -12,6 +12,7 @@ import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.write.PlannedWrite;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;

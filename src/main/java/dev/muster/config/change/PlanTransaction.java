@@ -20,6 +20,7 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.rollout.Withdrawals;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.SecretException;
+import dev.muster.config.write.PlannedWrite;
 import dev.muster.outbox.Notification;
 import dev.muster.outbox.Webhook;
 import dev.muster.store.core.Bytes;

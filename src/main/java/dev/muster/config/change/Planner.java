@@ -13,6 +13,8 @@ import dev.muster.config.schema.ContentValidator;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
+import dev.muster.config.write.PlannedWrite;
+import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.Format;
 import dev.muster.format.Problem;

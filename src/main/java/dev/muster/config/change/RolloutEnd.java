@@ -18,6 +18,7 @@ import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutCondition;
 import dev.muster.config.rollout.Roster;
+import dev.muster.config.write.PlannedWrite;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;

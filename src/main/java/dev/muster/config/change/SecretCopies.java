@@ -9,6 +9,7 @@ import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.Secrets;
+import dev.muster.config.write.ConfigWrites;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;

@@ -14,6 +14,7 @@ import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
+import dev.muster.config.write.ConfigWrites;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
 import dev.muster.outbox.Delivery;

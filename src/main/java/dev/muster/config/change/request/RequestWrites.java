@@ -2,13 +2,13 @@ package dev.muster.config.change.request;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.Plan;
-import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.history.Origin;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequest.Resolution;
 import dev.muster.config.review.ReviewComment;
 import dev.muster.config.review.ReviewEvent;
+import dev.muster.config.write.PlannedWrite;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;

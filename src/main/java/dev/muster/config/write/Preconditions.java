@@ -1,4 +1,4 @@
-package dev.muster.config.change;
+package dev.muster.config.write;
 
 import dev.muster.config.RejectedWriteException;
 import dev.muster.config.WriteResult.Rejected;

@@ -1,4 +1,4 @@
-package dev.muster.config.change;
+package dev.muster.config.write;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.history.Releases;
@@ -96,7 +96,7 @@ public record PlannedWrite(
         reviewStatus);
   }
 
-  PlannedWrite withResult(Function<Reply.Done, @Nullable WriteResult> other) {
+  public PlannedWrite withResult(Function<Reply.Done, @Nullable WriteResult> other) {
     return new PlannedWrite(guards, changes, events, whenFull, other, reviewStatus);
   }
 
@@ -146,7 +146,7 @@ public record PlannedWrite(
   }
 
   /** Converts the reply to a transaction that adds a release to the history at this path. */
-  static WriteResult.Written released(Reply.Done done, Path history) {
+  public static WriteResult.Written released(Reply.Done done, Path history) {
     var release =
         done.results().stream()
             .filter(result -> result.path().parent().equals(history))
