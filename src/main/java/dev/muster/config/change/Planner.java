@@ -2,6 +2,7 @@ package dev.muster.config.change;
 
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.application.process.EnvFileReaders;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.Plan.Step;
 import dev.muster.config.item.Content;
@@ -12,6 +13,8 @@ import dev.muster.config.schema.ContentValidator;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
+import dev.muster.config.write.PlannedWrite;
+import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.Format;
 import dev.muster.format.Problem;
@@ -111,6 +114,12 @@ public final class Planner {
       return new Step(change, Plan.Action.UNCHANGED, before, after);
     }
     Rejected.throwIfPresent(validate(current.state(), change.item(), current.schemas(), after));
+    if (after.origin() == 0 && after.validation() != Validation.NONE) {
+      // A rollback is exempt, because its release may be older than the readers.
+      Rejected.throwIfPresent(
+          EnvFileReaders.checkSyntax(
+              current.state(), current.namespace(), change.item(), after.content()));
+    }
     return new Step(
         change, before == null ? Plan.Action.CREATE : Plan.Action.REPLACE, before, after);
   }
