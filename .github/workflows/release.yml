@@ -1,4 +1,5 @@
-# Publishes the release of a tag such as v1.2.3. Nothing is pushed until the dependencies, the files and both images have passed their checks.
+# Publishes the release of a tag such as v1.2.3. Nothing is pushed until the dependencies, the JVM files and the JVM images have passed their checks.
+# A native archive or image that fails is left out, and the release notes say so.
 name: Release
 
 on:
@@ -18,22 +19,15 @@ jobs:
   scan:
     uses: ./.github/workflows/supply-chain.yml
 
-  stage:
+  names:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
-    container:
-      # As in ci.yml. The native executable links against this image's glibc.
-      image: node:24-bookworm
-      options: --privileged --init
-    env:
-      LC_ALL: C.UTF-8
+    timeout-minutes: 5
     outputs:
       version: ${{ steps.names.outputs.version }}
       image: ${{ steps.names.outputs.image }}
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0
           persist-credentials: false
       - name: Check the tag, and derive the names
         id: names
@@ -46,84 +40,149 @@ jobs:
           echo "version=$version" >>"$GITHUB_OUTPUT"
           # A registry accepts only lower case.
           echo "image=ghcr.io/${GITHUB_REPOSITORY,,}" >>"$GITHUB_OUTPUT"
+
+  # Each job stages a whole release with its checksums, one without the native archive and one with it.
+  stage:
+    needs: names
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {kind: jvm, command: .ci/extended jvm-packages}
+          - {kind: native, command: .ci/release packages}
+    continue-on-error: ${{ matrix.kind == 'native' }}
+    runs-on: ubuntu-24.04
+    container:
+      # As in ci.yml. The native executable links against this image's glibc.
+      image: node:24-bookworm
+      options: --privileged --init
+    env:
+      LC_ALL: C.UTF-8
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one is the default. The other builds the native executable.
+          # The last one is the default. The other builds the native executable, and is pinned because the image builder
+          # in .ci/native/build.py replaces private parts of the JDK, which any update can change.
           java-version: |
-            25
+            25.0.3
             17
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
       - name: Stage the files, and install from them
+        # A timeout of the whole job would cancel it, and with it the release.
+        timeout-minutes: 120
         env:
-          IMAGE_REPOSITORY: ${{ steps.names.outputs.image }}
+          IMAGE_REPOSITORY: ${{ needs.names.outputs.image }}
         run: |
           git config --global --add safe.directory "$PWD"
-          JAVA25_HOME=$JAVA_HOME_25_X64 .ci/release packages
+          source .ci/tools.sh
+          JAVA25_HOME=$JAVA_HOME_25_X64 ${{ matrix.command }}
       - uses: actions/upload-artifact@v6
         with:
-          name: staged
+          name: staged-${{ matrix.kind }}
           path: target/staged
           if-no-files-found: error
       - uses: actions/upload-artifact@v6
         if: failure()
         with:
-          name: logs
+          name: logs-${{ matrix.kind }}
           path: |
             target/stages
             target/cluster-logs
 
-  publish:
-    needs: [scan, stage]
-    runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    permissions:
-      contents: write
-      packages: write
+  # The JVM image's build runs a cluster for its startup cache, so each architecture gets its own runner instead of an emulator.
+  image:
+    needs: names
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {kind: jvm, suffix: amd64, runner: ubuntu-24.04}
+          - {kind: jvm, suffix: arm64, runner: ubuntu-24.04-arm}
+          - {kind: native, suffix: native, runner: ubuntu-24.04}
+    continue-on-error: ${{ matrix.kind == 'native' }}
+    runs-on: ${{ matrix.runner }}
     env:
-      VERSION: ${{ needs.stage.outputs.version }}
-      IMAGE: ${{ needs.stage.outputs.image }}
+      VERSION: ${{ needs.names.outputs.version }}
+      IMAGE: ${{ needs.names.outputs.image }}
       SOURCE: ${{ github.server_url }}/${{ github.repository }}
       COMPOSE_FILE: examples/compose.yaml
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v6
-        with:
-          name: staged
-          path: target/staged
-      - name: Build the images
+      - name: Build the image, and check that it forms a cluster
+        timeout-minutes: 90
         run: |
+          export MUSTER_IMAGE=$IMAGE:$VERSION-${{ matrix.suffix }}
           labels=(--label=org.opencontainers.image.{source="$SOURCE",version="$VERSION",revision="$GITHUB_SHA"})
-          docker build "${labels[@]}" -f Dockerfile.jvm -t "$IMAGE:$VERSION" .
-          docker build "${labels[@]}" -f Dockerfile.native -t "$IMAGE:$VERSION-native" .
-      - name: Check that each forms a cluster
-        run: |
+          docker build "${labels[@]}" -f Dockerfile.${{ matrix.kind }} -t "$MUSTER_IMAGE" .
           trap 'docker compose logs' ERR
-          for tag in "$VERSION" "$VERSION-native"; do
-            MUSTER_IMAGE=$IMAGE:$tag docker compose up --wait
-            docker compose down --volumes
-          done
+          docker compose up --wait
+          docker save --output image.tar "$MUSTER_IMAGE"
+      - uses: actions/upload-artifact@v6
+        with:
+          name: image-${{ matrix.suffix }}
+          path: image.tar
+          if-no-files-found: error
+
+  publish:
+    needs: [scan, names, stage, image]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: write
+      packages: write
+    env:
+      VERSION: ${{ needs.names.outputs.version }}
+      IMAGE: ${{ needs.names.outputs.image }}
+      SOURCE: ${{ github.server_url }}/${{ github.repository }}
+    steps:
+      - uses: actions/download-artifact@v6
+      - name: Select the files, and write the notes
+        run: |
+          tree=$SOURCE/blob/$GITHUB_REF_NAME
+          cat >notes.md <<NOTES
+          See the [changelog]($tree/CHANGELOG.md#${VERSION//./}), and how to [install]($tree/docs/tutorial/installation.md) or [upgrade]($tree/docs/operations/upgrading.md).
+
+          - Helm chart: \`oci://$IMAGE/charts/muster\`
+          - Image for amd64 and arm64: \`$IMAGE:$VERSION\`
+          NOTES
+          omit() {
+            echo "::warning::The release has no $1."
+            echo "- This release has no $1, because its build or its tests failed." >>notes.md
+          }
+          if [ -d image-native ]; then
+            echo "- Native image for amd64: \`$IMAGE:$VERSION-native\`" >>notes.md
+          else
+            omit "native image"
+          fi
+          if [ -d staged-native ]; then
+            mv staged-native staged
+          else
+            mv staged-jvm staged
+            omit "native archive"
+          fi
       - name: Push the images and the chart
         env:
           TOKEN: ${{ github.token }}
         run: |
           docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
           helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
-          docker push "$IMAGE:$VERSION"
-          docker push "$IMAGE:$VERSION-native"
-          helm push "target/staged/muster-chart-$VERSION.tgz" "oci://$IMAGE/charts"
+          for folder in image-*; do
+            docker load --input "$folder/image.tar"
+            docker push "$IMAGE:$VERSION-${folder#image-}"
+          done
+          docker buildx imagetools create --tag "$IMAGE:$VERSION" "$IMAGE:$VERSION"-{amd64,arm64}
+          helm push "staged/muster-chart-$VERSION.tgz" "oci://$IMAGE/charts"
       - name: Create the release
         env:
           GH_TOKEN: ${{ github.token }}
-        run: |
-          tree=$SOURCE/blob/$GITHUB_REF_NAME
-          gh release create "$GITHUB_REF_NAME" target/staged/{muster-*,SHA256SUMS} --verify-tag --title "Muster $VERSION" --notes-file - <<NOTES
-          See the [changelog]($tree/CHANGELOG.md#${VERSION//./}), and how to [install]($tree/docs/tutorial/installation.md) or [upgrade]($tree/docs/operations/upgrading.md).
-
-          - Images: \`$IMAGE:$VERSION\` and \`$IMAGE:$VERSION-native\`
-          - Helm chart: \`oci://$IMAGE/charts/muster\`
-          NOTES
+          GH_REPO: ${{ github.repository }}
+        run: gh release create "$GITHUB_REF_NAME" staged/{muster-*,SHA256SUMS} --verify-tag --title "Muster $VERSION" --notes-file notes.md
