@@ -27,6 +27,18 @@ require_free() {
   ! (: <"/dev/tcp/127.0.0.1/$1") 2>/dev/null || fail "Port $1 is in use. Set $2 to another one."
 }
 
+# build MAVEN_OPTION... packages modules, and prints only a line for each module and the errors.
+build() {
+  local line
+  (cd .. && ./mvnw -B -ntp -DskipTests "$@" package) | while IFS= read -r line; do
+    case $line in
+      '[INFO] Building '*': '*) ;;
+      '[INFO] Building '*) echo "  ${line#* }" ;;
+      *ERROR*) echo "$line" >&2 ;;
+    esac
+  done
+}
+
 # prepare OPTION SERVICE,... checks the machine and, unless the option is --no-build, builds the services.
 prepare() {
   local program service repository=${MUSTER_REPOSITORY:-$(dirname "$root")/maven}
@@ -38,15 +50,17 @@ prepare() {
   require_free "$cart_port" CART_PORT
   [ -z "$1" ] || return 0
 
-  echo "Building the examples. The first build downloads their dependencies ..."
+  local duration="The first build downloads dependencies, and takes several minutes."
   if [ -d "$root/src" ]; then
     [ -n "${MUSTER_JAR:-}" ] || ../start --build
-    (cd .. && ./mvnw -q -ntp -f examples/pom.xml -pl "$2" -am -DskipTests package)
+    echo "Building the examples and their client libraries. $duration"
+    build -f examples/pom.xml -pl "$2" -am
   else
     [ -d "$repository/dev/muster" ] ||
       fail "The client libraries are not in $repository. Unpack the release's muster-maven archive, and set MUSTER_REPOSITORY to the absolute path of its maven folder."
+    echo "Building the examples. $duration"
     for service in ${2//,/ }; do
-      (cd .. && ./mvnw -q -ntp -f "examples/$service/pom.xml" -Dmuster.repository="$repository" -DskipTests package)
+      build -f "examples/$service/pom.xml" -Dmuster.repository="$repository"
     done
   fi
 }
