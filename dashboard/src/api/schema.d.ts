@@ -5544,6 +5544,8 @@ export interface components {
             prefix?: string;
             /** @description Distinguishes the client's subscriptions to the same resource, for example by their filters */
             query: string;
+            /** @description The item's status in the client's process, such as `current` or `needs-restart`; absent if no process is recorded */
+            status?: string;
             /**
              * Format: int64
              * @description The newest revision sent to the client; absent if none was sent
@@ -5572,6 +5574,10 @@ export interface components {
             revision: number;
             /** @description The nodes that did not respond, whose data is missing from the result */
             silentNodes: string[];
+            /** @description The number of running processes that read the item, by its status in them; absent if there are none, and for a prefix */
+            statuses?: {
+                [key: string]: number;
+            };
             /** @description The clients that watch the item, furthest behind first, up to `limit` */
             subscribers: components["schemas"]["Listener"][];
             /**
@@ -7494,7 +7500,7 @@ export interface components {
             author: string;
             /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
             bake?: string;
-            /** @description When the rollout started (RFC 3339) */
+            /** @description When the rollout of this content started (RFC 3339) */
             begun: string;
             /** @description The names of clients that are targeted regardless of `percent` */
             clients: string[];
@@ -8482,6 +8488,13 @@ export interface components {
             authors: string[];
             /** @description Its bake time, until 15 minutes after the end, or for a week if there is a `why` */
             bake?: components["schemas"]["BakeStatus"];
+            /** @description When its canary started; absent if it had none, or if a member ran 0.7.0 or earlier when it ended */
+            canaryAt?: string;
+            /**
+             * Format: int64
+             * @description The revision that started its canary, which tells it from the change that has replaced it; absent if it had no canary
+             */
+            canaryRevision?: number;
             /** @description The newest of its Git commits, oldest first */
             commits: components["schemas"]["GitCommit"][];
             /**
@@ -8848,6 +8861,10 @@ export interface components {
             name: string;
             /** @description True if `name` is a prefix; otherwise absent */
             prefix?: boolean;
+            /** @description The number of running processes that read the item, by its status in them; absent if there are none, and for a prefix */
+            statuses?: {
+                [key: string]: number;
+            };
         };
         WatchedItemPage: {
             /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */

@@ -221,7 +221,7 @@ RolloutSummary:
   message: The reason given by the author; may be empty
   contentType: The canary content's media type
   size: The canary content's size in bytes
-  begun: When the rollout started (RFC 3339)
+  begun: When the rollout of this content started (RFC 3339)
   modified: When the rollout was last modified (RFC 3339)
 
 ClientReport, ReportRecorded, Confirmed:
@@ -304,6 +304,7 @@ Listener, Subscriber:
 
 Listener:
   behind: Whether the client has an older revision; a polling client is behind until its next poll confirms the new one
+  status: The item's status in the client's process, such as `current` or `needs-restart`; absent if no process is recorded
   prefix: The prefix through which the client watches the item; absent if it watches the item by name
 
 ClientStatus:
@@ -341,6 +342,7 @@ ListenerList, SubscriberList:
 
 ListenerList, WatchedItem:
   behind: The number of listeners that have an older revision
+  statuses: The number of running processes that read the item, by its status in them; absent if there are none, and for a prefix
 
 WatchedItem:
   name: The watched item or prefix

@@ -19,6 +19,7 @@ import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutCondition;
 import dev.muster.config.rollout.Roster;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -119,6 +120,9 @@ public final class RolloutEnd {
         new ChangeRecord.Canary(
             end,
             first.revision(),
+            state.settings().has(Feature.ROLLING_RESTARTS)
+                ? first.content().stat().modifiedMillis()
+                : null,
             why.text(),
             why.evidence(),
             List.copyOf(rollout.suspects()),

@@ -52,6 +52,7 @@ public record ChangeRecord(
    * How a canary ended.
    *
    * @param revision the revision under which clients have reported on it
+   * @param startMillis the time of that revision; null in older records
    * @param reason the text of {@link #why}
    * @param evidence the evidence of that reason
    * @param suspects the items that may have caused a halt
@@ -60,6 +61,7 @@ public record ChangeRecord(
   public record Canary(
       End end,
       long revision,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long startMillis,
       String reason,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String evidence,
       List<String> suspects,

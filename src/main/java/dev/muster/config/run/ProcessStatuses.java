@@ -129,6 +129,25 @@ public final class ProcessStatuses {
     return rows;
   }
 
+  /** Returns the status of some items in the running processes, by item and then by client. */
+  public Map<String, Map<String, Status>> ofItems(Set<String> names) {
+    Map<String, Map<String, Status>> found = new HashMap<>();
+    for (ClientProcess process : processes.all()) {
+      if (process.isEnded() || process.items().noneMatch(names::contains)) {
+        continue;
+      }
+      Run run = runs.of(process);
+      for (ItemStatus item : items(run, process, null)) {
+        if (names.contains(item.item) && !run.hasExited()) {
+          found
+              .computeIfAbsent(item.item, first -> new HashMap<>())
+              .merge(process.client(), item.status, Status::worse);
+        }
+      }
+    }
+    return found;
+  }
+
   /**
    * Returns the status of an application: the worst of its processes. Without a process, nothing
    * shows that its configuration works.

@@ -4,7 +4,11 @@ import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.application.process.Processes;
+import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.item.Configs;
+import dev.muster.config.run.ProcessStatuses;
+import dev.muster.config.run.Runs;
+import dev.muster.config.run.Status;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -44,6 +48,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the clients that watch items or services, across all nodes. */
@@ -58,10 +63,12 @@ public class ListenerService {
 
   private final ReplicatedStore store;
   private final ClusterSubscriptions cluster;
+  private final EffectiveConfigs configs;
 
-  ListenerService(ReplicatedStore store, ClusterSubscriptions cluster) {
+  ListenerService(ReplicatedStore store, ClusterSubscriptions cluster, EffectiveConfigs configs) {
     this.store = store;
     this.cluster = cluster;
+    this.configs = configs;
   }
 
   /** A client that watches an item or a prefix. {@code told} is the last revision sent. */
@@ -79,8 +86,14 @@ public class ListenerService {
       boolean connected,
       long heardSecondsAgo,
       boolean behind,
+      @Nullable String status,
       @Nullable String prefix) {
-    static Listener of(ListenerStatus listener, ProcessLink link, String path, String folder) {
+    static Listener of(
+        ListenerStatus listener,
+        ProcessLink link,
+        @Nullable Status ofProcess,
+        String path,
+        String folder) {
       SubscriberStatus status = listener.status();
       String prefix = listener.prefix(path);
       return new Listener(
@@ -97,6 +110,7 @@ public class ListenerService {
           status.connected(),
           TimeUnit.MILLISECONDS.toSeconds(status.idleMillis()),
           listener.behind(),
+          ofProcess == null ? null : ofProcess.text(),
           prefix == null ? null : prefix.substring(folder.length()));
     }
   }
@@ -111,17 +125,24 @@ public class ListenerService {
       List<Listener> subscribers,
       int total,
       int behind,
+      @Nullable Map<String, Long> statuses,
       int notKept,
       Set<String> silentNodes) {}
 
   /** A watched item or, if {@code prefix} is true, a watched prefix. */
-  public record WatchedItem(String name, @Nullable Boolean prefix, int listeners, int behind) {
-    static WatchedItem of(ListenerCounts.Count count) {
+  public record WatchedItem(
+      String name,
+      @Nullable Boolean prefix,
+      int listeners,
+      int behind,
+      @Nullable Map<String, Long> statuses) {
+    static WatchedItem of(ListenerCounts.Count count, Map<String, Map<String, Status>> statuses) {
       return new WatchedItem(
           count.target().name(),
           count.target().isPrefix() ? true : null,
           count.listeners(),
-          count.behind());
+          count.behind(),
+          count.target().isPrefix() ? null : countByStatus(statuses.get(count.target().name())));
     }
   }
 
@@ -228,6 +249,7 @@ public class ListenerService {
     State state = store.local();
     String namespace = key.namespace();
     Processes processes = Processes.of(state, namespace, new RegisteredInstances());
+    Map<String, Status> statuses = statuses(state, namespace, Set.of(key.name())).get(key.name());
     List<Listener> listeners = new ArrayList<>();
     for (ListenerStatus listener : found.entries()) {
       String client = listener.status().identity().client();
@@ -236,7 +258,8 @@ public class ListenerService {
               client == null ? null : processes.find(client, key.name()),
               address -> call.isAllowed(Verb.READ, address),
               namespace);
-      listeners.add(Listener.of(listener, link, key.path().toString(), folder(namespace)));
+      Status status = statuses == null || client == null ? null : statuses.get(client);
+      listeners.add(Listener.of(listener, link, status, key.path().toString(), folder(namespace)));
     }
     return Versioned.at(
         state.revision(),
@@ -246,6 +269,7 @@ public class ListenerService {
             listeners,
             found.total(),
             found.behind(),
+            countByStatus(statuses),
             found.untracked(),
             found.silentNodes()));
   }
@@ -267,19 +291,50 @@ public class ListenerService {
               NamespaceChecks.requireExists(store.local(), namespace);
               var request =
                   new PageRequest(folder(namespace), prefix, after(cursor), cursor.limit());
-              return visibility.isFiltered()
-                  ? cluster.listenerCounts(request, visible)
-                  : cluster.listenerCounts(request);
+              var counts =
+                  visibility.isFiltered()
+                      ? cluster.listenerCounts(request, visible)
+                      : cluster.listenerCounts(request);
+              return counts.thenCompose(
+                  page ->
+                      ParseExecutor.run(true, () -> describe(namespace, page, cursor, visibility)));
             },
-            page ->
-                Versioned.at(
-                    store.local().revision(),
-                    new WatchedItemPage(
-                        page.counts().stream().map(WatchedItem::of).toList(),
-                        next(cursor, page),
-                        page.untracked(),
-                        page.silentNodes(),
-                        visibility.flag())));
+            page -> page);
+  }
+
+  /** Joins processes, so call it on a worker. */
+  private Versioned<WatchedItemPage> describe(
+      String namespace, ListenerCounts page, Cursor cursor, Visibility visibility) {
+    State state = store.local();
+    Set<String> items =
+        page.counts().stream()
+            .map(ListenerCounts.Count::target)
+            .filter(target -> !target.isPrefix())
+            .map(Target::name)
+            .collect(Collectors.toSet());
+    Map<String, Map<String, Status>> statuses = statuses(state, namespace, items);
+    return Versioned.at(
+        state.revision(),
+        new WatchedItemPage(
+            page.counts().stream().map(count -> WatchedItem.of(count, statuses)).toList(),
+            next(cursor, page),
+            page.untracked(),
+            page.silentNodes(),
+            visibility.flag()));
+  }
+
+  /** A listener shows only what a client has received. Its process's status shows what it uses. */
+  private Map<String, Map<String, Status>> statuses(
+      State state, String namespace, Set<String> items) {
+    var runs = new Runs(state, namespace, new RegisteredInstances());
+    return new ProcessStatuses(state, namespace, runs, configs).ofItems(items);
+  }
+
+  private static @Nullable Map<String, Long> countByStatus(@Nullable Map<String, Status> byClient) {
+    return byClient == null
+        ? null
+        : byClient.values().stream()
+            .collect(Collectors.groupingBy(Status::text, Collectors.counting()));
   }
 
   /**

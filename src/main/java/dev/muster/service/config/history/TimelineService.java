@@ -76,6 +76,8 @@ public class TimelineService {
   public record TimelineChange(
       long revision,
       String at,
+      @Nullable Long canaryRevision,
+      @Nullable String canaryAt,
       String origin,
       boolean rollback,
       String outcome,
@@ -215,9 +217,12 @@ public class TimelineService {
       Function<Reason, String> redaction =
           why -> applications.describe(seesTotals ? why : why.without(ReasonKind.REQUEST_TOTAL));
       Origin origin = record.origin();
+      Long canaryMillis = canary == null ? null : canary.startMillis();
       return new TimelineChange(
           entry.revision(),
           Instant.ofEpochMilli(entry.millis()).toString(),
+          canary == null ? null : canary.revision(),
+          canaryMillis == null ? null : Instant.ofEpochMilli(canaryMillis).toString(),
           origin.kind().text(),
           entry.releases().values().stream().anyMatch(Release::isRollback),
           entry.outcome().text(),
