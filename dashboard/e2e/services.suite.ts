@@ -324,3 +324,85 @@ test("deregistering an instance requires typing its ID", async () => {
   ).rejects.toThrow("unknown-instance");
   browser.expectNoErrors();
 });
+
+test("draining the last serving instance needs a confirmation, and is never called safe", async () => {
+  await register("shop", [instance("mail", 1), instance("mail", 2, { weight: 0 })]);
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/shop/services/mail?instance=mail-1");
+  await page.getByRole("button", { name: "Drain", exact: true }).click();
+  await page.getByRole("dialog", { name: "Drain the last serving instance?" }).waitFor();
+  const stored = await env.muster.call("GET", "namespaces/shop/services/mail/instances/mail-1");
+  expect(stored.draining).toBeUndefined();
+  await confirmDialog(page, "Drain anyway");
+  const warning = page.getByText("No instance of mail serves traffic");
+  await warning.waitFor();
+  await page.getByText("Drained, but no other instance serves").waitFor({ timeout: 80_000 });
+  await browser.checkAccessibility("service-drained");
+
+  await register("shop", [instance("mail", 3)]);
+  await page.getByText("Drained: safe to stop").waitFor();
+  await warning.waitFor({ state: "detached" });
+  browser.expectNoErrors();
+});
+
+test("an external database is registered, and its check is added, changed and removed", async () => {
+  const path = "namespaces/shop/services/orders-db/instances/primary";
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const dialog = page.getByRole("dialog");
+  const fillIn = async () => {
+    await page.getByRole("button", { name: "Register instance" }).click();
+    const fields = {
+      Service: "orders-db",
+      "Instance ID": "primary",
+      Address: "127.0.0.1",
+      Port: String(backendPort),
+    };
+    for (const [name, value] of Object.entries(fields))
+      await dialog.getByRole("textbox", { name, exact: true }).fill(value);
+  };
+  await browser.go("/ns/shop/services");
+  await fillIn();
+  await browser.checkAccessibility("service-register");
+  await dialog.getByLabel("Health check").selectOption("None");
+  await confirmDialog(page, "Register");
+  await page.getByText("Nothing checks this instance").waitFor();
+  await browser.checkAccessibility("service-unchecked");
+
+  await fillIn();
+  await dialog.getByRole("button", { name: "Register" }).click();
+  await dialog.getByText("already-exists").waitFor();
+  await confirmDialog(page, "Cancel");
+
+  // Saving a check keeps what was registered meanwhile, and does not store a rule's weight.
+  await page.getByRole("button", { name: "Add check" }).click();
+  const others = { address: "127.0.0.1", port: backendPort, weight: 3, metadata: { tier: "1" } };
+  await env.muster.call("PUT", path, { ...others, ephemeral: false });
+  await env.muster.call("PUT", "namespaces/shop/services/orders-db/weights", {
+    weights: [{ where: "tier=1", weight: 7 }],
+  });
+  await confirmDialog(page, "Save");
+  await page.getByRole("list", { name: "Checks" }).getByText("tcp").first().waitFor();
+  expect(JSON.stringify((await env.muster.call("GET", path)).history)).not.toContain("critical");
+
+  isUnhealthy = true;
+  await page.getByRole("button", { name: "Edit check-1" }).click();
+  await dialog.getByLabel("Health check").selectOption("http");
+  await dialog.getByLabel("Path").fill("/up");
+  await dialog.getByLabel("Interval").fill("1");
+  await dialog.getByLabel("Timeout").fill("900");
+  await confirmDialog(page, "Save");
+  await page.getByRole("list", { name: "Checks" }).getByText("db is gone").waitFor();
+  expect(await env.muster.call("GET", path)).toMatchObject({
+    ...others,
+    checks: [{ type: "http", path: "/up" }],
+  });
+
+  await page.getByRole("button", { name: "Edit check-1" }).click();
+  await dialog.getByLabel("Health check").selectOption("None");
+  await confirmDialog(page, "Save");
+  await browser.go("/ns/shop/services/orders-db");
+  await page.getByRole("row", { name: /primary passing .*nothing checks it/ }).waitFor();
+  browser.expectNoErrors();
+});

@@ -5,23 +5,36 @@ import { useDrain, type Drain, type Subscribers } from "./api";
 import type { ServiceName } from "../api/instances";
 import { SubscriberName } from "./SubscriberName";
 import { subscriberKey } from "./traffic";
+import { useServingIds } from "./useServingIds";
 
 const SHOWN_MAX = 20;
 
 /**
  * Shows which subscribers have confirmed that they saw the drain, and which other clients may still
- * have the instance. It is safe to stop once none is left.
+ * have the instance. It is safe to stop once none is left, provided that another instance serves.
  */
 export function DrainProgress({ name, id }: { name: ServiceName; id: string }) {
   const query = useDrain(name, id);
+  const hasOthers = useServingIds(name)?.some((each) => each !== id);
+  if (hasOthers === undefined) return null;
   return (
     <Loaded query={query}>
-      {({ drain, all }) => (drain.draining ? <Confirmations drain={drain} all={all} /> : null)}
+      {({ drain, all }) =>
+        drain.draining ? <Confirmations drain={drain} all={all} hasOthers={hasOthers} /> : null
+      }
     </Loaded>
   );
 }
 
-function Confirmations({ drain, all }: { drain: Drain; all: Subscribers }) {
+function Confirmations({
+  drain,
+  all,
+  hasOthers,
+}: {
+  drain: Drain;
+  all: Subscribers;
+  hasOthers: boolean;
+}) {
   const missing = drain.unconfirmedTotal ?? 0;
   const unconfirmed = drain.unconfirmed ?? [];
   // Clients that only read are not in the list of subscribers.
@@ -29,7 +42,12 @@ function Confirmations({ drain, all }: { drain: Drain; all: Subscribers }) {
   const total = Math.max(all.total + readers, missing);
   if (drain.drained) {
     return (
-      <Alert component="p" isInline variant="success" title="Drained: safe to stop">
+      <Alert
+        component="p"
+        isInline
+        variant={hasOthers ? "success" : "warning"}
+        title={hasOthers ? "Drained: safe to stop" : "Drained, but no other instance serves"}
+      >
         {total === 0
           ? "This service has no subscribers, and no recent reader has the instance."
           : `${total === 1 ? "The only subscriber has" : `All ${formatNumber(total)} subscribers have`} confirmed the drain.`}

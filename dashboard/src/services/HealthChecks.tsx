@@ -1,11 +1,29 @@
-import { Title } from "@patternfly/react-core";
+import { Alert, Button, Title } from "@patternfly/react-core";
+import { useState } from "react";
+import type { ServiceName } from "../api/instances";
 import { RelativeTime } from "../ui/time";
-import type { InstanceDetail } from "./api";
-import { describeCheck, componentName } from "./checks";
+import { useCanOnService, type InstanceDetail } from "./api";
+import { CheckDialog } from "./CheckDialog";
+import {
+  describeCheck,
+  componentName,
+  hasEditableChecks,
+  isUnchecked,
+  newCheck,
+  type Check,
+} from "./checks";
 import { StatusLabel } from "../ui/StatusLabel";
 
 /** Lists the components of an instance's health: its lease, self-reported status and checks. */
-export function HealthChecks({ instance }: { instance: InstanceDetail }) {
+export function HealthChecks({
+  service,
+  instance,
+}: {
+  service: ServiceName;
+  instance: InstanceDetail;
+}) {
+  const [edited, setEdited] = useState<Check>();
+  const canEdit = useCanOnService("register", service) && hasEditableChecks(instance);
   const { components, checks = [], ttlSeconds } = instance;
   const descriptions = new Map<string, string>();
   if (ttlSeconds !== undefined) descriptions.set("lease", `TTL ${ttlSeconds} s`);
@@ -14,21 +32,43 @@ export function HealthChecks({ instance }: { instance: InstanceDetail }) {
     if (!descriptions.has(name))
       descriptions.set(name, name === "heartbeat" ? "self-reported status" : "");
   }
-  if (descriptions.size === 0) return null;
+  if (descriptions.size === 0 && !isUnchecked(instance)) return null;
   return (
     <section>
       <Title headingLevel="h3" size="md">
         Checks
       </Title>
+      {isUnchecked(instance) && (
+        <Alert
+          isInline
+          isPlain
+          component="p"
+          variant="warning"
+          title="Nothing checks this instance"
+        >
+          It has no lease and no health check, so Muster will not notice if it goes down.
+        </Alert>
+      )}
       <ul className="services-checks" aria-label="Checks">
         {[...descriptions].map(([name, description]) => {
           const component = components[name];
+          const check = checks.find(({ id }) => name === `check:${id}`);
           return (
             <li key={name}>
               <StatusLabel status={component?.health ?? "passing"} />
               <div>
                 <strong>{componentName(name)}</strong>{" "}
-                <span className="muster-subtle">{description}</span>
+                <span className="muster-subtle">{description}</span>{" "}
+                {canEdit && check && (
+                  <Button
+                    isInline
+                    variant="link"
+                    aria-label={`Edit ${check.id}`}
+                    onClick={() => setEdited(check)}
+                  >
+                    Edit
+                  </Button>
+                )}
                 {component && (
                   <div>
                     {component.output}{" "}
@@ -42,6 +82,19 @@ export function HealthChecks({ instance }: { instance: InstanceDetail }) {
           );
         })}
       </ul>
+      {canEdit && (
+        <Button isInline variant="link" onClick={() => setEdited(newCheck(checks))}>
+          Add check
+        </Button>
+      )}
+      {edited && (
+        <CheckDialog
+          name={service}
+          id={instance.id}
+          original={edited}
+          onClose={() => setEdited(undefined)}
+        />
+      )}
     </section>
   );
 }

@@ -3,12 +3,14 @@ import { useState } from "react";
 import { call } from "../api/http";
 import { useCan } from "../api/permissions";
 import { ConfirmByName } from "../ui/ConfirmByName";
+import { FormDialog } from "../ui/FormDialog";
 import { notify } from "../ui/notices";
 import { formatCount } from "../ui/numbers";
 import { endMaintenance, INSTANCE, useCanOnService, type InstanceDetail } from "./api";
 import type { ServiceName } from "../api/instances";
 import { BeginMaintenance } from "./BeginMaintenance";
 import { useAction } from "./useAction";
+import { useServingIds } from "./useServingIds";
 
 /** The drain, maintenance and deregister actions of an instance. */
 export function InstanceActions({
@@ -24,9 +26,12 @@ export function InstanceActions({
   const path = { ...name, id };
   const [maintaining, setMaintaining] = useState(false);
   const [removing, setRemoving] = useState(false);
-  const drain = useAction(async () => {
-    await call(draining ? "DELETE" : "PUT", `${INSTANCE}/drain`, { path });
-    return draining ? `${id} is back in service` : `Draining ${id}`;
+  const [confirmingDrain, setConfirmingDrain] = useState(false);
+  const serving = useServingIds(name);
+  const isLast = serving?.length === 1 && serving[0] === id;
+  const drain = useAction(async (method: "PUT" | "DELETE") => {
+    await call(method, `${INSTANCE}/drain`, { path });
+    return method === "DELETE" ? `${id} is back in service` : `Draining ${id}`;
   });
   const endingMaintenance = useAction(async () => {
     const { instances } = await endMaintenance(address);
@@ -42,8 +47,12 @@ export function InstanceActions({
           size="sm"
           variant={draining ? "secondary" : "primary"}
           isLoading={drain.isPending}
-          isDisabled={drain.isPending}
-          onClick={() => drain.mutate()}
+          isDisabled={drain.isPending || (!draining && serving === undefined)}
+          onClick={() =>
+            isLast && !draining
+              ? setConfirmingDrain(true)
+              : drain.mutate(draining ? "DELETE" : "PUT")
+          }
         >
           {draining ? "Undo drain" : "Drain"}
         </Button>
@@ -68,6 +77,23 @@ export function InstanceActions({
           Deregister
         </Button>
       )}
+      {confirmingDrain && (
+        <FormDialog
+          title="Drain the last serving instance?"
+          action="Drain anyway"
+          isDanger
+          onSubmit={() => {
+            setConfirmingDrain(false);
+            drain.mutate("PUT");
+          }}
+          onClose={() => setConfirmingDrain(false)}
+        >
+          <p>
+            {id} is the only instance of {name.service} that serves traffic. Callers will find no
+            instance in this region until you undo the drain or another one passes.
+          </p>
+        </FormDialog>
+      )}
       {maintaining && <BeginMaintenance address={address} onClose={() => setMaintaining(false)} />}
       {removing && (
         <ConfirmByName
@@ -87,6 +113,7 @@ export function InstanceActions({
             The instance is removed from discovery immediately, but a running process registers
             again on its next heartbeat. To remove it gracefully, drain it and then stop it.
           </p>
+          {isLast && <p>It is the only instance of {name.service} that serves traffic.</p>}
         </ConfirmByName>
       )}
     </div>

@@ -77,7 +77,7 @@ function Detail({
         </p>
       )}
       {instance.draining && <DrainProgress name={name} id={instance.id} />}
-      <HealthChecks instance={instance} />
+      <HealthChecks service={name} instance={instance} />
       <HealthTimeline history={instance.history} />
       <Registration instance={instance} />
     </div>

@@ -41,7 +41,7 @@ function List({ name, selected }: { name: ServiceName; selected: string }) {
     () => all.filter((each) => matchesFilter(each, { search, status, zone, tag })),
     [all, search, status, zone, tag],
   );
-  const columns = useMemo(() => columnsOf(selected), [selected]);
+  const columns = useMemo(() => columnsOf(name, selected), [name, selected]);
   if (query.isSuccess && all.length === 0 && where === "") {
     return <NoInstance name={name} />;
   }

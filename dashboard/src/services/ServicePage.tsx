@@ -1,3 +1,4 @@
+import { Alert } from "@patternfly/react-core";
 import { useParams } from "react-router";
 import { Screen } from "../ui/Screen";
 import { UrlTabs } from "../ui/UrlTabs";
@@ -6,8 +7,10 @@ import { useCanOnService, useSettings } from "./api";
 import { useInstances, type ServiceName } from "../api/instances";
 import { Instances } from "./Instances";
 import { ProtectedAlert } from "./Protected";
+import { RegisterInstance } from "./RegisterInstance";
 import { SettingsTab } from "./SettingsTab";
 import { Subscribers } from "./Subscribers";
+import { servingIds } from "./traffic";
 import { Weights } from "./Weights";
 import "./services.css";
 
@@ -21,7 +24,12 @@ export function ServicePage() {
 function ServiceTabs({ name }: { name: ServiceName }) {
   const { namespace, service } = name;
   const settings = useSettings(name);
-  const protection = useInstances(name, "", "all").data?.protected;
+  const list = useInstances(name, "", "all").data;
+  const protection = list?.protected;
+  const isDown =
+    list?.complete &&
+    list.instances.some(({ remote }) => !remote) &&
+    servingIds(list.instances).length === 0;
   const canWrite = useCanOnService("write", name);
   const about = [settings.data?.description, settings.data?.owner].filter(Boolean).join(" · ");
   return (
@@ -29,7 +37,17 @@ function ServiceTabs({ name }: { name: ServiceName }) {
       title={service}
       breadcrumbs={[["Services", `/ns/${encodeURIComponent(namespace)}/services`]]}
       labels={about !== "" && <span className="muster-subtle">{about}</span>}
+      actions={<RegisterInstance {...name} />}
     >
+      {isDown && (
+        <Alert
+          isInline
+          component="p"
+          variant="warning"
+          className="services-down"
+          title={`No instance of ${service} serves traffic in this region`}
+        />
+      )}
       {protection && <ProtectedAlert name={name} protection={protection} canEnd={canWrite} />}
       <UrlTabs
         label={`Service ${service}`}

@@ -5,6 +5,7 @@ import { Screen } from "../ui/Screen";
 import { UrlTabs } from "../ui/UrlTabs";
 import { useHosts, useZones } from "./api";
 import { Hosts } from "./Hosts";
+import { RegisterInstance } from "./RegisterInstance";
 import { ServiceList } from "./ServiceList";
 import { Zones } from "./Zones";
 import "./services.css";
@@ -17,7 +18,11 @@ export function ServicesPage() {
   const protectedCount = zones.data?.filter((zone) => zone.protected !== undefined).length ?? 0;
   const maintenanceCount = hosts.data?.length ?? 0;
   return (
-    <Screen lists={resourceIn(namespace, "services")} title="Services">
+    <Screen
+      lists={resourceIn(namespace, "services")}
+      title="Services"
+      actions={<RegisterInstance namespace={namespace} />}
+    >
       <UrlTabs
         label="Services, zones and hosts"
         tabs={[

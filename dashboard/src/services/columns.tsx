@@ -2,12 +2,14 @@ import { Label } from "@patternfly/react-core";
 import { formatNumber } from "../ui/numbers";
 import { RelativeTime } from "../ui/time";
 import type { Column } from "../ui/VirtualTable";
-import { statusOf, type Instance } from "../api/instances";
+import { statusOf, type Instance, type ServiceName } from "../api/instances";
+import { useInstance } from "./api";
+import { isPersistent, isUnchecked } from "./checks";
 import { InstanceLink } from "./InstanceLink";
 import { InstanceStatusLabel } from "../ui/StatusLabel";
 
 /** Returns the columns of the instance list. There are fewer while the side panel is open. */
-export function columnsOf(selected: string): readonly Column<Instance>[] {
+export function columnsOf(name: ServiceName, selected: string): readonly Column<Instance>[] {
   const always: readonly Column<Instance>[] = [
     {
       name: "Instance",
@@ -51,7 +53,7 @@ export function columnsOf(selected: string): readonly Column<Instance>[] {
       name: "Reason",
       width: "minmax(8rem, 2fr)",
       wideOnly: true,
-      cell: (instance) => <Reason instance={instance} />,
+      cell: (instance) => <Reason name={name} instance={instance} />,
     },
     {
       name: "Zone",
@@ -81,9 +83,11 @@ function portsOf({ address, port, ports = [] }: Instance): string {
   return `${address}:${port}${others}`;
 }
 
-/** Shows why an instance is not passing. */
-function Reason({ instance }: { instance: Instance }) {
+/** Shows why an instance is not passing, or that it passes only because nothing checks it. */
+function Reason({ name, instance }: { name: ServiceName; instance: Instance }) {
   const status = statusOf(instance);
+  if (status === "passing" && isPersistent(instance))
+    return <UncheckedNote name={name} id={instance.id} />;
   if (status === "maintenance") return <MutedText text={instance.maintenance ?? ""} />;
   if (status === "draining" && instance.drainingSinceMillis !== undefined) {
     return (
@@ -93,6 +97,12 @@ function Reason({ instance }: { instance: Instance }) {
     );
   }
   return <MutedText text={instance.reason ?? ""} />;
+}
+
+/** A list omits the checks, so each visible row of a persistent instance loads them. */
+function UncheckedNote({ name, id }: { name: ServiceName; id: string }) {
+  const { data } = useInstance(name, id);
+  return data && isUnchecked(data) && <MutedText text="nothing checks it" />;
 }
 
 function MutedText({ text }: { text: string }) {

@@ -1,10 +1,22 @@
 import { expect, test } from "vitest";
-import { countFirstMatches, trafficFractions, weightsForPercent } from "./traffic";
-import { statusOf } from "../api/instances";
+import { countFirstMatches, servingIds, trafficFractions, weightsForPercent } from "./traffic";
+import { statusOf, type Instance } from "../api/instances";
 
 test("draining and maintenance take precedence over health", () => {
   expect(statusOf({ health: "passing", draining: true })).toBe("draining");
   expect(statusOf({ health: "critical", draining: true, maintenance: "disk" })).toBe("maintenance");
+});
+
+test("a drained, critical, weightless or remote instance takes no calls", () => {
+  const instances = [
+    { id: "passing" },
+    { id: "protected", health: "critical", kept: true },
+    { id: "drained", draining: true },
+    { id: "critical", health: "critical" },
+    { id: "weightless", weight: 0 },
+    { id: "remote", remote: true },
+  ].map((fields) => ({ health: "passing", weight: 1, ...fields }) as Instance);
+  expect(servingIds(instances)).toEqual(["passing", "protected"]);
 });
 
 test("an instance counts for the first selector that matches it", () => {

@@ -18,6 +18,13 @@ export function isServing(instance: Instance): boolean {
   return status === "passing" || (status === "critical" && instance.kept === true);
 }
 
+/** Returns the IDs of this region's instances that callers can select. */
+export function servingIds(instances: readonly Instance[]): string[] {
+  return instances
+    .filter((each) => isServing(each) && each.weight > 0 && !each.remote)
+    .map(({ id }) => id);
+}
+
 export interface Filter {
   /** A substring of the ID or address. */
   readonly search: string;

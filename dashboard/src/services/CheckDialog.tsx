@@ -1,0 +1,37 @@
+import { useMutation } from "@tanstack/react-query";
+import { useState } from "react";
+import type { ServiceName } from "../api/instances";
+import { FormDialog } from "../ui/FormDialog";
+import { CheckFields } from "./CheckFields";
+import type { Check } from "./checks";
+import { saveCheck } from "./registrations";
+
+/** Adds, changes or removes one health check of a persistent instance. */
+export function CheckDialog({
+  name,
+  id,
+  original,
+  onClose,
+}: {
+  name: ServiceName;
+  id: string;
+  original: Check;
+  onClose: () => void;
+}) {
+  const [check, setCheck] = useState<Check | undefined>(original);
+  const saving = useMutation({
+    mutationFn: () => saveCheck({ ...name, id }, original.id, check),
+    onSuccess: onClose,
+  });
+  return (
+    <FormDialog
+      title={`Check of ${id}`}
+      action="Save"
+      mutation={saving}
+      onSubmit={saving.mutate}
+      onClose={onClose}
+    >
+      <CheckFields original={original} check={check} onChange={setCheck} />
+    </FormDialog>
+  );
+}
