@@ -315,6 +315,10 @@ test("stopped restarts say why, and can be paused and continued", async () => {
     await restarts.getByRole("button", { name: button }).click();
     await confirmDialog(page, action);
     await restarts.getByText(state, { exact: true }).waitFor();
+    if (state === "paused") {
+      await browser.go("/");
+      await page.getByRole("link", { name: "Restarts", exact: true }).click();
+    }
   }
   browser.expectNoErrors();
 });

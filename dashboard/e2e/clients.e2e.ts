@@ -28,7 +28,7 @@ test("lists and filters clients and their watches", async () => {
 
   for (const name of ["cart-1", "cart-2", "payment-1"]) await watch(item, name);
   await page.getByRole("button", { name: "Details" }).first().waitFor();
-  await expect.poll(() => page.getByRole("row", { name: /up to date/ }).count()).toBe(3);
+  await expect.poll(() => page.getByRole("row", { name: /delivered/ }).count()).toBe(3);
   await page
     .getByRole("row", { name: /cart-1/ })
     .getByRole("button")
@@ -59,5 +59,36 @@ test("counts namespace listeners in item lists", async () => {
   await page.getByRole("row", { name: /synonyms.*1 via folder/ }).waitFor();
   await browser.go("/ns/whole/configs?in=search");
   await page.getByRole("row", { name: /synonyms.*1 via folder/ }).waitFor();
+  browser.expectNoErrors();
+});
+
+test("a listener whose process needs a restart is not up to date", async () => {
+  const { muster } = env;
+  const file = "namespaces/depot/configs/till.yaml";
+  await muster.call("PUT", "namespaces/depot");
+  const revision = String((await muster.call("PUT", file, "pool: 2")).revision);
+  const report = (client: string, restart: boolean) =>
+    muster.call(
+      "PUT",
+      `namespaces/depot/reports/till.yaml?revision=${revision}&restart=${String(restart)}`,
+      undefined,
+      { "Muster-Client": client },
+    );
+  for (const client of ["till-1", "till-2"]) {
+    await muster.call("GET", file, undefined, { "Muster-Client": client });
+    await watch(file, client);
+    await report(client, client === "till-2");
+  }
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/depot/applications/till?tab=instances");
+  await page.getByRole("row", { name: /till-2.*needs restart/ }).waitFor();
+  await browser.go("/ns/depot/configs");
+  await page.getByRole("row", { name: /till.yaml.*1 needs restart/ }).waitFor();
+  await browser.go("/ns/depot/configs/till.yaml?tab=listeners");
+  await page.getByRole("row", { name: /till-1 up to date/ }).waitFor();
+  await page.getByRole("row", { name: /till-2 needs restart/ }).waitFor();
+  await report("till-2", false);
+  await page.getByText("2 up to date").waitFor();
   browser.expectNoErrors();
 });

@@ -47,7 +47,7 @@ test("a canary is started, halted by a failure and promoted", async () => {
   await confirmDialog(page, START, "careful");
   await page.getByRole("listitem", { name: "Canary 5%: current" }).waitFor();
   await browser.go(`/ns/shop/configs/${name}?tab=rollout`);
-  await page.getByText("Next step: 25%").waitFor();
+  await page.getByText("goes to 25%").waitFor();
   expect(await published(name)).toContain("pool: 8");
 
   // A reported failure makes the leader halt the rollout.
@@ -105,11 +105,11 @@ test("a rollout is paused, resumed and aborted", async () => {
   const browser = await env.openWindow();
   const { page } = browser;
   await browser.go(`/ns/shop/configs/${name}?tab=rollout`);
-  await page.getByText("Next step: 100% in").waitFor();
+  await page.getByText("goes to all processes in").waitFor();
 
   await page.getByRole("button", { name: "Pause" }).click();
   await page.getByRole("tab", { name: "Rollout paused (25%)" }).waitFor();
-  expect(await page.getByText("Next step: 100% in").count()).toBe(0);
+  expect(await page.getByText("goes to all processes in").count()).toBe(0);
   await browser.checkAccessibility("item-rollout-paused");
 
   await browser.go("/ns/shop/configs");
@@ -120,7 +120,7 @@ test("a rollout is paused, resumed and aborted", async () => {
   await page.getByRole("button", { name: "List", exact: true }).click();
   await page.getByRole("link", { name: "rollout paused (25%)" }).click();
   await page.getByRole("button", { name: "Resume" }).click();
-  await page.getByText("Next step: 100% in").waitFor();
+  await page.getByText("goes to all processes in").waitFor();
 
   await page.getByRole("button", { name: "Abort" }).click();
   await confirmDialog(page, "Abort");

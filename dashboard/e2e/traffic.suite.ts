@@ -1,4 +1,6 @@
-import { beforeAll, expect, test } from "vitest";
+import { assert, beforeAll, expect, test } from "vitest";
+import type { Schemas } from "../src/api/http";
+import { WIDE } from "./browser";
 import { confirmDialog } from "./editing";
 import { TestEnvironment } from "./environment";
 
@@ -55,6 +57,56 @@ test("the chart shows failing requests, and its mark leads to the diff and the r
   await change.getByRole("button", { name: "Roll back this change" }).click();
   await confirmDialog(page, "Roll back");
   await expect.poll(() => shop("GET", "/configs/till.yml")).toContain("url: /pay");
+  browser.expectNoErrors();
+});
+
+test("a rollout over a halted one has its own revision and age, and leaves the values in view", async () => {
+  for (const profile of ["dev", "prod", "test"])
+    await shop("PUT", `/configs/desk-${profile}.yml`, `stage: ${profile}\n`);
+  await start("desk");
+  await read("desk", "30000,300,0,0,0,0,0,0,0,0 80000,400,0,0,0,0,0,0,0,0");
+  const consent = { run: "1", ready: true };
+  await env.muster.call("PUT", "namespaces/shop/restarts/desk/consent", consent, {
+    "Muster-Client": "desk-1",
+  });
+  const rollOut = async (content: string) => {
+    await shop("PUT", "/rollouts/desk.yml?steps=10:5m,100", content);
+    return (await shop("GET", "/rollouts/desk.yml")).rollout as Schemas["RolloutSummary"];
+  };
+  const first = await rollOut("url: /first\n");
+  await shop("POST", "/rollouts/desk.yml?state=halted");
+  const second = await rollOut("url: /second\n");
+  const { changes } = (await shop("GET", "/changes?app=desk")) as Schemas["TimelinePage"];
+  expect(changes.slice(0, 2)).toMatchObject([
+    { outcome: "rolling-out", at: second.begun },
+    { outcome: "replaced", canaryAt: first.begun },
+  ]);
+
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/shop/applications/desk");
+  await page
+    .getByRole("link", { name: /^Canary at/ })
+    .first()
+    .waitFor();
+  for (const name of ["Rollout of desk.yml", "Restarts"])
+    await page.getByRole("region", { name }).waitFor();
+  const table = await page.getByRole("tabpanel").boundingBox();
+  const button = await page.getByRole("button", { name: "Edit url for test" }).boundingBox();
+  assert(table && button);
+  expect(button.x + button.width).toBeLessThan(table.x + table.width);
+  expect(button.y + button.height).toBeLessThan(WIDE.height);
+  await browser.checkAccessibility("application-rollout-chart");
+
+  for (const [{ revision }, value] of [
+    [first, "/first"],
+    [second, "/second"],
+  ] as const) {
+    await browser.go(`/ns/shop/applications/desk?tab=timeline&change=${revision}`);
+    const entry = page.getByRole("list", { name: "Timeline" }).locator("[aria-current]");
+    await entry.getByText(`url: ${value}`).waitFor();
+    expect(await entry.textContent()).toContain(`revision ${revision}`);
+  }
   browser.expectNoErrors();
 });
 

@@ -55,10 +55,21 @@ export function ApplicationPage() {
         {(application) => (
           <div className="application-page" key={`${namespace}/${name}`}>
             {application && <Rejection namespace={namespace} application={application} />}
-            {application && <Rollouts namespace={namespace} application={application} />}
-            {application && <Restarts namespace={namespace} application={application} />}
-            {application && <Traffic namespace={namespace} app={name} />}
-            {application && <LatestVerdict namespace={namespace} app={name} />}
+            {application && (
+              <div className="application-summary">
+                <div className="application-stack">
+                  {application.rollouts.length > 0 ? (
+                    <Rollouts namespace={namespace} application={application} />
+                  ) : (
+                    <LatestVerdict namespace={namespace} app={name} />
+                  )}
+                  <Restarts namespace={namespace} application={application} />
+                </div>
+                <div className="application-stack">
+                  <Traffic namespace={namespace} app={name} />
+                </div>
+              </div>
+            )}
             <UrlTabs
               label="Application"
               tabs={[

@@ -2,7 +2,7 @@ import { Link } from "react-router";
 import { ConfigStatus } from "../ui/ConfigStatus";
 import { RelativeTime } from "../ui/time";
 import { useUrlState } from "../ui/useUrlState";
-import { changeAddress, useRecentChanges } from "./api";
+import { changeAddress, revisionOf, useRecentChanges } from "./api";
 import { BakeNote } from "./BakeNote";
 
 const IN_CANARY = ["rolling-out", "paused", "halted"];
@@ -17,7 +17,7 @@ export function LatestVerdict({ namespace, app }: { namespace: string; app: stri
       <div className="application-heading">
         <h2>Latest verdict</h2>
         <ConfigStatus status={change.outcome} />
-        <Link to={changeAddress(namespace, app, change)}>Revision {change.revision}</Link>
+        <Link to={changeAddress(namespace, app, change)}>Revision {revisionOf(change)}</Link>
         <span className="muster-subtle">
           <RelativeTime at={change.at} />
         </span>

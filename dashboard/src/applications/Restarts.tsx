@@ -78,7 +78,8 @@ function Entry({ entry }: { readonly entry: Schemas["ApplicationRestarts"] }) {
 
 /** The server counts the processes only once all of its members are upgraded. */
 function counts({ updated, available, expected, left }: Schemas["ApplicationRestarts"]): string {
-  return updated === undefined || available === undefined || expected === undefined
-    ? `${formatCount(left, "process", "processes")} left.`
-    : `${formatNumber(updated)} updated, ${formatNumber(available)} available, ${formatNumber(expected)} expected.`;
+  if (updated !== undefined && available !== undefined && expected !== undefined)
+    return `${formatNumber(updated)} updated, ${formatNumber(available)} available, ${formatNumber(expected)} expected.`;
+  // This number omits the processes that a rollout has not reached yet, so 0 does not mean the end.
+  return left === 0 ? "" : `${formatCount(left, "process needs", "processes need")} a restart now.`;
 }

@@ -6,6 +6,7 @@ import { rolloutAddress } from "../ui/addresses";
 import { getRequest, isFromSource, requestsKey } from "../ui/changeRequests";
 import { ConfigStatus } from "../ui/ConfigStatus";
 import { formatCount, formatNumber } from "../ui/numbers";
+import { NextStep } from "../ui/rollout/NextStep";
 import { RolloutActions } from "../ui/rollout/RolloutActions";
 import { rolloutStages } from "../ui/rollout/stages";
 import { StageTrack } from "../ui/rollout/StageTrack";
@@ -76,7 +77,7 @@ function Rollout({
       </div>
       <div className="application-heading">
         <p role="status" className="muster-message">
-          {explain(rollout, status)}
+          {explain(rollout, status, application)}
         </p>{" "}
         {own[0] !== undefined && (
           <RolloutActions
@@ -91,17 +92,13 @@ function Rollout({
   );
 }
 
-function explain({ why = "", next, nextAt }: RolloutSummary, status: string) {
+function explain(rollout: RolloutSummary, status: string, { restarts }: Application) {
+  const { why = "" } = rollout;
   if (status === "halted") return `Halted. ${why}`;
   if (status === "paused") return `Paused until an operator resumes it. ${why}`;
   if (status === "waiting") return `Waiting, and goes on by itself. ${why}`;
-  if (next === undefined || nextAt === undefined) return "Stays at this step until you publish it.";
-  return (
-    <>
-      If the canaries stay healthy, it goes to {next === 100 ? "all processes" : `${next}%`}{" "}
-      <RelativeTime at={nextAt} />.
-    </>
-  );
+  const restarting = restarts?.applications.flatMap((each) => each.restarting);
+  return <NextStep rollout={rollout} restarting={restarting} />;
 }
 
 /** Names the processes that have the change, beside a dot for each of the others. */

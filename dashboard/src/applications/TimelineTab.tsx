@@ -13,7 +13,14 @@ import { RollBackChangeDialog } from "../ui/plan/RollBackChangeDialog";
 import { UnifiedDiff } from "../ui/plan/UnifiedDiff";
 import { RelativeTime } from "../ui/time";
 import { useUrlState } from "../ui/useUrlState";
-import { subjectOf, useTimeline, type Application, type Change } from "./api";
+import {
+  isPublished,
+  revisionOf,
+  subjectOf,
+  useTimeline,
+  type Application,
+  type Change,
+} from "./api";
 import { BakeNote } from "./BakeNote";
 
 const TIME = new Intl.DateTimeFormat("en", {
@@ -33,7 +40,6 @@ type Rollback = "to" | "own" | "one";
 const isShared = (application: Application, item: string) =>
   !application.items.includes(item) && !item.startsWith(`${application.name}/`);
 const timeOf = ({ at }: Change) => TIME.format(new Date(at));
-const isPublished = ({ outcome }: Change) => /published|rolled-back/.test(outcome);
 const scrollTo = (entry: HTMLElement | null) => entry?.scrollIntoView({ block: "nearest" });
 const stands = (change: Change) => isPublished(change) && change.outcome !== "rolled-back";
 
@@ -107,7 +113,7 @@ export function TimelineTab({
               {changes.map((change, index) => (
                 <li
                   key={`${change.revision} ${change.outcome} ${change.items[0]?.name}`}
-                  {...(change.revision === selected && { ref: scrollTo, "aria-current": true })}
+                  {...(revisionOf(change) === selected && { ref: scrollTo, "aria-current": true })}
                 >
                   <div className="application-heading">
                     <time dateTime={change.at}>{timeOf(change)}</time>
@@ -121,7 +127,7 @@ export function TimelineTab({
                     namespace={namespace}
                     application={application}
                     change={change}
-                    startsOpen={index < EXPANDED_MAX || change.revision === selected}
+                    startsOpen={index < EXPANDED_MAX || revisionOf(change) === selected}
                   />
                 </li>
               ))}
@@ -177,7 +183,8 @@ function Details({
   change: Change;
   startsOpen: boolean;
 }) {
-  const { revision, at, authors, commits, request, why, items, itemCount } = change;
+  const revision = revisionOf(change);
+  const { at, canaryAt = at, authors, commits, request, why, items, itemCount } = change;
   const [choice, setOpen] = useState<boolean>();
   const isOpen = choice ?? startsOpen;
   return (
@@ -185,6 +192,12 @@ function Details({
       <p className="muster-subtle">
         <RelativeTime at={at} />
         {authors.length > 0 && ` by ${formatList(authors)}`} · revision {revision}
+        {canaryAt !== at && (
+          <>
+            {" · canary started "}
+            <RelativeTime at={canaryAt} />
+          </>
+        )}
         {commits.length > 0 && ` · commit ${commits.map(({ id }) => id.slice(0, 10)).join(", ")}`}
         {request !== undefined && (
           <>

@@ -86,9 +86,20 @@ export function useTraffic(namespace: string, app: string) {
   });
 }
 
+export const isPublished = ({ outcome }: Pick<Change, "outcome">) =>
+  /published|rolled-back/.test(outcome);
+
+/**
+ * Returns the revision that names a change. An unpublished change keeps that of its canary, because
+ * the revision that has ended it may belong to its replacement or to a rollback.
+ */
+export function revisionOf(change: Change): number {
+  return isPublished(change) ? change.revision : (change.canaryRevision ?? change.revision);
+}
+
 /** Returns the address of a change in the application's timeline. */
-export function changeAddress(namespace: string, app: string, { revision }: Change): string {
-  return `${applicationAddress(namespace, app, "timeline")}&change=${revision}`;
+export function changeAddress(namespace: string, app: string, change: Change): string {
+  return `${applicationAddress(namespace, app, "timeline")}&change=${revisionOf(change)}`;
 }
 
 export function nameOf({ instance, client }: Process): string {

@@ -70,7 +70,7 @@ export function ClientTable({ clients }: { clients: readonly Client[] }) {
                 ) : (
                   client.follows > 0 && (
                     <Label isCompact color="green" variant="outline">
-                      up to date
+                      delivered
                     </Label>
                   )
                 )}

@@ -12,7 +12,7 @@ import { ClientTable } from "./ClientTable";
 
 const DEBOUNCE_MILLIS = 300;
 
-/** Lists the clients that watch or read configuration and services, and whether they are up to date. */
+/** Lists the clients that watch or read configuration and services, and what they have received. */
 export function ClientsPage() {
   const [search, setSearch] = useUrlState("find");
   const [only, setOnly] = useUrlState("only");
@@ -73,7 +73,12 @@ export function ClientsPage() {
 function NoClients({ searched, behind }: { searched: boolean; behind: boolean }) {
   if (searched)
     return <EmptyHelp title="No matching clients">Try a different search or filter.</EmptyHelp>;
-  if (behind) return <EmptyHelp title="No outdated clients">All clients are up to date.</EmptyHelp>;
+  if (behind)
+    return (
+      <EmptyHelp title="No outdated clients">
+        All clients have received the latest changes.
+      </EmptyHelp>
+    );
   return (
     <EmptyHelp
       title="No connected clients"

@@ -32,7 +32,7 @@ export function WatchTable({ watches }: { watches: readonly ClientWatch[] }) {
               <Td>{each.current === 0 ? "not found" : formatNumber(each.current)}</Td>
               <Td>
                 {!each.behind ? (
-                  "up to date"
+                  "delivered"
                 ) : (
                   <Label isCompact color="orange">
                     outdated{" "}

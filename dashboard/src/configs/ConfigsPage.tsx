@@ -8,7 +8,7 @@ import { NamespaceStatus } from "../ui/NamespaceStatus";
 import { Screen } from "../ui/Screen";
 import { useDebounced } from "../ui/useDebounced";
 import { useUrlState } from "../ui/useUrlState";
-import { ListenerStatus } from "./cells";
+import { ListenerStatus } from "./ListenerStatus";
 import "./configs.css";
 import { DeletedItems } from "./DeletedItems";
 import { FolderTree } from "./FolderTree";

@@ -1,4 +1,3 @@
-import { Label } from "@patternfly/react-core";
 import type { ReactNode } from "react";
 import { Link, useLocation } from "react-router";
 import { formatBytes, formatCount, formatNumber } from "../ui/numbers";
@@ -6,7 +5,8 @@ import { RelativeTime } from "../ui/time";
 import type { Column } from "../ui/VirtualTable";
 import { useLatestRelease, type Item, type Release } from "./api";
 import { formatOf } from "./formats";
-import { countByPrefix, type WatchedItem, type ListenerCounts } from "./listenerCounts";
+import { countByPrefix, type ListenerCounts } from "./listenerCounts";
+import { ListenerStatus } from "./ListenerStatus";
 
 /**
  * An item in the list or folder tree. Without `item`, its metadata comes from its latest release.
@@ -49,16 +49,6 @@ function LastChange({ namespace, entry }: { namespace: string; entry: Entry }) {
         {newest?.author && <span className="muster-subtle"> by {newest.author}</span>}
       </span>
     )
-  );
-}
-
-/** Shows how many listeners are up to date. */
-export function ListenerStatus({ counts }: { counts: WatchedItem }) {
-  if (counts.behind === 0) return <>{formatNumber(counts.listeners)} up to date</>;
-  return (
-    <Label isCompact status="warning">
-      {formatNumber(counts.behind)} of {formatNumber(counts.listeners)} outdated
-    </Label>
   );
 }
 
@@ -152,7 +142,7 @@ export function itemColumns<T>(
       : [
           {
             name: "Listeners",
-            width: "8rem",
+            width: "9rem",
             wideOnly: true,
             cell: (row: T) => {
               const entry = entryOf(row);

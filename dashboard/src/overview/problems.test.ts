@@ -30,3 +30,16 @@ test("links lead only to pages that the user can open", () => {
   expect(linkOf(problem("token"), "shop", false)).toBeUndefined();
   expect(linkOf(problem("zone"), "", true)).toBeUndefined();
 });
+
+test.each([
+  ["restarts-waiting", "application", "/ns/shop/applications/cart"],
+  ["restarts-stopped", "application", "/ns/shop/applications/cart"],
+  ["restart-needed", "application", "/ns/shop/applications/cart?tab=instances"],
+  ["requests-failing", "application", "/ns/shop/applications/cart?tab=timeline"],
+  ["application-denied", "application", "/access"],
+  ["bake-failed", "item", "/ns/shop/configs/cart?tab=history"],
+  ["bridge-failing", "bridge", "/ns/shop/migration"],
+  ["superseded", "namespace", "/ns/shop/regions"],
+])("%s links to the page with its remedy", (kind, scope, page) => {
+  expect(linkOf({ ...problem(scope), kind, subject: "cart" }, "shop", true)?.to).toBe(page);
+});

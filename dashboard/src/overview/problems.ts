@@ -49,7 +49,7 @@ export const APPLICATION_KINDS: Readonly<Record<string, { status: string; tab?: 
 };
 
 /**
- * Returns the page of a problem's subject, if the user can open one.
+ * Returns the page with a problem's remedy, if there is one that the user can open.
  *
  * @param fallback the namespace whose Services page shows zones and hosts; empty if there is none
  */
@@ -63,15 +63,39 @@ export function linkOf(
     namespace === "" ? undefined : { name, to: `/ns/${encodeURIComponent(namespace)}/${path}` };
   if (request !== undefined)
     return { name: `Request ${request}`, to: requestAddress(namespace, request) };
-  if (kind === "requests-failing")
-    return { name: "Timeline", to: applicationAddress(namespace, subject, "timeline") };
+  const access = managesAccess ? { name: "Tokens and roles", to: "/access" } : undefined;
+  const application = (name: string, tab?: string) => ({
+    name,
+    to: applicationAddress(namespace, subject, tab),
+  });
+  // The remedy of these kinds is not on the page of their scope.
+  switch (kind) {
+    case "application-denied":
+      return access;
+    case "restarts-waiting":
+    case "restarts-stopped":
+      return application("Restarts");
+    case "restart-needed":
+    case "access-unknown":
+    case "client-certificate-expiring":
+      return application("Processes", "instances");
+    case "bake-failed":
+      return { name: "History", to: `${itemAddress(namespace, subject)}?tab=history` };
+    case "superseded":
+    case "region-lagging":
+      return page("Regions", "regions");
+    case "ca-expiring":
+      if (subject === "Git source") return page("Git source", "source");
+      return subject.startsWith("bridge") ? page("Bridges", "migration") : undefined;
+  }
   switch (scope) {
     case "cluster":
     case "member":
       return { name: "Members", to: "/cluster" };
     case "token":
+      return access;
     case "application":
-      return managesAccess ? { name: "Tokens and roles", to: "/access" } : undefined;
+      return application("Timeline", "timeline");
     case "namespace":
       return { name: "Settings", to: "/namespaces" };
     case "item":
@@ -86,7 +110,7 @@ export function linkOf(
     case "source":
       return { name: "Git source", to: sourceAddress(namespace) };
     case "bridge":
-      return kind === "region-lagging" ? page("Regions", "regions") : undefined;
+      return page("Bridges", "migration");
     case "webhook":
       return page("Deliveries", `webhooks/${encodeURIComponent(subject)}`);
     case "zone":

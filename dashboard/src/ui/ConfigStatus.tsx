@@ -27,9 +27,18 @@ export function byStatus(one: { status: string }, other: { status: string }): nu
 }
 
 /** The status of an application, a process or a change, in the API's words. */
-export function ConfigStatus({ status, suffix }: { status: string; suffix?: string }) {
+export function ConfigStatus({
+  status,
+  prefix,
+  suffix,
+}: {
+  status: string;
+  prefix?: string;
+  suffix?: string;
+}) {
   return (
     <Label isCompact color={COLORS[status] ?? "grey"}>
+      {prefix}
       {status.replaceAll("-", " ")}
       {suffix}
     </Label>

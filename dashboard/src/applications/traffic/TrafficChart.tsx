@@ -1,4 +1,3 @@
-import AbortIcon from "@patternfly/react-icons/dist/esm/icons/ban-icon";
 import ChangeIcon from "@patternfly/react-icons/dist/esm/icons/pencil-alt-icon";
 import RollbackIcon from "@patternfly/react-icons/dist/esm/icons/undo-icon";
 import { useCallback, useState } from "react";
@@ -9,7 +8,7 @@ import { changeAddress, subjectOf, useRecentChanges, type Change } from "../api"
 import { FailingSources } from "./FailingSources";
 import { isTrial, LATENCY, LINES, measuresOf, textOf, type Measure, type Point } from "./measures";
 import { MARGIN, Plot } from "./Plot";
-import { marksOf, positionOf, spanOf } from "./timeAxis";
+import { arrivalsOf, marksOf, positionOf, spanOf } from "./timeAxis";
 import "./traffic.css";
 
 const MARK_PIXELS = 26;
@@ -34,7 +33,7 @@ export default function TrafficChart({
     observer.observe(element);
     return () => observer.disconnect();
   }, []);
-  const recent = useRecentChanges(namespace, app);
+  const recent = arrivalsOf(useRecentChanges(namespace, app));
   const stepMillis = stepSeconds * 1000;
   const span = spanOf(points, stepMillis, recent);
   const changes = recent.filter((change) => positionOf(change, span) >= 0);
@@ -84,7 +83,7 @@ export default function TrafficChart({
                 title={describe(newest, count)}
                 aria-label={describe(newest, count)}
               >
-                <MarkIcon change={newest} />
+                {newest.rollback ? <RollbackIcon /> : <ChangeIcon />}
               </Link>
             ))}
           </div>
@@ -93,12 +92,6 @@ export default function TrafficChart({
       <FailingSources processes={processes} />
     </section>
   );
-}
-
-/** The timeline dates an unpublished change by the end of its canary, and so does its mark. */
-function MarkIcon({ change: { outcome, rollback } }: { change: Change }) {
-  if (outcome === "aborted") return <AbortIcon />;
-  return rollback ? <RollbackIcon /> : <ChangeIcon />;
 }
 
 function Readout({ measure, point }: { measure: Measure; point: Point | undefined }) {
@@ -118,8 +111,12 @@ function Readout({ measure, point }: { measure: Measure; point: Point | undefine
   );
 }
 
-function describe({ at, rollback, items, outcome, message }: Change, count: number): string {
+function describe(
+  { at, canaryAt, rollback, items, outcome, message }: Change,
+  count: number,
+): string {
   const subject = subjectOf(message) || formatList(items.slice(0, 3).map(({ name }) => name));
   const earlier = count > 1 ? `, and ${count - 1} earlier` : "";
-  return `${rollback ? "Rollback" : "Change"} at ${TIME.format(new Date(at))}: ${subject} (${outcome.replaceAll("-", " ")})${earlier}`;
+  const kind = rollback ? "Rollback" : "Change";
+  return `${at === canaryAt ? "Canary" : kind} at ${TIME.format(new Date(at))}: ${subject} (${outcome.replaceAll("-", " ")})${earlier}`;
 }

@@ -1,3 +1,4 @@
+import { isPublished, type Change } from "../api";
 import type { Point } from "./measures";
 
 const SPAN_MILLIS_MIN = 3 * 60_000;
@@ -7,6 +8,22 @@ export type Span = readonly [from: number, until: number];
 
 interface Timed {
   readonly at: string;
+}
+
+/**
+ * Dates each change by when it reached processes, newest first. A change that was published after
+ * a canary did so twice, and is returned twice.
+ */
+export function arrivalsOf<T extends Pick<Change, "at" | "canaryAt" | "outcome">>(
+  changes: readonly T[],
+): T[] {
+  return changes
+    .flatMap((change) => {
+      if (change.canaryAt === undefined) return [change];
+      const canary = { ...change, at: change.canaryAt };
+      return isPublished(change) ? [change, canary] : [canary];
+    })
+    .sort((one, other) => Date.parse(other.at) - Date.parse(one.at));
 }
 
 /** Returns the last hour without its empty beginning, but at least three minutes. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { FAILED, linesOf, measuresOf, RATE } from "./measures";
-import { marksOf, spanOf } from "./timeAxis";
+import { arrivalsOf, marksOf, spanOf } from "./timeAxis";
 
 const MINUTE = 60_000;
 const at = (minutes: number) => ({ at: new Date(minutes * MINUTE).toISOString() });
@@ -51,6 +51,15 @@ test("the axis starts at the hour's first count or change", () => {
   expect(spanOf(hour(58), MINUTE, [at(-5)])).toEqual([57 * MINUTE, 60 * MINUTE]);
   expect(spanOf(hour(30), MINUTE, [])[0]).toBe(30 * MINUTE);
   expect(spanOf(hour(30), MINUTE, [at(20)])[0]).toBe(20 * MINUTE);
+});
+
+test("a canary is marked at its start, and at its end only if it was published", () => {
+  const changes = [
+    { ...at(9), canaryAt: at(4).at, outcome: "aborted" },
+    { ...at(6), outcome: "published" },
+    { ...at(3), canaryAt: at(1).at, outcome: "rolled-back" },
+  ];
+  expect(arrivalsOf(changes)).toMatchObject([6, 4, 3, 1].map(at));
 });
 
 test("marks that would overlap become one, at the newest change", () => {

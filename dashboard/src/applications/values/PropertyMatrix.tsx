@@ -15,7 +15,8 @@ import { PropertyDialog } from "./PropertyDialog";
 import { usePendingValues } from "./pendingValues";
 import { ValueCell } from "./ValueCell";
 
-const COLUMN_REM_MIN = 14;
+/** The keys and four profiles fit on a screen of 1,440 pixels. */
+const COLUMN_REM_MIN = 13;
 
 /** A row per key and a column per configuration. Each cell shows its origin and can be edited. */
 export function PropertyMatrix({

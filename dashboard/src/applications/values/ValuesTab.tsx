@@ -103,7 +103,6 @@ export function ValuesTab({
           </FormSelect>
         )}
       </div>
-      {application && <Files namespace={namespace} files={application.files} />}
       {optIn && <AppNamedLayers configuration={optIn} selection={optIn} />}
       {queries.map(
         ({ error, refetch }, index) =>
@@ -150,6 +149,7 @@ export function ValuesTab({
           </ExpandableSection>
         </>
       )}
+      {application && <Files namespace={namespace} files={application.files} />}
     </div>
   );
 }

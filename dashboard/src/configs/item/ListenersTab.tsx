@@ -1,9 +1,11 @@
 import { Alert, Label } from "@patternfly/react-core";
+import { ConfigStatus } from "../../ui/ConfigStatus";
 import { Loaded } from "../../ui/Loaded";
 import { formatCount, formatNumber } from "../../ui/numbers";
 import { EmptyHelp } from "../../ui/EmptyHelp";
 import { formatDuration } from "../../ui/time";
 import { VirtualTable, type Column } from "../../ui/VirtualTable";
+import { ListenerStatus } from "../ListenerStatus";
 import type { Release } from "./api";
 import type { ItemId } from "../../api/items";
 import { useListeners, type Listeners, type Listener } from "./listeners";
@@ -27,7 +29,7 @@ function ListenerTable({
   listeners: Listeners;
   releases: readonly Release[];
 }) {
-  const { total, behind, subscribers, notKept, silentNodes } = listeners;
+  const { total, subscribers, notKept, silentNodes } = listeners;
   if (total === 0 && silentNodes.length === 0) {
     return (
       <EmptyHelp
@@ -41,11 +43,7 @@ function ListenerTable({
   return (
     <div className="item-stack">
       <div className="item-bar">
-        {behind === 0 ? (
-          <Label color="green">all up to date</Label>
-        ) : (
-          <Label color="orange">{formatNumber(behind)} outdated</Label>
-        )}
+        <ListenerStatus counts={{ ...listeners, listeners: total }} />
         <span className="muster-subtle">
           {formatCount(total, "listener")}
           {subscribers.length < total && `, ${formatNumber(subscribers.length)} shown`}
@@ -83,12 +81,16 @@ function columnsOf(releases: readonly Release[]): readonly Column<Listener>[] {
     },
     {
       name: "Status",
-      width: "minmax(9rem, 1fr)",
-      cell: ({ behind, confirmed, told: sent }) => (
+      width: "minmax(12rem, 1fr)",
+      cell: ({ behind, status = "current", confirmed, told: sent }) => (
         <>
-          <Label isCompact color={behind ? "orange" : "green"}>
-            {behind ? "outdated" : "up to date"}
-          </Label>{" "}
+          {status !== "current" ? (
+            <ConfigStatus status={status} />
+          ) : (
+            <Label isCompact color={behind ? "orange" : "green"}>
+              {behind ? "outdated" : "up to date"}
+            </Label>
+          )}{" "}
           {releaseAt(releases, confirmed ?? sent)}
         </>
       ),

@@ -8,6 +8,7 @@ import { RelativeTime } from "../../ui/time";
 import { languageOf } from "../formats";
 import { useCanPublish } from "../permissions";
 import { ChangeUse } from "../../ui/rollout/ChangeUse";
+import { NextStep } from "../../ui/rollout/NextStep";
 import { RolloutActions } from "../../ui/rollout/RolloutActions";
 import { explicitTargets, RolloutState } from "../RolloutState";
 import { hasContent, useContent, type Release } from "./api";
@@ -81,11 +82,7 @@ export function RolloutTab({
         {received > 0 && `${formatNumber(received)} received it without a report, `}
         {needsRestart > 0 && `${formatNumber(needsRestart)} need a restart, `}
         {formatNumber(failed)} failed.{" "}
-        {rollout.next !== undefined && rollout.nextAt !== undefined && (
-          <>
-            Next step: {rollout.next}% <RelativeTime at={rollout.nextAt} />.
-          </>
-        )}
+        {rollout.state === "running" && !rollout.waiting && <NextStep rollout={rollout} />}
       </p>
       <Failures id={id} detail={detail} />
       <TargetingTest id={id} />

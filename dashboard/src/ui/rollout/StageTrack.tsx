@@ -1,6 +1,6 @@
 import { ProgressStep, ProgressStepper } from "@patternfly/react-core";
 import { useId } from "react";
-import { RelativeTime } from "../time";
+import { RelativeTime, useNow } from "../time";
 import type { Stage } from "./stages";
 
 const VARIANTS = {
@@ -11,9 +11,10 @@ const VARIANTS = {
   failed: "danger",
 } as const;
 
-/** Shows how far a change has come. */
+/** Shows how far a change has come. A stage that is overdue shows no time. */
 export function StageTrack({ stages }: { stages: readonly Stage[] }) {
   const id = useId();
+  const nowMillis = useNow();
   return (
     <ProgressStepper aria-label="Stages">
       {stages.map(({ name, status, note, at }, index) => (
@@ -24,7 +25,13 @@ export function StageTrack({ stages }: { stages: readonly Stage[] }) {
           aria-label={`${name}: ${status}`}
           variant={VARIANTS[status]}
           isCurrent={status === "current"}
-          description={at === undefined ? note : <RelativeTime at={at} />}
+          description={
+            at === undefined || (status === "pending" && Date.parse(at) <= nowMillis) ? (
+              note
+            ) : (
+              <RelativeTime at={at} />
+            )
+          }
         >
           {name}
         </ProgressStep>
