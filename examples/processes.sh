@@ -32,7 +32,7 @@ build() {
   local line
   (cd .. && ./mvnw -B -ntp -DskipTests "$@" package) | while IFS= read -r line; do
     case $line in
-      '[INFO] Building '*': '*) ;;
+      '[INFO] Building '*': /'*) ;; # A file, not a module.
       '[INFO] Building '*) echo "  ${line#* }" ;;
       *ERROR*) echo "$line" >&2 ;;
     esac

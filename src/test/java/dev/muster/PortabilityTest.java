@@ -42,7 +42,12 @@ class PortabilityTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"README.md", "docs/tutorial/first-steps.md", "docs/tutorial/installation.md"})
+      strings = {
+        "README.md",
+        "docs/tutorial/basics.md",
+        "docs/tutorial/first-steps.md",
+        "docs/tutorial/installation.md"
+      })
   void commandsCanBePastedIntoZsh(String page) throws IOException {
     List<String> commands =
         SHELL_BLOCK

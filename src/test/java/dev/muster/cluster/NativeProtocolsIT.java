@@ -12,7 +12,6 @@ import dev.muster.protocol.nacos.NacosTestClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -62,13 +61,8 @@ class NativeProtocolsIT {
 
   @Test
   void runsTheReadmeCommands() throws Exception {
-    String commands =
-        Files.readString(Path.of("README.md"))
-            .replaceFirst("(?s).*?```sh\n(ns=.*?)```.*", "$1")
-            .replace("http://127.0.0.1:8080", node.process.uri().toString())
-            .replace("curl ", "curl --fail-with-body --no-progress-meter ");
-    assertContains("retries=3", node.shell(commands));
-    assertContains("10.0.0.7", ok("/api/v1/namespaces/shop/services/payment/instances"));
+    Walkthrough readme = Walkthrough.ofReadme(node.process.uri());
+    readme.assertPrinted(node.shell(readme.script()));
   }
 
   @Test

@@ -21,10 +21,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the code blocks of the README and of {@code docs/guides/recipes.md} against one node. */
+/** Runs the code blocks of the README, the configuration guide and the recipes against one node. */
 @Tag("extended")
 class RecipesIT {
-  private static final Path README = Path.of("README.md");
   private static final Path RECIPES = Path.of("docs/guides/recipes.md");
   private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\n(.*?)```");
   private static final String SHOP = "/api/v1/namespaces/shop";
@@ -57,8 +56,17 @@ class RecipesIT {
 
   @Test
   void readmePublishesAFileAndRegistersAService() throws Exception {
-    assertTrue(shell(block(README, "ns=")).contains("retries=3"));
-    CLIENT.get(node.uri(), SHOP + "/services/payment/instances/p1").expect(200);
+    Walkthrough readme = Walkthrough.ofReadme(node.uri());
+    readme.assertPrinted(shell(readme.script()));
+  }
+
+  @Test
+  void configurationGuidePrintsWhatItShows() throws Exception {
+    String page = Files.readString(Path.of("docs/guides/configuration-items.md"));
+    // As the guide says, a diff exits with 3.
+    page = page.replaceFirst("muster .* diff .*", "$0 || test \\$? = 3");
+    Walkthrough guide = Walkthrough.at(node.uri(), "guide", page);
+    guide.assertPrinted(shell(guide.script()));
   }
 
   @Test
@@ -169,6 +177,7 @@ class RecipesIT {
     Map<String, String> variables = builder.environment();
     variables.put("JAVA", Path.of(System.getProperty("java.home"), "bin", "java").toString());
     variables.put("JAR", MusterProcess.jar().toAbsolutePath().toString());
+    variables.put("MUSTER_URL", node.uri().toString());
     variables.put("RCLONE_CONFIG", directory.resolve("rclone.conf").toString());
     variables.put("STORAGE", directory.resolve("offsite").toString());
     variables.put("PASSWORD", "correct horse battery staple");

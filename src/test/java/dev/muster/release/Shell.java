@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Runs bash scripts in a directory. */
-record Shell(Path directory, Map<String, String> variables) {
+public record Shell(Path directory, Map<String, String> variables) {
   /** Returns the script's output, and fails unless it succeeds. */
-  String run(String script) throws IOException, InterruptedException {
+  public String run(String script) throws IOException, InterruptedException {
     Path log = Files.createTempFile(directory, "output", ".log");
     ProcessBuilder builder =
         new ProcessBuilder("bash", "-euc", script)

@@ -1,6 +1,6 @@
 /**
  * An authoritative DNS server that answers from this node's local state. See {@code
- * docs/guides/service-discovery.md} for the naming scheme.
+ * docs/reference/dns.md} for the naming scheme.
  */
 @NullMarked
 package dev.muster.protocol.dns;

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the limits in {@code docs/guides/service-discovery.md} match the code. */
+/** Checks that the limits in {@code docs/reference/dns.md} match the code. */
 class DnsLimitsPageTest {
   private static List<String> rows() {
     return List.of(
@@ -27,8 +27,8 @@ class DnsLimitsPageTest {
 
   @Test
   void docsMatchLimits() throws IOException {
-    LimitsPage.assertTable("guides/service-discovery.md", "DNS limit", rows());
-    String text = Files.readString(Path.of("docs/guides/service-discovery.md"));
+    LimitsPage.assertTable("reference/dns.md", "DNS limit", rows());
+    String text = Files.readString(Path.of("docs/reference/dns.md"));
     assertTrue(
         text.contains(LimitsPage.number(DnsLimits.INLINE_INSTANCES_MAX) + " instances"),
         "the threshold of slow queries is documented");

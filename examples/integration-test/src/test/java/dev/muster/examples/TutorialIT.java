@@ -71,7 +71,7 @@ class TutorialIT {
   @Test
   void theReadmeShowsAPartOfTheTutorial() throws IOException {
     String readme = read("README.md");
-    List<Step> shown = steps(readme.substring(0, readme.indexOf("\n## ")));
+    List<Step> shown = steps(readme.substring(readme.indexOf("\n## ")));
     List<Step> tutorial = steps(read(TUTORIAL));
     assertTrue(shown.size() > 2, shown::toString);
     for (Step step : shown) {
