@@ -241,7 +241,8 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ValueChange"
-          description: The changed keys; fewer than `keyCount` if a limit is reached
+          description: "The changed keys, without list entries that an insertion or\
+            \ a removal has only moved; fewer than `keyCount` if a limit is reached"
         secrets:
           type: array
           items:
@@ -267,6 +268,10 @@ components:
           type: boolean
           description: Whether a process with these profiles has opted in to restarts.
             Muster restarts it if it cannot apply the change while it runs
+        downDuringRestart:
+          type: boolean
+          description: "Whether that process is the only one with its profiles, so\
+            \ that a restart takes the application down; absent otherwise"
       required:
       - name
       - profiles
@@ -2977,6 +2982,10 @@ components:
         rollout:
           type: boolean
           description: True for a rollout's canary content; otherwise absent
+        envText:
+          type: string
+          description: "The text of an item in `envFiles`, for the client to expand\
+            \ in its own environment; otherwise absent"
       required:
       - item
       - revision
@@ -9503,6 +9512,12 @@ components:
             type: string
           description: The applications that read a changed item and have opted in
             to restarts
+        downDuringRestart:
+          type: array
+          items:
+            type: string
+          description: "Those of them that have only one process with some profiles,\
+            \ and are down while Muster restarts it"
         warnings:
           type: array
           items:
@@ -9517,6 +9532,7 @@ components:
       - unchanged
       - opensRequest
       - mayRestart
+      - downDuringRestart
       - warnings
     SourceSummary:
       type: object
@@ -11193,6 +11209,14 @@ components:
       required: false
       description: "Reports that the client named in `Muster-Client` has applied an\
         \ item, as in `default application.yaml 42`. See docs/reference/api.md"
+      schema:
+        type: string
+    CHECK_OUTPUT:
+      name: Muster-Check-Output
+      in: header
+      required: false
+      description: The names of the failing checks of a process that is not ready.
+        A halt quotes up to 256 characters
       schema:
         type: string
     SESSION_EPOCH:
@@ -16689,6 +16713,11 @@ paths:
         in: query
         schema:
           type: boolean
+      - description: "Comma-separated items to read as `.env` files, above all layers"
+        name: envFiles
+        in: query
+        schema:
+          type: string
       - description: "The start of each variable's name, such as `APP_`. Requires\
           \ `as=env`"
         name: envPrefix
@@ -16825,6 +16854,11 @@ paths:
           enum:
           - local
           - linearizable
+      - description: "Comma-separated items to read as `.env` files, above all layers"
+        name: envFiles
+        in: query
+        schema:
+          type: string
       - description: "The start of each variable's name, such as `APP_`. Requires\
           \ `as=env`"
         name: envPrefix
@@ -20994,6 +21028,7 @@ paths:
           type: string
           pattern: .+
       - $ref: "#/components/parameters/CLIENT_NAME"
+      - $ref: "#/components/parameters/CHECK_OUTPUT"
       requestBody:
         content:
           application/json:

@@ -2816,6 +2816,8 @@ export interface components {
             status: string;
         };
         ApplicationChange: {
+            /** @description Whether that process is the only one with its profiles, so that a restart takes the application down; absent otherwise */
+            downDuringRestart?: boolean;
             /**
              * Format: int32
              * @description The number of registered instances of the service with this name that the labels select, without those that are known to run other profiles
@@ -2828,7 +2830,7 @@ export interface components {
              * @description The number of keys whose effective value changes
              */
             keyCount: number;
-            /** @description The changed keys; fewer than `keyCount` if a limit is reached */
+            /** @description The changed keys, without list entries that an insertion or a removal has only moved; fewer than `keyCount` if a limit is reached */
             keys: components["schemas"]["ValueChange"][];
             /** @description The client labels that lead to this change; empty for clients that no variant treats differently */
             labels: {
@@ -4398,6 +4400,8 @@ export interface components {
         EffectiveLayer: {
             /** @description The item's media type */
             contentType: string;
+            /** @description The text of an item in `envFiles`, for the client to expand in its own environment; otherwise absent */
+            envText?: string;
             /** @description The item's name */
             item: string;
             /**
@@ -8277,6 +8281,8 @@ export interface components {
             created: string[];
             /** @description The items that it would delete */
             deleted: string[];
+            /** @description Those of them that have only one process with some profiles, and are down while Muster restarts it */
+            downDuringRestart: string[];
             /** @description The applications that read a changed item and have opted in to restarts */
             mayRestart: string[];
             /** @description Whether the commit would become a change request */
@@ -9224,6 +9230,8 @@ export interface components {
     parameters: {
         /** @description Reports that the client named in `Muster-Client` has applied an item, as in `default application.yaml 42`. See docs/reference/api.md */
         APPLIED: string;
+        /** @description The names of the failing checks of a process that is not ready. A halt quotes up to 256 characters */
+        CHECK_OUTPUT: string;
         /** @description The client's labels for canaries, for example `zone=a,tier=gold` */
         CLIENT_LABELS: string;
         /** @description A unique client name, for subscriber lists, canaries and draining */
@@ -13087,6 +13095,8 @@ export interface operations {
                 canaries?: boolean;
                 /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
                 consistency?: "local" | "linearizable";
+                /** @description Comma-separated items to read as `.env` files, above all layers */
+                envFiles?: string;
                 /** @description The start of each variable's name, such as `APP_`. Requires `as=env` */
                 envPrefix?: string;
                 /** @description File extensions of the application's layers, lowest first, or `none` */
@@ -13209,6 +13219,8 @@ export interface operations {
                 consistency?: "local" | "linearizable";
                 /** @description Lists the changed keys with their old and new values. Requires `as=json` */
                 diff?: boolean;
+                /** @description Comma-separated items to read as `.env` files, above all layers */
+                envFiles?: string;
                 /** @description The start of each variable's name, such as `APP_`. Requires `as=env` */
                 envPrefix?: string;
                 /** @description File extensions of the application's layers, lowest first, or `none` */
@@ -15877,6 +15889,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description The names of the failing checks of a process that is not ready. A halt quotes up to 256 characters */
+                "Muster-Check-Output"?: components["parameters"]["CHECK_OUTPUT"];
                 /** @description A unique client name, for subscriber lists, canaries and draining */
                 "Muster-Client"?: components["parameters"]["CLIENT_NAME"];
             };

@@ -43,6 +43,9 @@ export function DryRun({ namespace, body }: { namespace: string; body: SourceBod
             {plan.mayRestart.length > 0 && (
               <p>Muster may restart processes of {plan.mayRestart.join(", ")}.</p>
             )}
+            {plan.downDuringRestart.map((name) => (
+              <p key={name}>{name} has only one process, and will be down during a restart.</p>
+            ))}
             {plan.warnings.map((warning) => (
               <p key={warning}>{warning}</p>
             ))}

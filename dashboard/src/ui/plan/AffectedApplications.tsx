@@ -76,7 +76,7 @@ function Entry({
         )}{" "}
         {application.mayRestart && (
           <Label isCompact color="yellow">
-            may restart
+            {application.downDuringRestart ? "down if it restarts" : "may restart"}
           </Label>
         )}{" "}
         {problem !== undefined && (

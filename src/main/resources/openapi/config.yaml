@@ -245,6 +245,7 @@ EffectiveLayer:
   why: Why the layer applies, such as `defaults`, `application` or `profile prod`
   secret: True if the item is a secret; otherwise absent
   rollout: True for a rollout's canary content; otherwise absent
+  envText: The text of an item in `envFiles`, for the client to expand in its own environment; otherwise absent
 
 Ignored:
   reason: Why the item or document does not apply
@@ -419,6 +420,8 @@ TimelinePage:
 TimelineChange:
   revision: The revision that published or aborted the change, or that started its running canary
   at: When that happened
+  canaryRevision: The revision that started its canary, which tells it from the change that has replaced it; absent if it had no canary
+  canaryAt: When its canary started; absent if it had none, or if a member ran 0.7.0 or earlier when it ended
   origin: One of `direct`, `request`, `import`, `promotion`, `git`, `region` and `bridge`; `unknown` if an older version published it
   rollback: Whether it returns to earlier releases
   outcome: One of `rolling-out`, `paused`, `halted`, `aborted`, `replaced`, `published`, `partly-rolled-back` and `rolled-back`

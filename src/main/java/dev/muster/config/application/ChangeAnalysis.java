@@ -260,7 +260,9 @@ public final class ChangeAnalysis {
           if (found.size() == EffectiveLimits.WARNINGS_MAX || !budget.trySearch()) {
             return List.copyOf(found.values());
           }
-          Failure failure = failure(client, secrets, onlyNew);
+          // A regression refuses a change. For env files, the planner decides that.
+          ClientSpec checked = onlyNew ? client.withEnvFiles(List.of()) : client;
+          Failure failure = failure(checked, secrets, onlyNew);
           if (failure != null) {
             found.putIfAbsent(failure.error().detail(), failure);
           }

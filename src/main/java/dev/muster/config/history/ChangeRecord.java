@@ -76,6 +76,7 @@ public record ChangeRecord(
       return new Canary(
           end,
           revision,
+          startMillis,
           reason,
           why().without(ReasonKind.CHANGED_KEYS).evidence(),
           suspects,

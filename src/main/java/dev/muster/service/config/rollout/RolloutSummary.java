@@ -87,7 +87,7 @@ public record RolloutSummary(
         rollout.publication().message(),
         Configs.contentType(rollout.content()),
         rollout.content().data().length(),
-        Instant.ofEpochMilli(rollout.node().stat().createdMillis()).toString(),
+        Instant.ofEpochMilli(rollout.content().stat().modifiedMillis()).toString(),
         Instant.ofEpochMilli(rollout.node().stat().modifiedMillis()).toString());
   }
 

@@ -1,4 +1,4 @@
-package dev.muster.config.restarter;
+package dev.muster.config.restart;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
