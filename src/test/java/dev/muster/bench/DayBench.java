@@ -5,7 +5,9 @@ import io.netty.util.ResourceLeakDetector;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -90,7 +92,7 @@ public final class DayBench {
     }
     fleet.start();
     if (subject.usesJavaClient()) {
-      add("Unchanged configurations sent", day()); // This also warms up the JVM.
+      day("With a secret"); // This also warms up the JVM.
     }
     idleCores = measureIdle();
     List<Double> delays = new ArrayList<>();
@@ -116,16 +118,17 @@ public final class DayBench {
       server.deleteSecret();
       publish(0);
       Thread.sleep(PHASE_MILLIS);
-      add("Unchanged configurations sent without a secret", day());
+      day("Without a secret");
     }
     if (subject == Subject.JAVA_CLIENT && fleet.read(() -> fleet.lostLeases) > 0) {
       throw new AssertionError("A process has lost its lease");
     }
   }
 
-  /** Lets random teams work. Returns how many configurations were sent again meanwhile. */
-  private double day() throws Exception {
-    long before = fleet.read(() -> fleet.repeatedConfigurations);
+  /** Lets random teams work, and counts the configurations that are sent again meanwhile. */
+  private void day(String row) throws Exception {
+    int before = fleet.read(fleet.repeats::size);
+    Set<String> withCanary = new HashSet<>();
     var random = new SplittableRandom(1);
     spread(
         DAY_MILLIS,
@@ -134,11 +137,16 @@ public final class DayBench {
           publish(random.nextInt(fleet.applications));
           int tried = random.nextInt(fleet.applications);
           startCanary(tried);
+          withCanary.add("app-" + tried);
           deploy(random.nextInt(fleet.applications));
           server.listApplications();
           server.abortCanary(tried);
         });
-    return (double) (fleet.read(() -> fleet.repeatedConfigurations) - before);
+    List<String> repeats = fleet.read(() -> fleet.repeats.stream().skip(before).toList());
+    add(row + ", unchanged configurations sent", repeats.size());
+    add(
+        row + ", of those to applications without a canary",
+        (double) repeats.stream().filter(each -> !withCanary.contains(each)).count());
   }
 
   /** Returns the milliseconds from sending a write until all of its readers have it. */

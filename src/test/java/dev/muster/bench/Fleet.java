@@ -53,8 +53,8 @@ final class Fleet implements AutoCloseable {
               .getMaxFileDescriptorCount()
           - 1_500;
 
-  /** The configurations that were sent to a process that had them already. */
-  long repeatedConfigurations;
+  /** The application of each process that was sent a configuration that it had already. */
+  final List<String> repeats = new ArrayList<>();
 
   long longestGapMillis;
   int lostLeases;

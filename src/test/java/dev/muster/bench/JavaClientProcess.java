@@ -297,7 +297,9 @@ final class JavaClientProcess extends LeaseHolder {
         unreported.put(layer.group(1), layer.group(2));
       }
     }
-    fleet.repeatedConfigurations += layers.equals(before) ? 1 : 0;
+    if (layers.equals(before)) {
+      fleet.repeats.add(application);
+    }
     fleet.after(reportFromMillis - nowMillis(), this::report);
   }
 

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -205,12 +206,29 @@ public final class Deliveries {
     return records.isEmpty() ? List.of() : groupByClient(records).get(0).records();
   }
 
-  /** Returns the clients that may have a record of an item that was written after a revision. */
-  public static Stream<String> clientsAfter(
-      State state, String namespace, String item, long revision) {
-    return pages(state, namespace, item, revision).stream()
-        .flatMap(page -> page.records().stream())
-        .map(DeliveryRecord::client);
+  /**
+   * Returns the clients that have a new record in a later version of a subtree. A record that has
+   * only moved into a merged page is not new.
+   */
+  public static Set<String> clientsWithNews(@Nullable Node before, @Nullable Node now) {
+    Set<DeliveryRecord> moved = onlyIn(before, now).collect(Collectors.toSet());
+    return onlyIn(now, before)
+        .filter(record -> !moved.contains(record))
+        .map(DeliveryRecord::client)
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the records of those pages of a subtree that another version of it lacks. */
+  private static Stream<DeliveryRecord> onlyIn(@Nullable Node own, @Nullable Node other) {
+    if (own == null || own == other) {
+      return Stream.of();
+    }
+    return own.children().isEmpty()
+        ? ParsedPage.of(own).records().stream()
+        : own.children().entrySet().stream()
+            .flatMap(
+                child ->
+                    onlyIn(child.getValue(), other == null ? null : other.child(child.getKey())));
   }
 
   /** Returns the records of one revision, sorted by client name. */

@@ -40,9 +40,7 @@ final class NamespaceWatch {
   private long idleMillis = IDLE_INTERVAL_MILLIS;
 
   /** The state in which the idle applications were last brought up to date. */
-  private long sweptRevision = -1;
-
-  private @Nullable Processes sweptProcesses;
+  private RunChanges.@Nullable Checkpoint swept;
 
   /** The latest reading of an application, and the watches of its groups. */
   private static final class Application {
@@ -90,13 +88,8 @@ final class NamespaceWatch {
     var updates = new RestartUpdates(restarts);
     List<List<Change>> transactions = new ArrayList<>();
     List<Ledger> ledgers = new ArrayList<>();
-    if (includesIdle && changed > sweptRevision) {
-      Processes processes = Processes.of(state, namespace, registry);
-      if (processes != sweptProcesses
-          || Processes.lastChange(state, restarts.consentsPath()) > sweptRevision) {
-        transactions.add(updates.forgetConsents(processes));
-      }
-      sweep(restarts, processes, active);
+    if (includesIdle && (swept == null || changed > swept.revision())) {
+      transactions.add(sweep(restarts, active));
     }
     GroupReader reader = null;
     for (String name : names) {
@@ -124,24 +117,32 @@ final class NamespaceWatch {
     return transactions;
   }
 
-  /** Marks the readings of the idle applications that no write has concerned as current. */
-  private void sweep(Restarts restarts, Processes processes, Set<String> active) {
+  /**
+   * Marks the readings of the idle applications that no write has concerned as current. Returns the
+   * changes that delete the consents of forgotten processes.
+   */
+  private List<Change> sweep(Restarts restarts, Set<String> active) {
     State state = restarts.state();
-    if (sweptProcesses != null) {
-      var changes =
-          new RunChanges(state, restarts.namespace(), processes, sweptRevision, sweptProcesses);
+    Processes processes = Processes.of(state, restarts.namespace(), registry);
+    RunChanges.Checkpoint before = swept;
+    swept = new RunChanges.Checkpoint(state, restarts.namespace(), processes);
+    if (before != null) {
+      var changes = new RunChanges(before, state, restarts.namespace(), processes);
       applications.forEach(
           (name, application) -> {
-            if (application.readRevision == sweptRevision
+            if (application.readRevision == before.revision()
                 && !active.contains(name)
                 && application.isSettled()
                 && !changes.concern(name)) {
               application.readRevision = state.revision();
             }
           });
+      if (processes == before.processes()
+          && Processes.lastChange(state, restarts.consentsPath()) <= before.revision()) {
+        return List.of();
+      }
     }
-    sweptProcesses = processes;
-    sweptRevision = state.revision();
+    return new RestartUpdates(restarts).forgetConsents(processes);
   }
 
   /** Adds the ledger of each of an application's groups, or the changes that it needs instead. */
