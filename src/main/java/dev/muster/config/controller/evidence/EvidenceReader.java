@@ -275,25 +275,21 @@ public final class EvidenceReader {
             });
     for (String client :
         changed.stream().flatMap(item -> runs.recipients(item).stream()).toList()) {
-      if (known.add(client)) {
+      if (known.add(client) && (!state.settings().has(Feature.PROCESSES) || isNewCanary(client))) {
         SortedSet<String> items = runs.received(client, changed);
-        Member member =
-            unrecorded(client, Cohort.ofItems(application(client, items), items), items, null);
-        if (!state.settings().has(Feature.PROCESSES) || isNewCanary(member)) {
-          members.add(member);
-        }
+        members.add(
+            unrecorded(client, Cohort.ofItems(application(client, items), items), items, null));
       }
     }
   }
 
-  private boolean isNewCanary(Member member) {
-    return member.use() != Use.NONE
-        && member
-            .run()
-            .has(
-                changed,
-                item ->
-                    ageMillis.applyAsLong(item.last().millis()) < ProcessLimits.OWN_SILENCE_MILLIS);
+  /** Most such clients have ended long ago, so this does not search for their application. */
+  private boolean isNewCanary(String client) {
+    Run run = runs.ofUnrecorded(client, "", changed);
+    return run.use(trial.revisions()) != Use.NONE
+        && run.has(
+            changed,
+            item -> ageMillis.applyAsLong(item.last().millis()) < ProcessLimits.OWN_SILENCE_MILLIS);
   }
 
   /** A client that has taken a seat is in its start, so its report is awaited. */
