@@ -2,7 +2,7 @@ package dev.muster.client;
 
 import dev.muster.client.MusterException.Outcome;
 import dev.muster.client.internal.codec.Texts;
-import dev.muster.client.internal.framework.CheckedRestartHandler;
+import dev.muster.client.internal.framework.ReadinessChecks;
 import dev.muster.client.internal.transport.ApiPaths;
 import dev.muster.client.internal.transport.Call;
 import java.util.Optional;
@@ -66,7 +66,7 @@ final class ConsentRequests implements RestartConsent.Server {
   /** Uses a header, because servers up to 0.7.0 reject a body with an unknown field. */
   private Call withCheckOutput(Call call) {
     Optional<String> failure =
-        handler instanceof CheckedRestartHandler checked ? checked.lastFailure() : Optional.empty();
+        handler instanceof ReadinessChecks checked ? checked.lastFailure() : Optional.empty();
     return failure
         .map(text -> text.substring(0, Math.min(text.length(), CHECK_OUTPUT_CHARS_MAX)))
         .map(text -> call.withHeader("Muster-Check-Output", text.replaceAll("[^ -~]", "?").strip()))

@@ -1,6 +1,7 @@
 package dev.muster.quarkus.registration;
 
-import dev.muster.client.internal.framework.CheckedRestartHandler;
+import dev.muster.client.RestartHandler;
+import dev.muster.client.internal.framework.ReadinessChecks;
 import dev.muster.client.internal.framework.RestartSettings;
 import dev.muster.quarkus.Classpath;
 import dev.muster.quarkus.internal.ApplicationStart;
@@ -36,7 +37,7 @@ final class SelfRestart {
 
   private record Handler(
       AutoRegistration registration, boolean usesReadiness, AtomicBoolean isStopped)
-      implements CheckedRestartHandler {
+      implements RestartHandler, ReadinessChecks {
     @Override
     public boolean isReady() {
       return !Classpath.HAS_HEALTH || !usesReadiness || registration.isReady();

@@ -2,7 +2,7 @@ package dev.muster.spring.discovery;
 
 import dev.muster.client.RestartHandler;
 import dev.muster.client.internal.concurrent.Threads;
-import dev.muster.client.internal.framework.CheckedRestartHandler;
+import dev.muster.client.internal.framework.ReadinessChecks;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -11,7 +11,7 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationContext;
 
 /** Takes a Spring application out of traffic for a restart. Only the starter uses this class. */
-public final class SelfRestart implements RestartHandler, CheckedRestartHandler {
+public final class SelfRestart implements RestartHandler, ReadinessChecks {
   private final ApplicationContext context;
   private final ApplicationAvailability availability;
   private final Optional<SelfRegistration> registration;
