@@ -2,10 +2,8 @@ package dev.muster.client;
 
 import dev.muster.client.MusterException.Outcome;
 import dev.muster.client.internal.codec.Texts;
-import dev.muster.client.internal.framework.ReadinessChecks;
 import dev.muster.client.internal.transport.ApiPaths;
 import dev.muster.client.internal.transport.Call;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Encodes and sends the requests of a {@link RestartConsent}. */
@@ -65,9 +63,8 @@ final class ConsentRequests implements RestartConsent.Server {
 
   /** Uses a header, because servers up to 0.7.0 reject a body with an unknown field. */
   private Call withCheckOutput(Call call) {
-    Optional<String> failure =
-        handler instanceof ReadinessChecks checked ? checked.lastFailure() : Optional.empty();
-    return failure
+    return handler
+        .lastFailure()
         .map(text -> text.substring(0, Math.min(text.length(), CHECK_OUTPUT_CHARS_MAX)))
         .map(text -> call.withHeader("Muster-Check-Output", text.replaceAll("[^ -~]", "?").strip()))
         .orElse(call);

@@ -2,10 +2,12 @@ package dev.muster.client;
 
 import dev.muster.client.internal.concurrent.SystemTimer;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
- * The application's part of a restart; see {@link Muster#allowRestarts}. All methods may block.
- * {@link #isReady} can run at the same time as the others, which run one after another.
+ * The application's part of a restart; see {@link Muster#allowRestarts}. All methods except {@link
+ * #lastFailure} may block. That one and {@link #isReady} can run at the same time as the others,
+ * which run one after another.
  */
 public interface RestartHandler {
   /** The exit code of a process that asks to be started again: {@code EX_TEMPFAIL}. */
@@ -16,6 +18,14 @@ public interface RestartHandler {
    * asks every two seconds, and takes an exception for false.
    */
   boolean isReady();
+
+  /**
+   * Names the checks that made the last {@link #isReady} false, so that a halt can name them. The
+   * text leaves the process, and must contain no secret.
+   */
+  default Optional<String> lastFailure() {
+    return Optional.empty();
+  }
 
   /**
    * Fails the application's readiness probe and {@linkplain Muster#drain drains} its instances. The

@@ -9,7 +9,6 @@ import dev.muster.client.EffectivePoll.Version;
 import dev.muster.client.FakeServer.Response;
 import dev.muster.client.internal.codec.Texts;
 import dev.muster.client.internal.framework.FrameworkApplier.Unused;
-import dev.muster.client.internal.framework.ReadinessChecks;
 import dev.muster.client.internal.framework.RestartSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +35,7 @@ class RestartsTest extends ClientFixture {
   private static final EffectiveQuery QUERY = EffectiveQuery.ofApp("cart");
 
   /** Never becomes ready, and needs a restart for all its keys after any change. */
-  static final class Application implements ConfigApplier, RestartHandler, ReadinessChecks {
+  static final class Application implements ConfigApplier, RestartHandler {
     final List<EffectiveConfig> offered = new CopyOnWriteArrayList<>();
 
     /** Exits while a shutdown hook hangs. */

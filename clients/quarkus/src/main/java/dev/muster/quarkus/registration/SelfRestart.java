@@ -1,7 +1,6 @@
 package dev.muster.quarkus.registration;
 
 import dev.muster.client.RestartHandler;
-import dev.muster.client.internal.framework.ReadinessChecks;
 import dev.muster.client.internal.framework.RestartSettings;
 import dev.muster.quarkus.Classpath;
 import dev.muster.quarkus.internal.ApplicationStart;
@@ -37,7 +36,7 @@ final class SelfRestart {
 
   private record Handler(
       AutoRegistration registration, boolean usesReadiness, AtomicBoolean isStopped)
-      implements RestartHandler, ReadinessChecks {
+      implements RestartHandler {
     @Override
     public boolean isReady() {
       return !Classpath.HAS_HEALTH || !usesReadiness || registration.isReady();

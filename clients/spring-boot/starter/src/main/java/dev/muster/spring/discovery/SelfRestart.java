@@ -2,7 +2,6 @@ package dev.muster.spring.discovery;
 
 import dev.muster.client.RestartHandler;
 import dev.muster.client.internal.concurrent.Threads;
-import dev.muster.client.internal.framework.ReadinessChecks;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -11,7 +10,7 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationContext;
 
 /** Takes a Spring application out of traffic for a restart. Only the starter uses this class. */
-public final class SelfRestart implements RestartHandler, ReadinessChecks {
+public final class SelfRestart implements RestartHandler {
   private final ApplicationContext context;
   private final ApplicationAvailability availability;
   private final Optional<SelfRegistration> registration;
