@@ -26496,7 +26496,7 @@ security:
 - bearer: []
 info:
   title: Muster
-  version: 0.7.0
+  version: 0.8.0
   description: Configuration and service discovery on one replicated tree
   license:
     name: Apache-2.0
