@@ -21,6 +21,11 @@ public final class ProcessNodes {
     return client + SEPARATOR + Segments.encode(application);
   }
 
+  /** Returns the client in a node's {@link #name}. */
+  public static String client(String nodeName) {
+    return nodeName.substring(0, nodeName.indexOf(SEPARATOR));
+  }
+
   /** Returns a client's nodes, sorted by application. */
   public static List<Node> of(State state, String namespace, String client) {
     var all = state.tree().children(NamespaceNodes.processes(namespace));

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the rounds of one namespace's restarts during one leader's term. Not thread-safe. */
@@ -41,6 +42,9 @@ final class NamespaceWatch {
 
   /** The state in which the idle applications were last brought up to date. */
   private RunChanges.@Nullable Checkpoint swept;
+
+  /** The applications that may have consents of forgotten processes. */
+  private final Set<String> unpruned = new TreeSet<>();
 
   /** The latest reading of an application, and the watches of its groups. */
   private static final class Application {
@@ -126,23 +130,25 @@ final class NamespaceWatch {
     Processes processes = Processes.of(state, restarts.namespace(), registry);
     RunChanges.Checkpoint before = swept;
     swept = new RunChanges.Checkpoint(state, restarts.namespace(), processes);
-    if (before != null) {
-      var changes = new RunChanges(before, state, restarts.namespace(), processes);
-      applications.forEach(
-          (name, application) -> {
-            if (application.readRevision == before.revision()
-                && !active.contains(name)
-                && application.isSettled()
-                && !changes.concern(name)) {
-              application.readRevision = state.revision();
-            }
-          });
-      if (processes == before.processes()
-          && Processes.lastChange(state, restarts.consentsPath()) <= before.revision()) {
-        return List.of();
-      }
+    var changes =
+        before == null ? null : new RunChanges(before, state, restarts.namespace(), processes);
+    Predicate<String> isConcerned = name -> changes == null || changes.concern(name);
+    applications.forEach(
+        (name, application) -> {
+          if (before != null
+              && application.readRevision == before.revision()
+              && !active.contains(name)
+              && application.isSettled()
+              && !isConcerned.test(name)) {
+            application.readRevision = state.revision();
+          }
+        });
+    restarts.applications().stream().filter(isConcerned).forEach(unpruned::add);
+    List<Change> deletions = new RestartUpdates(restarts).forgetConsents(processes, unpruned);
+    if (deletions.isEmpty()) {
+      unpruned.clear();
     }
-    return new RestartUpdates(restarts).forgetConsents(processes);
+    return deletions;
   }
 
   /** Adds the ledger of each of an application's groups, or the changes that it needs instead. */

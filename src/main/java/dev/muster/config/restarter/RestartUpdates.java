@@ -14,6 +14,7 @@ import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Roster;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,9 +76,9 @@ record RestartUpdates(Restarts restarts) {
     return List.of(new Change.Require(restarts.unchanged(path)), new Change.Delete(path));
   }
 
-  /** Deletes the consents whose processes are forgotten. */
-  List<Change> forgetConsents(Processes processes) {
-    return restarts.applications().stream()
+  /** Deletes the consents whose processes are forgotten, in some applications. */
+  List<Change> forgetConsents(Processes processes, Collection<String> applications) {
+    return applications.stream()
         .flatMap(
             application -> {
               Set<Path> known =

@@ -1,7 +1,6 @@
 package dev.muster.config.run;
 
 import dev.muster.config.application.process.ClientProcess;
-import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.Reading;
@@ -132,7 +131,7 @@ public final class ProcessStatuses {
   /** Returns the status of some items in the running processes, by item and then by client. */
   public Map<String, Map<String, Status>> ofItems(Set<String> names) {
     Map<String, Map<String, Status>> found = new HashMap<>();
-    for (ClientProcess process : processes.all()) {
+    for (ClientProcess process : processes.concernedBy(names, Set.of())) {
       if (process.isEnded() || process.items().noneMatch(names::contains)) {
         continue;
       }
@@ -185,8 +184,7 @@ public final class ProcessStatuses {
     Status status = Status.CURRENT;
     if (process.readings().anyMatch(each -> each.isEffective() && expected(each).isEmpty())) {
       status = Status.BEHIND; // It is served an error, and keeps what it had.
-    } else if (process.records().stream().anyMatch(ProcessRecord::isPartial)
-        || process.readings().findAny().isEmpty()) {
+    } else if (process.isPartial() || process.readings().findAny().isEmpty()) {
       status = Status.UNKNOWN;
     }
     List<ItemStatus> items = items(run, process, instance);

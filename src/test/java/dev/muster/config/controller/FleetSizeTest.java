@@ -1,31 +1,48 @@
 package dev.muster.config.controller;
 
+import static dev.muster.config.controller.HostileWorld.MINUTE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.access.AccessNodes;
 import dev.muster.config.application.process.ProcessIndex;
 import dev.muster.config.controller.Pod.Effect;
+import dev.muster.store.core.Bytes;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.pcollections.TreePMap;
 
 /**
  * Counts the processes that the leader visits for one team's work, beyond those of an idle fleet.
  */
 class FleetSizeTest {
-  @Test
-  void aPublishAndACanaryVisitNoUnrelatedProcess() {
-    long alone = visitsAboveIdle(1, "cart.yml");
-    assertTrue(alone > 0);
-    assertEquals(alone, visitsAboveIdle(12, "cart.yml"));
+  private static final long PHASE_MILLIS = 8 * MINUTE;
+
+  enum Work {
+    PUBLISH,
+    CANARY,
+    RESTARTS,
+    DEPLOYMENT,
+    SIGN_IN
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void oneTeamsWorkVisitsNoUnrelatedProcess(Work work) {
+    assertEquals(visitsAboveIdle(1, work, "cart.yml"), visitsAboveIdle(8, work, "cart.yml"));
   }
 
   @Test
   void controlASharedFileVisitsMoreInALargerFleet() {
-    assertTrue(visitsAboveIdle(6, "application.yml") > 2 * visitsAboveIdle(1, "application.yml"));
+    assertTrue(
+        visitsAboveIdle(6, Work.CANARY, "application.yml")
+            > 2 * visitsAboveIdle(1, Work.CANARY, "application.yml"));
   }
 
-  private static long visitsAboveIdle(int otherApplications, String item) {
+  private static long visitsAboveIdle(int otherApplications, Work work, String item) {
     var teams = new SupervisedFleet() {};
     try (Fleet fleet = teams.fleet) {
       teams.deploy(
@@ -35,15 +52,25 @@ class FleetSizeTest {
                   IntStream.range(0, otherApplications).mapToObj(i -> "other" + i))
               .toArray(String[]::new));
       long start = ProcessIndex.visitCount();
-      teams.run(6 * HostileWorld.MINUTE);
+      teams.run(PHASE_MILLIS);
       long idle = ProcessIndex.visitCount() - start;
+      switch (work) {
+        case PUBLISH -> fleet.publish(item, Effect.GOOD);
+        case CANARY -> fleet.commit(SupervisedFleet.PLAN, Effect.GOOD, item);
+        case RESTARTS -> teams.write(item);
+        case DEPLOYMENT -> teams.slots.subList(0, 4).forEach(fleet::stop);
+        case SIGN_IN ->
+            fleet.put(AccessNodes.USERS.child("operator"), Bytes.EMPTY, TreePMap.empty());
+      }
+      teams.run(PHASE_MILLIS);
+      long visits = ProcessIndex.visitCount() - start - 2 * idle;
 
-      fleet.publish(item, Effect.GOOD);
-      teams.run(HostileWorld.MINUTE);
-      fleet.commit(SupervisedFleet.PLAN, Effect.GOOD, item);
-      teams.run(5 * HostileWorld.MINUTE);
-      assertEquals("published", fleet.outcome());
-      return ProcessIndex.visitCount() - start - 2 * idle;
+      teams.assertRestarts(work == Work.RESTARTS ? 4 : 0);
+      assertTrue(teams.slots.stream().allMatch(teams::serves));
+      if (work == Work.CANARY) {
+        assertEquals("published", fleet.outcome());
+      }
+      return visits;
     }
   }
 }

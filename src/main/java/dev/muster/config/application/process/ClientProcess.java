@@ -26,7 +26,12 @@ public record ClientProcess(
 
   /** Returns whether its credential and all of its reads are recorded. */
   public boolean hasKnownRights() {
-    return identity().credential() != null && records.stream().noneMatch(ProcessRecord::isPartial);
+    return identity().credential() != null && !isPartial();
+  }
+
+  /** Returns whether it reads more than its records can hold. */
+  public boolean isPartial() {
+    return records.stream().anyMatch(ProcessRecord::isPartial);
   }
 
   public String client() {

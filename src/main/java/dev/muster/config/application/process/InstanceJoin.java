@@ -6,10 +6,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -33,54 +31,62 @@ import org.jspecify.annotations.Nullable;
  * and the instances that are {@linkplain RegisteredInstance.Decoder#trust trusted} for it.
  */
 final class InstanceJoin {
-  private final Map<String, List<RegisteredInstance>> byService = new HashMap<>();
   private final Map<String, List<RegisteredInstance>> byClient = new HashMap<>();
   private final Map<String, List<RegisteredInstance>> byId = new HashMap<>();
   private final Map<String, List<RegisteredInstance>> byAddress = new HashMap<>();
   private final Map<String, List<RegisteredInstance>> byOrigin = new HashMap<>();
-
-  /** The instances of each service that {@link #named} was asked about, by all of their names. */
-  private final Map<String, Map<String, List<RegisteredInstance>>> byName =
-      new ConcurrentHashMap<>();
-
+  private final Set<String> needTrust = new HashSet<>();
+  private final BiPredicate<Identity, RegisteredInstance> trust;
+  private final ServiceCatalog catalog;
   private final List<ClientProcess> processes;
 
   /** Indexes only the names that the processes have, because a catalog can be much larger. */
-  InstanceJoin(List<ClientProcess> processes, Map<String, List<RegisteredInstance>> services) {
+  InstanceJoin(
+      List<ClientProcess> processes,
+      ServiceCatalog catalog,
+      List<String> services,
+      BiPredicate<Identity, RegisteredInstance> trust) {
+    this.trust = trust;
+    this.catalog = catalog;
     this.processes = processes;
     Set<String> wanted = new HashSet<>();
     for (ClientProcess process : processes) {
       names(process.client()).forEach(wanted::add);
       wanted.add(process.identity().address());
     }
-    services.forEach(
-        (service, instances) -> {
-          byService.merge(
-              fold(service),
-              instances,
-              (first, second) -> Stream.concat(first.stream(), second.stream()).toList());
-          for (RegisteredInstance each : instances) {
-            index(byClient, each.client(), each, wanted::contains);
-            index(byId, each.id(), each, wanted::contains);
-            index(byAddress, each.address(), each, wanted::contains);
-            index(byOrigin, each.registeredFrom(), each, wanted::contains);
-          }
-        });
+    for (String service : services) {
+      for (RegisteredInstance each : catalog.instances(service)) {
+        index(byClient, each.client(), each, wanted);
+        index(byId, each.id(), each, wanted);
+        index(byAddress, each.address(), each, wanted);
+        index(byOrigin, each.registeredFrom(), each, wanted);
+      }
+    }
   }
 
   private static void index(
       Map<String, List<RegisteredInstance>> map,
       @Nullable String key,
       RegisteredInstance value,
-      Predicate<String> isWanted) {
-    if (key != null && isWanted.test(key)) {
+      Set<String> wanted) {
+    if (key != null && wanted.contains(key)) {
       map.computeIfAbsent(key, first -> new ArrayList<>(1)).add(value);
     }
   }
 
-  /** Eureka changes the case of an application's name. */
-  private static String fold(String name) {
-    return name.toLowerCase(Locale.ROOT);
+  /**
+   * Returns the names through which the rules can lead a process to a service. Such a name is the
+   * service's own, or the client, id, address or origin of one of its instances.
+   */
+  static Stream<String> links(ClientProcess process) {
+    Identity identity = process.identity();
+    String service = ServiceCatalog.fold(service(process));
+    if (process.application() == null) {
+      return Stream.concat(Stream.of(service, identity.address()), names(identity.client()));
+    }
+    return identity.kind() == Kind.OWN
+        ? Stream.concat(Stream.of(service), names(identity.client()))
+        : Stream.of(service, identity.client());
   }
 
   /** Returns the application in a name such as {@code cart@host}, or an empty string. */
@@ -93,45 +99,24 @@ final class InstanceJoin {
     return Stream.of(client, client.substring(client.lastIndexOf('@') + 1)).distinct();
   }
 
-  private static Stream<RegisteredInstance> lookUp(
+  static Stream<RegisteredInstance> lookUp(
       Map<String, List<RegisteredInstance>> map, String client) {
     return names(client).flatMap(name -> map.getOrDefault(name, List.of()).stream());
   }
 
-  List<RegisteredInstance> ofService(String service) {
-    return byService.getOrDefault(fold(service), List.of());
-  }
-
-  /** Returns the instances of a service that a client's name alone points to. */
-  List<RegisteredInstance> named(String client, String service) {
-    return lookUp(byName.computeIfAbsent(service, this::indexNames), client).distinct().toList();
-  }
-
-  private Map<String, List<RegisteredInstance>> indexNames(String service) {
-    Map<String, List<RegisteredInstance>> map = new HashMap<>();
-    for (RegisteredInstance each : ofService(service)) {
-      index(map, each.client(), each, any -> true);
-      index(map, each.id(), each, any -> true);
-      index(map, each.address(), each, any -> true);
-    }
-    return map;
-  }
-
   /** Returns the processes with their instances, and with the applications that these reveal. */
-  List<ClientProcess> join(BiPredicate<Identity, RegisteredInstance> trust) {
+  List<ClientProcess> join() {
     Set<RegisteredInstance> taken = new HashSet<>();
     processes.forEach(each -> taken.addAll(byClient.getOrDefault(each.client(), List.of())));
     List<List<RegisteredInstance>> exact =
-        processes.stream().map(each -> exact(each, taken, eligibleFor(each, trust))).toList();
+        processes.stream().map(each -> exact(each, taken, eligibleFor(each))).toList();
     exact.forEach(taken::addAll);
     List<List<RegisteredInstance>> nearby = new ArrayList<>();
     Map<RegisteredInstance, Integer> claims = new HashMap<>();
     for (int i = 0; i < processes.size(); i++) {
       ClientProcess process = processes.get(i);
       nearby.add(
-          exact.get(i).isEmpty()
-              ? atAddress(process, taken, eligibleFor(process, trust))
-              : List.of());
+          exact.get(i).isEmpty() ? atAddress(process, taken, eligibleFor(process)) : List.of());
       nearby.get(i).forEach(instance -> claims.merge(instance, 1, Integer::sum));
     }
     List<ClientProcess> joined = new ArrayList<>();
@@ -157,16 +142,25 @@ final class InstanceJoin {
     return joined;
   }
 
-  private static Predicate<RegisteredInstance> eligibleFor(
-      ClientProcess process, BiPredicate<Identity, RegisteredInstance> trust) {
+  /** Returns the clients for which {@link #join} has asked whether an instance is trusted. */
+  Set<String> needTrust() {
+    return needTrust;
+  }
+
+  private boolean isTrusted(ClientProcess process, RegisteredInstance instance) {
+    needTrust.add(process.client());
+    return trust.test(process.identity(), instance);
+  }
+
+  private Predicate<RegisteredInstance> eligibleFor(ClientProcess process) {
     return instance ->
         instance.service().equalsIgnoreCase(service(process))
-            || trust.test(process.identity(), instance)
             || (process.application() == null
                 && process
                     .items()
                     .flatMap(InstanceJoin::namesakesOf)
-                    .anyMatch(instance.service()::equalsIgnoreCase));
+                    .anyMatch(instance.service()::equalsIgnoreCase))
+            || isTrusted(process, instance);
   }
 
   private List<RegisteredInstance> exact(
@@ -187,7 +181,7 @@ final class InstanceJoin {
     }
     Stream<RegisteredInstance> withId =
         lookUp(byId, identity.client()).filter(each -> !declaringAny.contains(each));
-    if (!ofService(service).isEmpty()) {
+    if (!catalog.instances(service).isEmpty()) {
       return inService(withId, service);
     }
     // The starter can register under another name than its application's.
@@ -204,7 +198,7 @@ final class InstanceJoin {
       return List.of();
     }
     String service = service(process);
-    boolean isNamed = process.application() != null || !ofService(service).isEmpty();
+    boolean isNamed = process.application() != null || !catalog.instances(service).isEmpty();
     // The host that a client names is more exact than its connection's, which may be a proxy's.
     for (Stream<RegisteredInstance> found :
         List.of(

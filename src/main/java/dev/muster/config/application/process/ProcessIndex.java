@@ -2,19 +2,25 @@ package dev.muster.config.application.process;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.config.ProcessNodes;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * A namespace's recorded processes, without their instances, indexed by what they read. Immutable.
@@ -32,76 +38,137 @@ public final class ProcessIndex {
 
   private static final LongAdder VISITS = new LongAdder();
 
-  private final long revision;
-  private final List<ClientProcess> all = new ArrayList<>();
+  /** Stands for the unknown items of a partial record. No item has this name. */
+  private static final String ANY_ITEM = "";
 
-  // These hold positions in the list of all processes.
-  private final Map<String, List<Integer>> byItem = new HashMap<>();
-  private final Map<String, List<Integer>> byApplication = new HashMap<>();
-  private final BitSet partial = new BitSet();
+  static final ProcessIndex EMPTY = new ProcessIndex();
 
-  private ProcessIndex(long revision, Collection<Node> records) {
-    this.revision = revision;
-    Map<String, List<Node>> nodesByClient = new LinkedHashMap<>();
-    for (Node node : records) {
-      nodesByClient
-          .computeIfAbsent(ProcessRecord.of(node).identity().client(), any -> new ArrayList<>(1))
-          .add(node);
-    }
-    for (List<Node> nodes : nodesByClient.values()) {
-      ProcessRecord first = ProcessRecord.of(nodes.get(0));
-      // An empty application sorts first.
-      boolean isShared = first.identity().application().isEmpty() && nodes.size() > 1;
-      for (Node node : nodes.subList(isShared ? 1 : 0, nodes.size())) {
-        ProcessRecord record = ProcessRecord.of(node);
-        String application = record.identity().application();
-        add(
-            new ClientProcess(
-                application.isEmpty() ? null : application,
-                isShared ? List.of(record, first) : List.of(record),
-                List.of(),
-                ProcessRecord.isEnded(node),
-                node.stat().createdRevision()));
-      }
-    }
+  private final Map<String, Node> records;
+  private final PSortedMap<String, List<ClientProcess>> byClient;
+  private final ClientIndex<String> byItem;
+  private final ClientIndex<String> byApplication;
+  private final ClientIndex<String> byLink;
+
+  private ProcessIndex() {
+    this.records = Map.of();
+    this.byClient = TreePMap.empty();
+    this.byItem = new ClientIndex<>(ProcessIndex::items);
+    this.byApplication = new ClientIndex<>(each -> Stream.of(each.identity().application()));
+    this.byLink = new ClientIndex<>(InstanceJoin::links);
   }
 
-  private void add(ClientProcess process) {
-    Integer position = all.size();
-    all.add(process);
-    byApplication
-        .computeIfAbsent(process.identity().application(), first -> new ArrayList<>())
-        .add(position);
-    for (ProcessRecord record : process.records()) {
-      if (record.isPartial()) {
-        partial.set(position);
-      }
-      for (Reading reading : record.readings().values()) {
-        for (String item : reading.revisions().keySet()) {
-          byItem.computeIfAbsent(item, first -> new ArrayList<>()).add(position);
-        }
-      }
+  private ProcessIndex(ProcessIndex previous, State state, String namespace) {
+    this.records = records(state, namespace);
+    var clients = previous.byClient;
+    var items = previous.byItem;
+    var applications = previous.byApplication;
+    var links = previous.byLink;
+    for (String client : changedClients(previous.records, records)) {
+      List<ClientProcess> before = previous.ofClient(client);
+      List<ClientProcess> after = decode(ProcessNodes.of(state, namespace, client));
+      clients = after.isEmpty() ? clients.minus(client) : clients.plus(client, after);
+      items = items.update(client, before, after);
+      applications = applications.update(client, before, after);
+      links = links.update(client, before, after);
     }
+    this.byClient = clients;
+    this.byItem = items;
+    this.byApplication = applications;
+    this.byLink = links;
   }
 
-  /** Visits every record after one of them has changed, so call it on a worker. */
+  /**
+   * Updates the namespace's latest index with the records that differ. The first call decodes all
+   * of them, so call it on a worker.
+   */
   public static ProcessIndex of(State state, String namespace) {
-    Path folder = NamespaceNodes.processes(namespace);
-    long revision = Processes.lastChange(state, folder);
     Node key = NamespaceNodes.find(state, namespace);
-    ProcessIndex index = key == null ? null : CACHE.getIfPresent(key);
-    if (index == null || index.revision != revision) {
-      index = new ProcessIndex(revision, state.tree().children(folder).values());
-      if (key != null) {
-        CACHE.put(key, index);
-      }
+    ProcessIndex latest = key == null ? EMPTY : CACHE.get(key, first -> EMPTY);
+    ProcessIndex index = latest.at(state, namespace);
+    if (key != null && index != latest) {
+      CACHE.put(key, index);
     }
     return index;
   }
 
+  /** Returns the index of another state, which may be older or newer. */
+  ProcessIndex at(State state, String namespace) {
+    Map<String, Node> other = records(state, namespace);
+    return other == records || (other.isEmpty() && records.isEmpty())
+        ? this
+        : new ProcessIndex(this, state, namespace);
+  }
+
+  private static Map<String, Node> records(State state, String namespace) {
+    return state.tree().children(NamespaceNodes.processes(namespace));
+  }
+
+  /** Returns the clients whose records differ in another index. */
+  Set<String> changedClients(ProcessIndex other) {
+    return other == this ? Set.of() : changedClients(other.records, records);
+  }
+
+  /** Walks two sorted maps side by side, and compares only the references to their nodes. */
+  private static Set<String> changedClients(Map<String, Node> before, Map<String, Node> after) {
+    Set<String> clients = new HashSet<>();
+    Queue<Map.Entry<String, Node>> old = new ArrayDeque<>(before.entrySet());
+    after.forEach(
+        (name, node) -> {
+          while (!old.isEmpty() && old.element().getKey().compareTo(name) < 0) {
+            clients.add(ProcessNodes.client(old.remove().getKey()));
+          }
+          if (!old.isEmpty() && old.element().getValue() == node) {
+            old.remove();
+          } else {
+            clients.add(ProcessNodes.client(name));
+          }
+        });
+    old.forEach(each -> clients.add(ProcessNodes.client(each.getKey())));
+    return clients;
+  }
+
+  /** Decodes the records of one client, which are sorted by application. */
+  private static List<ClientProcess> decode(List<Node> nodes) {
+    if (nodes.isEmpty()) {
+      return List.of();
+    }
+    ProcessRecord first = ProcessRecord.of(nodes.get(0));
+    boolean isShared = first.identity().application().isEmpty() && nodes.size() > 1;
+    List<ClientProcess> processes = new ArrayList<>();
+    for (Node node : nodes.subList(isShared ? 1 : 0, nodes.size())) {
+      ProcessRecord record = ProcessRecord.of(node);
+      String application = record.identity().application();
+      processes.add(
+          new ClientProcess(
+              application.isEmpty() ? null : application,
+              isShared ? List.of(record, first) : List.of(record),
+              List.of(),
+              ProcessRecord.isEnded(node),
+              node.stat().createdRevision()));
+    }
+    return visit(List.copyOf(processes));
+  }
+
+  private static Stream<String> items(ClientProcess process) {
+    return process.isPartial() ? Stream.of(ANY_ITEM) : process.items();
+  }
+
   /** Returns a process per client and application, which includes its reads that name none. */
   public List<ClientProcess> all() {
-    return visit(Collections.unmodifiableList(all));
+    return visit(byClient.values().stream().flatMap(List::stream).toList());
+  }
+
+  Set<String> clients() {
+    return byClient.keySet();
+  }
+
+  List<ClientProcess> ofClient(String client) {
+    return byClient.getOrDefault(client, List.of());
+  }
+
+  /** Returns the clients that have a process with one of {@link InstanceJoin#links}. */
+  Set<String> linkedTo(String link) {
+    return byLink.get(link);
   }
 
   /**
@@ -110,16 +177,27 @@ public final class ProcessIndex {
    */
   public List<ClientProcess> concernedBy(
       Collection<String> items, Collection<String> applications) {
-    return select(all, items, applications);
+    return select(this::ofClient, items, applications);
   }
 
-  /** Like {@link #concernedBy}, from a list of the same processes in the same order. */
+  /** Like {@link #concernedBy}, from another version of each client's processes. */
   List<ClientProcess> select(
-      List<ClientProcess> from, Collection<String> items, Collection<String> applications) {
-    BitSet found = items.isEmpty() ? new BitSet() : (BitSet) partial.clone();
-    items.forEach(item -> byItem.getOrDefault(item, List.of()).forEach(found::set));
-    applications.forEach(name -> byApplication.getOrDefault(name, List.of()).forEach(found::set));
-    return visit(found.stream().mapToObj(from::get).toList());
+      Function<String, List<ClientProcess>> ofClient,
+      Collection<String> items,
+      Collection<String> applications) {
+    Set<String> keys = new HashSet<>(items);
+    if (!items.isEmpty()) {
+      keys.add(ANY_ITEM);
+    }
+    Set<String> clients = new TreeSet<>();
+    keys.forEach(item -> clients.addAll(byItem.get(item)));
+    applications.forEach(name -> clients.addAll(byApplication.get(name)));
+    // A client can run several applications.
+    Predicate<ClientProcess> isConcerned =
+        each ->
+            applications.contains(each.identity().application())
+                || items(each).anyMatch(keys::contains);
+    return visit(clients.stream().map(ofClient).flatMap(List::stream).filter(isConcerned).toList());
   }
 
   static List<ClientProcess> visit(List<ClientProcess> processes) {
@@ -128,7 +206,8 @@ public final class ProcessIndex {
   }
 
   /**
-   * Counts the processes that have been listed for any caller, so that a test can bound that work.
+   * Counts the processes that have been decoded, joined or listed, so that a test can bound that
+   * work.
    */
   public static long visitCount() {
     return VISITS.sum();

@@ -6,18 +6,19 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.HashTreePSet;
+import org.pcollections.PSet;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * The processes of a namespace, each {@linkplain InstanceJoin joined} with its instance. They are a
@@ -34,48 +35,91 @@ public final class Processes {
           .maximumSize(CACHED_NAMESPACES_MAX)
           .build();
 
+  static final Processes EMPTY = new Processes();
+
   private final long revision;
+  private final long trustRevision;
   private final ProcessIndex index;
-  private final InstanceJoin instances;
-  private final List<ClientProcess> all;
-  private final Map<String, List<ClientProcess>> byClient = new HashMap<>();
-  private final Map<String, List<ClientProcess>> byApplication = new HashMap<>();
-  private final Set<RegisteredInstance> joined = new HashSet<>();
+  private final ServiceCatalog catalog;
+  private final PSortedMap<String, List<ClientProcess>> byClient;
+  private final ClientIndex<String> byApplication;
+  private final ClientIndex<RegisteredInstance> byInstance;
 
-  /** The instances that are joined with more than one process. */
-  private final Set<RegisteredInstance> contested = new HashSet<>();
+  /** The clients whose join depends on their permissions. Every sign-in may have changed those. */
+  private final PSet<String> needTrust;
 
-  private Processes(State state, String namespace, RegisteredInstance.Decoder decoder) {
-    this.revision = revision(state, namespace, decoder);
-    Map<String, List<RegisteredInstance>> services = new LinkedHashMap<>();
-    var stored = state.tree().children(NamespaceNodes.services(namespace));
-    stored.forEach((name, node) -> services.put(name, decoder.instances(name, node)));
-    this.index = ProcessIndex.of(state, namespace);
-    this.instances = new InstanceJoin(index.all(), services);
-    this.all = instances.join(decoder.trust(state, namespace));
-    for (ClientProcess process : all) {
-      byClient.computeIfAbsent(process.client(), first -> new ArrayList<>(1)).add(process);
-      byApplication
-          .computeIfAbsent(
-              Objects.requireNonNullElse(process.application(), ""), first -> new ArrayList<>())
-          .add(process);
-      process.instances().stream().filter(joined::contains).forEach(contested::add);
-      joined.addAll(process.instances());
-    }
+  private final Map<String, List<ClientProcess>> listedApplications = new ConcurrentHashMap<>();
+
+  private Processes() {
+    this.revision = -1;
+    this.trustRevision = -1;
+    this.index = ProcessIndex.EMPTY;
+    this.catalog = ServiceCatalog.EMPTY;
+    this.byClient = TreePMap.empty();
+    this.byApplication = new ClientIndex<>(each -> Stream.of(applicationOf(each)));
+    this.byInstance = new ClientIndex<>(each -> each.instances().stream());
+    this.needTrust = HashTreePSet.empty();
   }
 
-  /** Visits every process and instance after one of them has changed, so call it on a worker. */
+  /** Takes from the result for another state whatever their differences cannot affect. */
+  Processes(
+      Processes previous,
+      ProcessIndex index,
+      State state,
+      String namespace,
+      RegisteredInstance.Decoder decoder) {
+    this.revision = revision(state, namespace, decoder);
+    this.trustRevision = decoder.trustRevision(state);
+    this.index = index;
+    this.catalog =
+        new ServiceCatalog(state.tree().children(NamespaceNodes.services(namespace)), decoder);
+    var scope = new JoinScope(index, catalog);
+    if (trustRevision != previous.trustRevision) {
+      previous.needTrust.forEach(scope::addClient);
+    }
+    scope.addChangesSince(previous.index, previous.catalog);
+    InstanceJoin join = scope.toJoin(decoder.trust(state, namespace));
+    Map<String, List<ClientProcess>> joined =
+        join.join().stream()
+            .collect(Collectors.groupingBy(ClientProcess::client, Collectors.toUnmodifiableList()));
+    this.needTrust = previous.needTrust.minusAll(scope.clients()).plusAll(join.needTrust());
+    var clients = previous.byClient;
+    var applications = previous.byApplication;
+    var instances = previous.byInstance;
+    for (String client : scope.clients()) {
+      List<ClientProcess> before = previous.ofClient(client);
+      List<ClientProcess> after = joined.getOrDefault(client, List.of());
+      if (!after.equals(before)) {
+        clients = after.isEmpty() ? clients.minus(client) : clients.plus(client, after);
+        applications = applications.update(client, before, after);
+        instances = instances.update(client, before, after);
+      }
+    }
+    this.byClient = clients;
+    this.byApplication = applications;
+    this.byInstance = instances;
+  }
+
+  /**
+   * Updates the namespace's latest result. The first call joins all processes, so call it on a
+   * worker.
+   */
   public static Processes of(State state, String namespace, RegisteredInstance.Decoder decoder) {
     Node key = NamespaceNodes.find(state, namespace);
-    Processes cached = key == null ? null : CACHE.getIfPresent(key);
-    if (cached != null && cached.revision == revision(state, namespace, decoder)) {
-      return cached;
+    Processes latest = key == null ? EMPTY : CACHE.get(key, first -> EMPTY);
+    if (latest.revision == revision(state, namespace, decoder)) {
+      return latest;
     }
-    Processes processes = new Processes(state, namespace, decoder);
+    var processes =
+        new Processes(latest, ProcessIndex.of(state, namespace), state, namespace, decoder);
     if (key != null) {
       CACHE.put(key, processes);
     }
     return processes;
+  }
+
+  private static String applicationOf(ClientProcess process) {
+    return Objects.requireNonNullElse(process.application(), "");
   }
 
   private static long revision(State state, String namespace, RegisteredInstance.Decoder decoder) {
@@ -101,25 +145,34 @@ public final class Processes {
 
   /** Returns all processes, including those that have recently ended, sorted by client. */
   public List<ClientProcess> all() {
-    return ProcessIndex.visit(all);
+    return ProcessIndex.visit(byClient.values().stream().flatMap(List::stream).toList());
   }
 
   /** Like {@link ProcessIndex#concernedBy}, with their instances. */
   public List<ClientProcess> concernedBy(
       Collection<String> items, Collection<String> applications) {
-    return index.select(all, items, applications);
+    return index.select(this::ofClient, items, applications);
   }
 
   /** Returns whether an application has the same processes and instances in another state. */
   public boolean hasSame(String application, Processes other) {
-    return this == other
-        || (ofApplication(application).equals(other.ofApplication(application))
-            && instances(application).equals(other.instances(application)));
+    return instances(application).equals(other.instances(application))
+        && (byApplication.get(application) == other.byApplication.get(application)
+            || ofApplication(application).equals(other.ofApplication(application)));
   }
 
   /** Returns an application's processes, including those that have recently ended. */
   public List<ClientProcess> ofApplication(String application) {
-    return ProcessIndex.visit(byApplication.getOrDefault(application, List.of()));
+    return byApplication.get(application).isEmpty()
+        ? List.of()
+        : ProcessIndex.visit(listedApplications.computeIfAbsent(application, this::list));
+  }
+
+  private List<ClientProcess> list(String application) {
+    return byApplication.get(application).stream()
+        .flatMap(client -> ofClient(client).stream())
+        .filter(each -> applicationOf(each).equals(application))
+        .toList();
   }
 
   /** Returns the processes whose application is unknown. */
@@ -142,13 +195,13 @@ public final class Processes {
   }
 
   public List<RegisteredInstance> instances(String service) {
-    return instances.ofService(service);
+    return catalog.instances(service);
   }
 
   /** Returns the instances of a service that no process is joined with. */
   public List<RegisteredInstance> unjoined(String service) {
     return instances(service).stream()
-        .filter(each -> !joined.contains(each))
+        .filter(each -> byInstance.get(each).isEmpty())
         .filter(each -> each.client() == null || ofClient(each.client()).isEmpty())
         .toList();
   }
@@ -170,8 +223,8 @@ public final class Processes {
                                     || application.equalsIgnoreCase(each.service())))
             .toList();
     return own.isEmpty()
-        ? instances.named(client, application).stream()
-            .filter(each -> !joined.contains(each) || client.equals(each.client()))
+        ? catalog.named(client, application).stream()
+            .filter(each -> byInstance.get(each).isEmpty() || client.equals(each.client()))
             .toList()
         : own;
   }
@@ -182,13 +235,13 @@ public final class Processes {
    */
   public boolean isAmbiguous(ClientProcess process) {
     List<RegisteredInstance> own = process.instances();
-    if (own.isEmpty() || !contested.contains(own.get(0))) {
+    if (own.isEmpty() || byInstance.get(own.get(0)).size() < 2) {
       return false;
     }
     // After a restart under a new name, the host's only instance is younger than the new record.
     boolean isSuccessor =
         own.size() == 1 && own.get(0).createdRevision() > process.createdRevision();
-    return !isSuccessor && instances.named(process.client(), own.get(0).service()).isEmpty();
+    return !isSuccessor && catalog.named(process.client(), own.get(0).service()).isEmpty();
   }
 
   /** Returns the applications that a client runs or, if it has no record, the one in its name. */

@@ -172,7 +172,7 @@ final class AdoptionCheck {
   /** Returns the changed items by the applications that read them; "" stands for an unknown one. */
   private Map<String, Set<String>> readers(Set<String> changed) {
     var readers = PlanReaders.byApplication(PlanReaders.of(state, namespace, changed));
-    for (ClientProcess process : processes.all()) {
+    for (ClientProcess process : processes.concernedBy(changed, Set.of())) {
       String application = Objects.requireNonNullElse(process.application(), "");
       process
           .items()
