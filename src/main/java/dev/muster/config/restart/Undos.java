@@ -21,24 +21,25 @@ public final class Undos {
   /** Returns whether an item's latest release is an undo. */
   public static boolean isUndo(State state, String namespace, String item) {
     List<Release> all = releases(state, namespace, item);
-    return !all.isEmpty() && (all.get(0).isRollback() || isRevert(item, all));
+    return !all.isEmpty()
+        && (all.get(0).isRollback() || isRevert(new ValueDigest(state, namespace, item), all));
   }
 
   /** Returns whether a canary would be an undo if it were published. */
   public static boolean isUndo(State state, String namespace, Rollout canary) {
     return !canary.isDeletion()
         && undoes(
-            canary.item(),
+            new ValueDigest(state, namespace, canary.item()),
             Content.of(canary.content()),
             canary.content().stat().modifiedMillis(),
             releases(state, namespace, canary.item()));
   }
 
-  private static boolean isRevert(String item, List<Release> newestFirst) {
+  private static boolean isRevert(ValueDigest digest, List<Release> newestFirst) {
     Release newest = newestFirst.get(0);
     return !newest.isDeletion()
         && undoes(
-            item,
+            digest,
             newest.itemContent(),
             newest.millis(),
             newestFirst.subList(1, newestFirst.size()));
@@ -48,16 +49,17 @@ public final class Undos {
    * Returns whether content has the values from before the first of some releases, and that one is
    * a recent change. To repeat a change that was itself undone is no undo.
    */
-  private static boolean undoes(String item, Content content, long millis, List<Release> earlier) {
+  private static boolean undoes(
+      ValueDigest digest, Content content, long millis, List<Release> earlier) {
     if (earlier.size() < 2 || earlier.get(0).isRollback() || earlier.get(1).isDeletion()) {
       return false;
     }
     Release undone = earlier.get(0);
-    String digest = ValueDigest.of(item, content);
+    String values = digest.of(content);
     return millis - undone.millis() <= REVERT_MILLIS_MAX
-        && digest.equals(ValueDigest.of(item, earlier.get(1).itemContent()))
-        && (undone.isDeletion() || !digest.equals(ValueDigest.of(item, undone.itemContent())))
-        && !isRevert(item, earlier);
+        && values.equals(digest.of(earlier.get(1).itemContent()))
+        && (undone.isDeletion() || !values.equals(digest.of(undone.itemContent())))
+        && !isRevert(digest, earlier);
   }
 
   private static List<Release> releases(State state, String namespace, String item) {

@@ -4,44 +4,54 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.config.application.process.EnvFileReaders;
 import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.effective.parse.Section;
 import dev.muster.config.item.Content;
 import dev.muster.format.parse.EnvFile;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.State;
 import dev.muster.store.hash.Sha256;
 import java.util.HexFormat;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Tells whether two contents of an item have the same values, whatever their comments. */
-public final class ValueDigest {
+public record ValueDigest(String item, boolean isEnvFile) {
   private static final int CACHED_MAX = 10_000;
 
-  /** Keyed by the identity of the stored bytes. */
-  private static final Cache<Bytes, String> CACHE =
-      Caffeine.newBuilder().executor(Runnable::run).weakKeys().maximumSize(CACHED_MAX).build();
+  // These are keyed by the identity of the stored bytes.
+  private static final Cache<Bytes, String> ENV_FILES = newCache();
+  private static final Cache<Bytes, String> OTHERS = newCache();
 
-  private ValueDigest() {}
-
-  /** Returns an empty string for a missing item. A secret's digest changes with each write. */
-  public static String of(String item, @Nullable Content content) {
-    return content == null ? "" : CACHE.get(content.data(), first -> compute(item, content));
+  public ValueDigest(State state, String namespace, String item) {
+    this(item, EnvFileReaders.isEnvFile(state, namespace, item));
   }
 
-  private static String compute(String item, Content content) {
-    ParsedItem parsed = content.isEncrypted() ? null : parse(item, content);
+  private static Cache<Bytes, String> newCache() {
+    return Caffeine.newBuilder().executor(Runnable::run).weakKeys().maximumSize(CACHED_MAX).build();
+  }
+
+  /** Returns an empty string for a missing item. A secret's digest changes with each write. */
+  public String of(@Nullable Content content) {
+    return content == null
+        ? ""
+        : (isEnvFile ? ENV_FILES : OTHERS).get(content.data(), first -> compute(content));
+  }
+
+  private String compute(Content content) {
+    ParsedItem parsed = content.isEncrypted() ? null : parse(content);
     byte[] values =
         parsed == null || parsed.error() != null ? content.data().array() : values(parsed);
     return HexFormat.of().formatHex(Sha256.of(values), 0, Long.BYTES);
   }
 
-  private static @Nullable ParsedItem parse(String item, Content content) {
+  private @Nullable ParsedItem parse(Content content) {
     if (content.format(item).isStructured()) {
       return ParsedItemCache.SHARED.parse(item, content);
     }
-    return item.contains(".env") ? ParsedItem.ofEnvFile(content) : null;
+    return isEnvFile ? ParsedItem.ofEnvFile(content) : null;
   }
 
   private static byte[] values(ParsedItem parsed) {

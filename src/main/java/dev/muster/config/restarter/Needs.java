@@ -160,16 +160,17 @@ final class Needs {
    * halt, a rollback or a retest.
    */
   String values(Cohort cohort, String item) {
+    var digest = new ValueDigest(state, namespace, item);
     Served canary = canaries.get(item);
     Rollout part = Rollouts.find(state, namespace, item);
     if (canary != null && part != null && !isWithdrawn(canary, cohort)) {
-      return ValueDigest.of(item, part.isDeletion() ? null : Content.of(part.content()));
+      return digest.of(part.isDeletion() ? null : Content.of(part.content()));
     }
     Node node = Configs.find(state, namespace, item);
     Served release = published(item);
     return release != null && isWithdrawn(release, cohort)
         ? "withdrawn"
-        : ValueDigest.of(item, node == null ? null : Content.of(node));
+        : digest.of(node == null ? null : Content.of(node));
   }
 
   private static boolean isWithdrawn(Served change, Cohort cohort) {

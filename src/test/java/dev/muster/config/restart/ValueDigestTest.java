@@ -9,7 +9,16 @@ import org.junit.jupiter.api.Test;
 
 class ValueDigestTest {
   private static String digest(String text) {
-    return ValueDigest.of("cart.env", new Content(Content.TYPE_DEFAULT, Bytes.utf8(text)));
+    return new ValueDigest("cart-variables", true)
+        .of(new Content(Content.TYPE_DEFAULT, Bytes.utf8(text)));
+  }
+
+  @Test
+  void aHashSignIsNoCommentInATextThatNobodyReadsAsAnEnvFile() {
+    var digest = new ValueDigest("cart.env", false);
+    assertNotEquals(
+        digest.of(new Content(Content.TYPE_DEFAULT, Bytes.utf8("A=1"))),
+        digest.of(new Content(Content.TYPE_DEFAULT, Bytes.utf8("A=1 # 2"))));
   }
 
   @Test
