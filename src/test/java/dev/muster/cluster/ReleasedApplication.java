@@ -1,11 +1,10 @@
 package dev.muster.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,31 +22,10 @@ final class ReleasedApplication implements AutoCloseable {
   private final Path log;
   private final Process process;
 
-  ReleasedApplication(MusterCluster cluster, String namespace, String name, String token, Path logs)
-      throws IOException {
-    String jar = System.getProperty("muster.release.client");
-    assertNotNull(jar, "muster.release.client is not set. Run: .ci/release upgrade");
-    String servers =
-        cluster.nodes().stream()
-            .map(node -> "http://127.0.0.1:" + node.httpPort())
-            .collect(joining(","));
-    this.name = name;
+  ReleasedApplication(ReleasedProgram program, Path logs) throws IOException {
+    name = program.application();
     log = logs.resolve(name + ".log");
-    process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "--class-path=" + jar,
-                "src/test/resources/release/Application.java",
-                namespace,
-                name,
-                token,
-                servers,
-                String.join(",", IDS))
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    Guardian.guard(process);
+    process = program.start("Application.java", String.join(",", IDS), Redirect.to(log.toFile()));
   }
 
   String name() {

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Upgrades three nodes of the last release, with access control and that release's Java clients.
  * Meanwhile a change of cart is in a canary step, one of desk is in a retest, one of till is in its
- * bake time, and gate gets a change after each node.
+ * bake time, one of pool has restarted the first of three processes, and gate gets a change after
+ * each node.
  */
 @Tag("upgrade")
 class ReleasedClientsIT {
@@ -53,6 +54,7 @@ class ReleasedClientsIT {
 
   private MusterCluster cluster;
   private URI api;
+  private UpgradedRestarts restarts;
 
   @BeforeEach
   void startRelease(@TempDir Path data) throws IOException {
@@ -70,16 +72,21 @@ class ReleasedClientsIT {
   @AfterEach
   void stop() {
     applications.forEach(ReleasedApplication::close);
+    if (restarts != null) {
+      restarts.close();
+    }
     cluster.close();
   }
 
   @Test
-  void leasesACanaryARetestAndABakeTimeSurviveTheUpgrade() throws IOException {
+  void leasesACanaryARetestABakeTimeAndRestartsSurviveTheUpgrade() throws IOException {
+    restarts = new UpgradedRestarts(prepare("pool"), LOGS);
     ReleasedApplication cart = start("cart");
     ReleasedApplication till = start("till");
     ReleasedApplication gate = start("gate");
     ReleasedApplication desk = start("desk");
     List<String> sessions = sessions();
+    restarts.begin(api);
     client.put(api, NS + "/rollouts/cart.yaml?steps=10:1h,100", "value: new").expect(201);
     client.put(api, NS + "/rollouts/till.yaml?steps=10:1s,100&bake=1h", "value: new").expect(201);
     await("cart has a canary", () -> assertEquals(IN_CANARY, cart.values()));
@@ -92,6 +99,9 @@ class ReleasedClientsIT {
       node.build(MusterProcess.jar()).start().awaitReady();
       RollingUpgrade.awaitUpgraded(cluster, order, node);
       api = node.uri();
+      if (node.equals(order.get(0))) {
+        leadWithBothVersions(node, order.get(1));
+      }
       change(gate, "after-" + node.name());
       assertEquals(IN_CANARY, cart.values());
       assertEquals(PUBLISHED, till.values());
@@ -99,13 +109,16 @@ class ReleasedClientsIT {
       assertEquals("rolling-out", newestChange(desk).path("outcome").asText());
       assertEquals("rolling-out", newestChange(cart).path("outcome").asText());
       assertEquals("baking", newestChange(till).at("/bake/state").asText());
+      restarts.assertOneExitIsPending(api);
     }
 
     desk.allowRecovery();
     assertAlwaysPassing(till);
     assertBakeTimeRollsBack(till);
     assertCanaryFinishes(cart);
+    restarts.resume(api);
     assertRetestHalts(desk);
+    restarts.assertFinishAndRollBack(api);
     for (ReleasedApplication application : applications) {
       change(application, "later");
     }
@@ -114,6 +127,14 @@ class ReleasedClientsIT {
     assertAlwaysPassing(gate);
     assertEquals(sessions, sessions(), "a client has had to register again");
     assertEquals(1, cluster.digests().size(), "the replicas differ");
+  }
+
+  /** Lets each version continue from the other's records, which elections would leave to chance. */
+  private void leadWithBothVersions(MusterProcess upgraded, MusterProcess released) {
+    RollingUpgrade.transferLeadership(cluster, upgraded);
+    restarts.awaitUpgradeHold(upgraded.uri());
+    RollingUpgrade.transferLeadership(cluster, released);
+    restarts.awaitReleasedLeader(upgraded.uri());
   }
 
   /** Lets a canary fail and lose its change. The retest then waits ten minutes for a recovery. */
@@ -182,9 +203,14 @@ class ReleasedClientsIT {
     }
   }
 
-  private ReleasedApplication start(String name) throws IOException {
+  /** Creates an application's configuration and token. */
+  private ReleasedProgram prepare(String name) throws IOException {
     client.put(api, NS + "/configs/" + name + ".yaml", "value: old").expect(201);
-    var application = new ReleasedApplication(cluster, "shop", name, createToken(name), LOGS);
+    return new ReleasedProgram(cluster, "shop", name, createToken(name));
+  }
+
+  private ReleasedApplication start(String name) throws IOException {
+    var application = new ReleasedApplication(prepare(name), LOGS);
     applications.add(application);
     awaitApplied(application, "old");
     awaitPassing(application);

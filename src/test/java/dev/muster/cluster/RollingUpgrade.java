@@ -40,6 +40,17 @@ final class RollingUpgrade {
     return order;
   }
 
+  /** Makes a node the leader. Repeats the request, because a transfer can time out. */
+  static void transferLeadership(MusterCluster cluster, MusterProcess node) {
+    Await.until(
+        WITHIN,
+        () -> node.name() + " leads",
+        () -> {
+          CLIENT.send(node.uri(), "POST", "/api/v1/cluster/leader?to=" + node.name(), null);
+          return cluster.leader().equals(node);
+        });
+  }
+
   /**
    * Waits until an upgraded node knows which nodes are still to come. Checks that newer features,
    * if any, are enabled only after the last one.
