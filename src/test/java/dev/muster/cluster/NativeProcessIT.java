@@ -62,23 +62,34 @@ class NativeProcessIT {
   @Test
   void runPassesValuesSignalsAndTheExitCodeAndStartsFromItsCache() throws Exception {
     Files.writeString(
-        directory.resolve("program"), "trap 'exit 7' TERM; echo $SIZE; sleep 60 & wait");
+        directory.resolve("program"),
+        """
+        trap 'exit 7' TERM
+        for name in HUP USR1 USR2; do trap "touch $name" $name; done
+        echo $SIZE $title
+        sleep 60 &
+        while kill -0 $!; do wait; done
+        """);
     String output =
         node.start()
             .shell(
 """
 printf 'size: groß' | muster config put web.yaml - >/dev/null
-muster run --app web --cache-dir cache --restart --port ${MUSTER_URL##*:} --health /q/health -- sh program 2>log &
+printf 'title="Café" # Shown' | muster config put web.env - >/dev/null
+muster run --app web --env-file web.env --cache-dir cache --forward-sighup --restart --port ${MUSTER_URL##*:} --health /q/health -- sh program 2>log &
 until muster app status web --healthy >/dev/null 2>&1; do sleep 0.1; done
+for name in HUP USR1 USR2; do kill -s $name $!; until [ -f $name ]; do sleep 0.1; done; done
 kill $!
 wait $! || echo $?
 grep Cannot log || true
 """);
-    assertEquals("groß\n7\n", output);
+    assertEquals("groß Café\n7\n", output);
 
     node.process.stop();
     assertEquals(
-        "groß\n", node.shell("muster run --app web --cache-dir cache -- printenv SIZE 2>log"));
+        "groß\n",
+        node.shell(
+            "muster run --app web --env-file web.env --cache-dir cache -- printenv SIZE 2>log"));
   }
 
   @Test
