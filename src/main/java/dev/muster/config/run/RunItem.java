@@ -60,6 +60,13 @@ public record RunItem(String name, long served, boolean isReporting, List<Receip
     return last().use == Use.NEEDS_RESTART;
   }
 
+  /** Returns whether it is back on the published revision, after it had put off a canary. */
+  boolean isBackFromUnusedCanary() {
+    return receipts.size() > 1
+        && receipts.get(1).use == Use.NEEDS_RESTART
+        && receipts.get(1).revision > last().revision;
+  }
+
   /** Returns whether only a build can apply what it has put off. */
   public boolean needsBuild() {
     return last().keys.isBuildOnly();

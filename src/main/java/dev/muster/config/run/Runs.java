@@ -160,6 +160,9 @@ public final class Runs {
   /**
    * Returns whether a committed exit belongs to an earlier start under the same name. A later start
    * that has not opted in leaves that consent as it is, but registers or reports.
+   *
+   * <p>An exiting process loses its canary, and its last poll then returns the content that it has
+   * run all along. That shows no new start.
    */
   private static boolean isLeftOver(
       Consent.Stored stored,
@@ -171,7 +174,10 @@ public final class Runs {
     boolean hasApplied =
         items.values().stream().allMatch(each -> each.last().use().isApplied())
             && items.values().stream()
-                .anyMatch(each -> each.last().millis() > consent.modifiedMillis());
+                .anyMatch(
+                    each ->
+                        each.last().millis() > consent.modifiedMillis()
+                            && !each.isBackFromUnusedCanary());
     return stored.consent().exiting() && (hasRegistered || hasApplied);
   }
 

@@ -129,6 +129,9 @@ final class Fleet implements AutoCloseable {
   /** Runs after each round of the leader. */
   Runnable afterTick = () -> {};
 
+  /** The clients that have stopped, but whose last polls a node still holds. */
+  final Set<String> openPolls = new HashSet<>();
+
   /** Who approves the change requests, if anybody. */
   String approver;
 
@@ -136,7 +139,7 @@ final class Fleet implements AutoCloseable {
   final OptIns optIns = new OptIns(this, processes.contacts);
   private final StartupValues startupValues = new StartupValues();
   private final CanarySeats seats = new CanarySeats(store);
-  private final DeliveryRecorder deliveries =
+  final DeliveryRecorder deliveries =
       new DeliveryRecorder(
           store,
           "here",
@@ -476,7 +479,10 @@ final class Fleet implements AutoCloseable {
     }
     processes.flush();
     List<Pod> watching = pods.stream().filter(pod -> pod.style != Style.READS_ONCE).toList();
-    processes.reap(termMillis, NS, watching.stream().map(Pod::client).toList());
+    processes.reap(
+        termMillis,
+        NS,
+        Stream.concat(watching.stream().map(Pod::client), openPolls.stream()).toList());
     rollouts.tick(termMillis);
     awaitWorkers();
     optIns.tick(termMillis);

@@ -160,6 +160,30 @@ class SecondEventTest extends SupervisedFleet {
     awaitAll(10, commit("cart.yml"));
   }
 
+  /** The canary leaves a process as it exits, so its last poll returns the published content. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theLastPollOfAnExitingCanaryDoesNotExcuseItsSuccessor(boolean reports) {
+    deploy(3, "cart");
+    long published = slots.get(0).revisions.get("cart.yml");
+    startupMillis = MINUTE;
+    afflict(Symptom.REPORTED_CRASH, commit("cart.yml"));
+    await(3, () -> !restarted().isEmpty());
+    String exited = fleet.optIns.exited.get(0).client();
+    fleet.openPolls.add(exited);
+    run(5 * SECOND);
+
+    fleet.deliveries.recordSent(Fleet.NS, "cart.yml", exited, 0, published);
+    if (reports) {
+      fleet.deliveries.recordReport(Fleet.NS, "cart.yml", exited, published, null).join();
+    }
+    run(5 * SECOND);
+    fleet.openPolls.clear();
+
+    await(4, () -> fleet.outcome().startsWith("halted"));
+    assertRestarts(1);
+  }
+
   @Test
   void theOthersGoOnBesideAProcessThatAnOperatorHasDrained() {
     deploy(4, "cart");
