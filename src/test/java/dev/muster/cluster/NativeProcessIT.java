@@ -75,7 +75,7 @@ class NativeProcessIT {
             .shell(
 """
 printf 'size: groß' | muster config put web.yaml - >/dev/null
-printf 'title="Café" # Shown' | muster config put web.env - >/dev/null
+printf 'title="Café" # Shown' | muster config put web.env - >/dev/null 2>log
 muster run --app web --env-file web.env --cache-dir cache --forward-sighup --restart --port ${MUSTER_URL##*:} --health /q/health -- sh program 2>log &
 until muster app status web --healthy >/dev/null 2>&1; do sleep 0.1; done
 for name in HUP USR1 USR2; do kill -s $name $!; until [ -f $name ]; do sleep 0.1; done; done

@@ -156,7 +156,7 @@ final class SecureCluster {
         HttpRequest.newBuilder(URI.create(url + "/api/v1/" + path))
             .timeout(Duration.ofSeconds(30))
             .header("Authorization", "Bearer " + ADMIN_TOKEN)
-            .header("Content-Type", path.contains(".yml") ? "application/yaml" : "application/json")
+            .header("Content-Type", Servers.contentType(path))
             .method(method, HttpRequest.BodyPublishers.ofString(body)));
   }
 }

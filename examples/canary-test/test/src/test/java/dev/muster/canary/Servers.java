@@ -206,12 +206,19 @@ final class Servers implements AutoCloseable {
     return send(method, url, json, "");
   }
 
+  static String contentType(String path) {
+    if (path.contains(".env")) {
+      return "text/plain";
+    }
+    return path.contains(".yml") ? "application/yaml" : "application/json";
+  }
+
   /** Sends a request with a token, unless that is empty. */
   static Response send(String method, String url, String json, String token) {
     var request =
         HttpRequest.newBuilder(URI.create(url))
             .timeout(Duration.ofSeconds(30))
-            .header("Content-Type", url.contains(".yml") ? "application/yaml" : "application/json")
+            .header("Content-Type", contentType(url))
             .method(method, HttpRequest.BodyPublishers.ofString(json));
     if (!token.isEmpty()) {
       request.header("Authorization", "Bearer " + token);

@@ -9,6 +9,7 @@ final class Shopper {
   private static final int CALLS_PER_SECOND = 5;
 
   private final String url;
+  private long resetNanos = System.nanoTime();
   private int successes;
   private int failures;
   private int lastStatus;
@@ -23,14 +24,17 @@ final class Shopper {
   void start(ScheduledExecutorService timer, Executor callers) {
     var unused =
         timer.scheduleAtFixedRate(
-            () -> callers.execute(() -> record(Servers.get(url).status())),
-            0,
-            1_000 / CALLS_PER_SECOND,
-            TimeUnit.MILLISECONDS);
+            () -> callers.execute(this::call), 0, 1_000 / CALLS_PER_SECOND, TimeUnit.MILLISECONDS);
   }
 
-  private synchronized void record(int status) {
-    successes += status == 200 ? 1 : 0;
+  private void call() {
+    long startNanos = System.nanoTime();
+    record(Servers.get(url).status(), startNanos);
+  }
+
+  private synchronized void record(int status, long startNanos) {
+    // A slow call from before the reset can succeed with the previous configuration.
+    successes += status == 200 && startNanos - resetNanos >= 0 ? 1 : 0;
     failures += status >= 400 ? 1 : 0;
     streak = status == lastStatus ? streak + 1 : 1;
     lastStatus = status;
@@ -51,6 +55,7 @@ final class Shopper {
   }
 
   synchronized void reset() {
+    resetNanos = System.nanoTime();
     successes = 0;
     failures = 0;
     streak = 0;
