@@ -133,7 +133,7 @@ public enum ReasonKind {
 
   // Muster's own restarts.
   MUSTER_RESTARTS("The change stays in use in %s until Muster's restart."),
-  RESTARTS_SOON("The next restart is about to begin."),
+  RESTARTS_SOON("Muster is checking whether to restart a process."),
   RESTARTING("Muster is restarting %s."),
   SETTLING("Muster waits for %s to stay healthy."),
   AWAITS_PERMIT("The change is being tried in other applications first."),
