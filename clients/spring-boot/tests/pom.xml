@@ -127,6 +127,16 @@
         <spring-boot.version>3.2.12</spring-boot.version>
         <spring-cloud.version>2023.0.6</spring-cloud.version>
       </properties>
+      <dependencyManagement>
+        <dependencies>
+          <!-- Boot 3.2 does not manage it. -->
+          <dependency>
+            <groupId>io.micrometer</groupId>
+            <artifactId>context-propagation</artifactId>
+            <version>1.1.4</version>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
     </profile>
     <profile>
       <!-- A gateway and two services. Use it with -Dit.test=SystemIT, because the gateway breaks the other applications. -->
