@@ -198,14 +198,6 @@ public final class Deliveries {
             .toList());
   }
 
-  /** Returns one client's records, newest first, without reading those of the others. */
-  public static List<DeliveryRecord> ofClient(
-      State state, String namespace, String item, String client) {
-    List<DeliveryRecord> records = new ArrayList<>();
-    pages(state, namespace, item, 0).forEach(page -> records.addAll(page.recordsOf(client)));
-    return records.isEmpty() ? List.of() : groupByClient(records).get(0).records();
-  }
-
   /**
    * Returns the clients that have a new record in a later version of a subtree. A record that has
    * only moved into a merged page is not new.
@@ -301,7 +293,7 @@ public final class Deliveries {
   }
 
   /** Returns all nodes' pages about an item that were written after a revision. */
-  private static List<ParsedPage> pages(State state, String namespace, String item, long after) {
+  static List<ParsedPage> pages(State state, String namespace, String item, long after) {
     return pageNodes(state, namespace, item, after).stream().map(ParsedPage::of).toList();
   }
 

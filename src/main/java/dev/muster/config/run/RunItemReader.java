@@ -8,6 +8,7 @@ import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.FailureKind;
 import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.delivery.ItemDeliveries;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Rollouts;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,17 +32,10 @@ import org.jspecify.annotations.Nullable;
  * cannot report, or that read only once. Use it for one state only. Not thread-safe.
  */
 final class RunItemReader {
-
-  /**
-   * A lookup of one client costs about as much as indexing this many bytes of an item's records.
-   */
-  private static final int LOOKUP_BYTES = 512;
-
   private final State state;
   private final String namespace;
   private final @Nullable Node rollouts;
-  private final Map<String, Long> lookupsLeft = new HashMap<>();
-  private final Map<String, Map<String, List<DeliveryRecord>>> indexes = new HashMap<>();
+  private final Map<String, ItemDeliveries> deliveries = new HashMap<>();
   private final Map<String, Optional<Node>> published = new HashMap<>();
 
   RunItemReader(State state, String namespace) {
@@ -78,7 +71,7 @@ final class RunItemReader {
     SortedMap<String, RunItem> items = new TreeMap<>();
     recorded.forEach(
         (name, revisions) -> {
-          List<DeliveryRecord> records = records(name, process.client());
+          List<DeliveryRecord> records = deliveries(name).of(process.client());
           if (identity.kind() == Kind.READS_ONCE || records.isEmpty()) {
             records = byProcessRecord(process.client(), revisions, records, startMillis);
           }
@@ -96,7 +89,7 @@ final class RunItemReader {
   SortedMap<String, RunItem> of(String client, Collection<String> names) {
     SortedMap<String, RunItem> items = new TreeMap<>();
     for (String name : names) {
-      List<DeliveryRecord> records = records(name, client);
+      List<DeliveryRecord> records = deliveries(name).of(client);
       if (!records.isEmpty()) {
         var recipient = new Audience.Recipient(client, "", Map.of());
         items.put(name, item(name, recipient, hasReport(records), records));
@@ -193,31 +186,10 @@ final class RunItemReader {
 
   /** Returns the clients that have received any revision of an item, sorted by name. */
   Set<String> recipients(String item) {
-    return index(item).keySet();
+    return deliveries(item).clients();
   }
 
-  private List<DeliveryRecord> records(String item, String client) {
-    long left =
-        lookupsLeft.compute(item, (same, before) -> before == null ? lookupsMax(item) : before - 1);
-    return indexes.containsKey(item) || left < 0
-        ? index(item).getOrDefault(client, List.of())
-        : Deliveries.ofClient(state, namespace, item, client);
-  }
-
-  /** One application's runs must not cause all records of a shared item to be indexed. */
-  private long lookupsMax(String item) {
-    Node pages = state.tree().find(Deliveries.of(namespace, item));
-    return pages == null ? 0 : pages.subtreeBytes() / LOOKUP_BYTES;
-  }
-
-  private Map<String, List<DeliveryRecord>> index(String item) {
-    return indexes.computeIfAbsent(
-        item,
-        first -> {
-          Map<String, List<DeliveryRecord>> byClient = new LinkedHashMap<>();
-          Deliveries.recipients(state, namespace, item)
-              .forEach(each -> byClient.put(each.client(), each.records()));
-          return byClient;
-        });
+  private ItemDeliveries deliveries(String item) {
+    return deliveries.computeIfAbsent(item, first -> new ItemDeliveries(state, namespace, item));
   }
 }
