@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -138,6 +139,22 @@ class ClusterChangeIT {
     throw new AssertionError("the revisions do not meet");
   }
 
+  /**
+   * Makes the same write in both clusters, at the same revision. A node also writes by itself, for
+   * example process records, so an attempt can miss and is then repeated.
+   *
+   * @param attempt writes to both clusters, and returns whether the revisions were equal
+   */
+  private void atEqualRevisions(Callable<Boolean> attempt) throws Exception {
+    for (int i = 0; i < 20; i++) {
+      alignRevisions(0);
+      if (attempt.call()) {
+        return;
+      }
+    }
+    throw new AssertionError("no attempt had the same revision in both clusters");
+  }
+
   private static long revision(MusterNode node) {
     return (Long) new Curl(node.uri()).get("cluster").get("revision");
   }
@@ -146,10 +163,13 @@ class ClusterChangeIT {
   void followsAClusterWithEqualRevisionsAndOtherContent() throws Exception {
     inEast.createNamespace();
     inWest.createNamespace();
-    alignRevisions(0);
-    inEast.put(ITEM, "v=east").put("other", "east");
-    inWest.put(ITEM, "v=west").put("other", "west");
-    assertEquals(direct(east).get(ITEM).revision(), direct(west).get(ITEM).revision());
+    atEqualRevisions(
+        () -> {
+          // The first writes keep the others from being unchanged in a second attempt.
+          inEast.put(ITEM, "v=").put("other", "").put(ITEM, "v=east").put("other", "east");
+          inWest.put(ITEM, "v=").put("other", "").put(ITEM, "v=west").put("other", "west");
+          return direct(east).get(ITEM).revision() == direct(west).get(ITEM).revision();
+        });
     direct(east).register("stock", Instance.of("east-1", "10.0.0.1", 80));
     direct(west).register("stock", Instance.of("west-1", "10.0.0.2", 80));
     Application application = new Application();
@@ -217,10 +237,16 @@ class ClusterChangeIT {
     Session rival = direct(west).openSession(Duration.ofHours(1));
     List<MusterException> losses = new CopyOnWriteArrayList<>();
     session.onLost(losses::add);
-    alignRevisions(0);
-    Held held = session.lock("orders").acquire(Duration.ofSeconds(5)).orElseThrow();
-    assertEquals(
-        held.token(), rival.lock("orders").acquire(Duration.ofSeconds(5)).orElseThrow().token());
+    List<Held> attempts = new ArrayList<>();
+    atEqualRevisions(
+        () -> {
+          String name = "orders-" + attempts.size();
+          Held own = session.lock(name).acquire(Duration.ofSeconds(30)).orElseThrow();
+          attempts.add(0, own);
+          return own.token()
+              == rival.lock(name).acquire(Duration.ofSeconds(30)).orElseThrow().token();
+        });
+    Held held = attempts.get(0);
 
     address.switchTo(west.uri());
     client.createNamespace(); // Is retried if it meets a connection that the proxy has closed.
