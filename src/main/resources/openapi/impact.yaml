@@ -6,7 +6,7 @@ ApplicationChange:
   labels: The client labels that lead to this change; empty for clients that no variant treats differently
   keyCount: The number of keys whose effective value changes
   keys: The changed keys, without list entries that an insertion or a removal has only moved; fewer than `keyCount` if a limit is reached
-  secrets: The changed secret items that the application reads. Their keys and values are never listed
+  secrets: The changed secret items that the application reads. Their values are never listed, and their keys only if they are env files that the caller may reveal
   problem: Why the application's configuration would fail to load; absent if it loads
   instanceCount: The number of registered instances of the service with this name that the labels select, without those that are known to run other profiles
   instances: The first of these instances
@@ -15,8 +15,8 @@ ApplicationChange:
 
 ValueChange:
   key: The property's key
-  before: The resolved value before the change; absent if the key is added
-  after: The resolved value after the change; absent if the key is removed
+  before: The resolved value before the change, or `********` if it depends on a secret; absent if the key is added
+  after: The resolved value after the change, masked in the same way; absent if the key is removed
 
 AffectedInstance:
   id: The instance's id

@@ -35,6 +35,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,8 +43,9 @@ import org.jspecify.annotations.Nullable;
  * applications that the {@link ApplicationIndex} names, each by its own rules. Single-use, and for
  * a worker thread.
  *
- * <p>A secret counts as empty, so that no result depends on its content. A limit on work can end
- * the analysis early, so a caller must consult {@link #isComplete} before it relies on a result.
+ * <p>A secret counts as empty, so that no result depends on its content, unless the caller passes
+ * it in. A limit on work can end the analysis early, so a caller must consult {@link #isComplete}
+ * before it relies on a result.
  */
 public final class ChangeAnalysis {
   /** What a caller tells the user unless the analysis {@link #isComplete}. */
@@ -54,7 +56,16 @@ public final class ChangeAnalysis {
       new Layers(List.of(), List.of(), List.of(), 0, ConfigSize.NONE);
 
   /** A key's resolved values. {@code before} is null if it is added, {@code after} if removed. */
-  public record ValueChange(String key, @Nullable String before, @Nullable String after) {}
+  public record ValueChange(String key, @Nullable String before, @Nullable String after) {
+    /** Hides the values, but not whether they are absent or empty. */
+    private ValueChange masked() {
+      return new ValueChange(key, mask(before), mask(after));
+    }
+
+    private static @Nullable String mask(@Nullable String value) {
+      return value == null || value.isEmpty() ? value : "********";
+    }
+  }
 
   /**
    * What changes for a client.
@@ -274,14 +285,14 @@ public final class ChangeAnalysis {
 
   private @Nullable Failure failure(ClientSpec client, SecretReader secrets, boolean onlyNew) {
     Set<String> items = new HashSet<>();
-    MusterException error = new Side(change.after(), client, secrets, items).check();
+    MusterException error = new Side(change.after(), client, secrets, Map.of(), items).check();
     // A label that one of the client's repositories no longer has is meant to get a 404.
     if (error == null || (onlyNew && error.code() == ErrorCode.NOT_FOUND)) {
       return null;
     }
     boolean failedBefore =
         change.before() == change.after()
-            || new Side(change.before(), client, secrets, items).check() != null;
+            || new Side(change.before(), client, secrets, Map.of(), items).check() != null;
     return isEdited(items) && !(onlyNew && failedBefore) ? new Failure(client, error, items) : null;
   }
 
@@ -290,12 +301,43 @@ public final class ChangeAnalysis {
    * failed before counts as empty, so a fix lists all of its keys.
    */
   public @Nullable Comparison compare(ClientSpec client) {
+    return compare(client, Map.of(), Map.of());
+  }
+
+  /**
+   * Like {@link #compare(ClientSpec)}, but also finds the keys that secret env files change. Any
+   * layer can refer to a secret's key, so only the values that are the same without the secrets are
+   * shown, and the others are masked.
+   */
+  public @Nullable Comparison compare(ClientSpec client, RevealedEnvFiles revealed) {
+    Comparison plain = compare(client);
+    if (plain == null || client.envFiles().stream().noneMatch(revealed::contains)) {
+      return plain;
+    }
+    Comparison full = compare(client, revealed.before(), revealed.after());
+    if (full == null) {
+      return null;
+    }
+    Effect effect = full.effect;
+    if (effect.problem != null) {
+      return plain; // The problem may quote a secret.
+    }
+    Set<ValueChange> shown = Set.copyOf(plain.effect.keys);
+    UnaryOperator<List<ValueChange>> mask =
+        all -> all.stream().map(key -> shown.contains(key) ? key : key.masked()).toList();
+    return new Comparison(
+        new Effect(mask.apply(effect.keys), mask.apply(effect.edits), effect.secrets, null),
+        full.items);
+  }
+
+  private @Nullable Comparison compare(
+      ClientSpec client, Map<String, ParsedItem> oldSecrets, Map<String, ParsedItem> newSecrets) {
     if (!budget.trySearch()) {
       return null;
     }
     Set<String> items = new HashSet<>();
-    Side old = new Side(change.before(), client, SecretReader.NONE, items);
-    Side changed = new Side(change.after(), client, SecretReader.NONE, items);
+    Side old = new Side(change.before(), client, SecretReader.NONE, oldSecrets, items);
+    Side changed = new Side(change.after(), client, SecretReader.NONE, newSecrets, items);
     if (!isEdited(items)) {
       return new Comparison(Effect.NONE, items);
     }
@@ -341,13 +383,23 @@ public final class ChangeAnalysis {
     private PartialConfig config = new PartialConfig(NO_LAYERS);
     private @Nullable MusterException problem;
 
-    /** Searches the layers, and adds the names that the search reads or misses to the items. */
-    Side(State state, ClientSpec client, SecretReader secrets, Set<String> items) {
+    /**
+     * Searches the layers, and adds the names that the search reads or misses to the items.
+     *
+     * @param secrets reads the secrets that the change does not edit
+     * @param edited the edited secrets that do not count as empty
+     */
+    Side(
+        State state,
+        ClientSpec client,
+        SecretReader secrets,
+        Map<String, ParsedItem> edited,
+        Set<String> items) {
       this.items = items;
       ParsedItemCache.Reader reader =
           (item, node) -> {
             if (change.secrets().contains(item)) {
-              return WorkBudget.EMPTY;
+              return edited.getOrDefault(item, ParsedItem.EMPTY);
             }
             ParsedItem secret =
                 Content.of(node).isEncrypted() ? secrets.read(client, item, node) : null;

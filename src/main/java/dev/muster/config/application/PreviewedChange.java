@@ -3,7 +3,6 @@ package dev.muster.config.application;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
-import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
@@ -43,7 +42,7 @@ record PreviewedChange(
     for (Preview.Edit edit : edits) {
       items.add(edit.item());
       Content content = edit.content();
-      if (isSecret(state, namespace, edit)) {
+      if (edit.isSecret(state, namespace)) {
         secrets.add(edit.item());
         content = content == null ? null : content.withData(Bytes.EMPTY, false);
       }
@@ -64,15 +63,6 @@ record PreviewedChange(
             .filter(rollout -> !rollout.isHalted())
             .toList();
     return new PreviewedChange(namespace, state, state, items, new TreeSet<>(), canaries, true);
-  }
-
-  private static boolean isSecret(State state, String namespace, Preview.Edit edit) {
-    Node current = Configs.find(state, namespace, edit.item());
-    Content content = edit.content();
-    ItemMetadata metadata = edit.metadata();
-    return (current != null && Content.of(current).isEncrypted())
-        || (content != null && content.isEncrypted())
-        || (metadata != null && metadata.isSecret());
   }
 
   /** Returns an item's content after the change, or null if it is deleted. */

@@ -5,11 +5,9 @@ import dev.muster.config.effective.layer.ConfigSize;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
-import dev.muster.config.effective.parse.Section;
 import dev.muster.config.item.Content;
 import dev.muster.store.core.Node;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -22,9 +20,6 @@ final class WorkBudget {
   private static final int PARSED_PROPERTY_UNITS = 4;
   private static final int PARSED_BYTES_PER_UNIT = 8;
   private static final int RESOLVED_CHARS_PER_UNIT = 32;
-
-  /** Stands for a secret, so that no result depends on a secret's content. */
-  static final ParsedItem EMPTY = new ParsedItem(List.of(Section.EMPTY), null, ConfigSize.NONE);
 
   private long unitsLeft = EffectiveLimits.ANALYSIS_UNITS_MAX;
   private boolean hasRefused;
@@ -43,7 +38,7 @@ final class WorkBudget {
     return hasRefused;
   }
 
-  /** Parses an item by a client's rules. A secret counts as empty. */
+  /** Parses an item by a client's rules. A secret counts as empty, so no result depends on it. */
   ParsedItem read(ClientSpec client, String item, Node node) {
     return read(ParsedItemCache.SHARED.forClient(client), item, node);
   }
@@ -51,7 +46,7 @@ final class WorkBudget {
   private ParsedItem read(ParsedItemCache parser, String item, Node node) {
     unitsLeft -= READ_UNITS;
     if (Content.of(node).isEncrypted()) {
-      return EMPTY;
+      return ParsedItem.EMPTY;
     }
     ParsedItem cached = parser.getIfCached(item, node);
     return cached == null ? parsed(parser.get(item, node)) : cached;

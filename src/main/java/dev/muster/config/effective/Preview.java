@@ -44,6 +44,18 @@ public final class Preview {
     public Edit(String item, @Nullable Content content) {
       this(item, content, null);
     }
+
+    /** Returns whether the item is a secret in a state without this edit, or becomes one. */
+    public boolean isSecret(State before, String namespace) {
+      Node current = Configs.find(before, namespace, item);
+      return (current != null && Content.of(current).isEncrypted()) || writesSecret();
+    }
+
+    /** Returns whether the new content is encrypted, or will be. */
+    public boolean writesSecret() {
+      return (content != null && content.isEncrypted())
+          || (metadata != null && metadata.isSecret());
+    }
   }
 
   /** The state after the changes, or else their rejection or a missing item to delete. */

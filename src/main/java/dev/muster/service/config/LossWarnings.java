@@ -2,6 +2,7 @@ package dev.muster.service.config;
 
 import dev.muster.access.permission.Verb;
 import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.application.RevealedEnvFiles;
 import dev.muster.config.application.process.LostKeys;
 import dev.muster.config.application.process.LostKeys.Loss;
 import dev.muster.config.application.process.LostKeys.Move;
@@ -28,8 +29,13 @@ public final class LossWarnings {
   /**
    * Returns the warnings about edits that {@code before} does not have yet. Call it on a worker.
    */
-  static List<String> of(Call call, State before, String namespace, List<Preview.Edit> edits) {
-    LostKeys lost = LostKeys.of(before, namespace, edits);
+  static List<String> of(
+      Call call,
+      State before,
+      String namespace,
+      List<Preview.Edit> edits,
+      RevealedEnvFiles revealed) {
+    LostKeys lost = LostKeys.of(before, namespace, edits, revealed);
     var visible = new VisibleApplications(call, before, namespace);
     List<String> warnings = new ArrayList<>();
     for (Loss loss : lost.found()) {
@@ -38,7 +44,11 @@ public final class LossWarnings {
           && loss.items().stream()
               .allMatch(item -> call.isAllowed(Verb.READ, Addresses.item(namespace, item)))) {
         warnings.add(
-            subject(loss) + " " + effect(before, namespace, loss) + "." + cause(loss.move()));
+            subject(loss)
+                + " "
+                + effect(before, namespace, loss, revealed)
+                + "."
+                + cause(loss.move()));
       }
     }
     if (warnings.size() < lost.found().size()) {
@@ -58,7 +68,8 @@ public final class LossWarnings {
         + (loss.profiles().isEmpty() ? "" : " with profile " + String.join(",", loss.profiles()));
   }
 
-  private static String effect(State state, String namespace, Loss loss) {
+  private static String effect(
+      State state, String namespace, Loss loss, RevealedEnvFiles revealed) {
     List<String> effects = new ArrayList<>();
     if (!loss.keys().isEmpty()) {
       effects.add("lose " + named(loss.keys()));
@@ -69,9 +80,10 @@ public final class LossWarnings {
     if (effects.isEmpty()) {
       return "lose all of " + String.join(", ", loss.items());
     }
-    // An analysis treats secrets as empty.
+    // An analysis treats the other secrets as empty.
     boolean readsSecret =
         loss.items().stream()
+            .filter(item -> !revealed.contains(item))
             .map(item -> Configs.find(state, namespace, item))
             .anyMatch(node -> node != null && Content.of(node).isEncrypted());
     return String.join(", and ", effects)

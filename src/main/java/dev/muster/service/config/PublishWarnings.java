@@ -6,6 +6,7 @@ import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.application.HarmlessWrites;
+import dev.muster.config.application.RevealedEnvFiles;
 import dev.muster.config.application.process.EnvFileReaders;
 import dev.muster.config.application.process.LostKeys;
 import dev.muster.config.change.PastStates;
@@ -63,11 +64,14 @@ public class PublishWarnings {
   private final EffectiveConfigs configs;
   private final ReplicatedStore store;
   private final TextCipher cipher;
+  private final SecretEnvFiles envFiles;
 
-  PublishWarnings(EffectiveConfigs configs, ReplicatedStore store, TextCipher cipher) {
+  PublishWarnings(
+      EffectiveConfigs configs, ReplicatedStore store, TextCipher cipher, SecretEnvFiles envFiles) {
     this.configs = configs;
     this.store = store;
     this.cipher = cipher;
+    this.envFiles = envFiles;
   }
 
   /** A finished write of one item, and the state from before it. */
@@ -224,13 +228,17 @@ public class PublishWarnings {
    * worker.
    */
   public List<String> find(
-      Call call, ChangeAnalysis analysis, Plan plan, List<Preview.Edit> edits) {
+      Call call,
+      ChangeAnalysis analysis,
+      Plan plan,
+      List<Preview.Edit> edits,
+      RevealedEnvFiles revealed) {
     String namespace = plan.namespace();
     Set<String> items = plan.steps().stream().map(Plan.Step::item).collect(Collectors.toSet());
     boolean isOwnEdit = !edits.isEmpty() && !plan.changeSet().origin().kind().isSource();
     return concat(
         concat(
-            LossWarnings.of(call, plan.state(), namespace, edits),
+            LossWarnings.of(call, plan.state(), namespace, edits, revealed),
             describe(call, analysis, plan.state(), namespace, edits)),
         concat(
             concat(
@@ -253,8 +261,9 @@ public class PublishWarnings {
                       .filter(item -> !isHalted(state, namespace, item))
                       .map(item -> new Preview.Edit(item, contents.get(item)))
                       .toList();
+              var revealed = envFiles.reveal(call, before, state, namespace, edits);
               return concat(
-                  LossWarnings.of(call, before, namespace, edits),
+                  LossWarnings.of(call, before, namespace, edits, revealed),
                   describe(call, analysis, state, namespace, written));
             })
         .orElse(List.of(UNCHECKED));

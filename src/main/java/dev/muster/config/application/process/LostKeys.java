@@ -3,6 +3,7 @@ package dev.muster.config.application.process;
 import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.application.ChangeAnalysis.Comparison;
 import dev.muster.config.application.ChangeAnalysis.ValueChange;
+import dev.muster.config.application.RevealedEnvFiles;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.item.Configs;
@@ -56,7 +57,8 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
   public record Move(String item, String key, String condition) {}
 
   /** Examines edits that {@code before} does not have yet. Call it on a worker. */
-  public static LostKeys of(State before, String namespace, List<Preview.Edit> edits) {
+  public static LostKeys of(
+      State before, String namespace, List<Preview.Edit> edits, RevealedEnvFiles revealed) {
     Map<String, Shrinkage> shrunk = new TreeMap<>();
     Set<String> created = new HashSet<>();
     if (hasProcesses(before, namespace)) {
@@ -66,7 +68,7 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
         if (shrinkage == null
             && node != null
             && EnvFileReaders.isEnvFile(before, namespace, edit.item())) {
-          shrinkage = Shrinkage.ofEnvFile(node, edit);
+          shrinkage = Shrinkage.ofEnvFile(node, edit, revealed);
         }
         if (shrinkage != null) {
           shrunk.put(edit.item(), shrinkage);
@@ -98,7 +100,7 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
       clients.addAll(futureReaders(before, namespace, analysis, created));
     }
     for (ClientSpec client : clients) {
-      Comparison comparison = analysis.compare(client);
+      Comparison comparison = analysis.compare(client, revealed);
       if (comparison == null) {
         return new LostKeys(found, false);
       }

@@ -1,13 +1,13 @@
 package dev.muster.config.application.process;
 
 import dev.muster.config.application.HarmlessWrites;
+import dev.muster.config.application.RevealedEnvFiles;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ConfigSize;
 import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.effective.parse.Section;
 import dev.muster.config.item.Content;
-import dev.muster.config.item.ItemMetadata;
 import dev.muster.format.Property;
 import dev.muster.format.Property.ValueKind;
 import dev.muster.store.core.Node;
@@ -41,7 +41,7 @@ record Shrinkage(
     String item = edit.item();
     Content next = edit.content();
     boolean isCleared = next == null || next.data().isEmpty();
-    if ((node != null && !hasKeys(item, Content.of(node))) || isSecret(edit)) {
+    if ((node != null && !hasKeys(item, Content.of(node))) || edit.writesSecret()) {
       return isCleared && node != null && !node.data().isEmpty() ? OPAQUE : null;
     }
     ParsedItem before = node == null ? NO_KEYS : ParsedItemCache.SHARED.peekOrParse(item, node);
@@ -53,20 +53,22 @@ record Shrinkage(
     return keepsValues(before, after) ? null : between(before, after);
   }
 
-  /** Compares two plain, valid versions of a {@code .env} file. Returns null for any other edit. */
-  static @Nullable Shrinkage ofEnvFile(Node node, Preview.Edit edit) {
-    Content next = edit.content();
-    if (next == null || Content.of(node).isEncrypted() || isSecret(edit)) {
-      return null;
+  /**
+   * Compares two versions of a {@code .env} file. Returns null after a syntax error, or for a
+   * secret that has not been revealed.
+   */
+  static @Nullable Shrinkage ofEnvFile(Node node, Preview.Edit edit, RevealedEnvFiles revealed) {
+    ParsedItem before = revealed.before().get(edit.item());
+    ParsedItem after = revealed.after().get(edit.item());
+    if (before == null || after == null) {
+      Content next = edit.content();
+      if (next == null || Content.of(node).isEncrypted() || edit.writesSecret()) {
+        return null;
+      }
+      before = ParsedItem.ofEnvFile(Content.of(node));
+      after = ParsedItem.ofEnvFile(next);
     }
-    ParsedItem after = ParsedItem.ofEnvFile(next);
-    return after.error() == null ? between(ParsedItem.ofEnvFile(Content.of(node)), after) : null;
-  }
-
-  private static boolean isSecret(Preview.Edit edit) {
-    Content next = edit.content();
-    ItemMetadata metadata = edit.metadata();
-    return (metadata != null && metadata.isSecret()) || (next != null && next.isEncrypted());
+    return after.error() == null ? between(before, after) : null;
   }
 
   /** Returns false if a write has obviously removed nothing. Fast enough for an event loop. */

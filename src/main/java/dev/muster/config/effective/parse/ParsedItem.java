@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record ParsedItem(
     List<Section> sections, @Nullable Problem error, ConfigSize size, @Nullable String envText) {
+  public static final ParsedItem EMPTY =
+      new ParsedItem(List.of(Section.EMPTY), null, ConfigSize.NONE);
+
   public ParsedItem(List<Section> sections, @Nullable Problem error, ConfigSize size) {
     this(sections, error, size, null);
   }

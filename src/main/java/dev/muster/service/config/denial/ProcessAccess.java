@@ -16,12 +16,10 @@ import dev.muster.config.application.process.Reading;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
-import dev.muster.config.effective.layer.ConfigSize;
 import dev.muster.config.effective.layer.Layer;
 import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
-import dev.muster.config.effective.parse.Section;
 import dev.muster.config.effective.search.EncryptedValues;
 import dev.muster.config.effective.search.LayerSearch;
 import dev.muster.config.item.Configs;
@@ -181,9 +179,7 @@ final class ProcessAccess {
       }
       ParsedItem secret = secrets.read(client, item, node);
       hasReadSecret |= secret != null;
-      return secret != null
-          ? secret
-          : new ParsedItem(List.of(Section.EMPTY), null, ConfigSize.NONE);
+      return secret != null ? secret : ParsedItem.EMPTY;
     }
 
     private void checkSecret(String item, Node node) {

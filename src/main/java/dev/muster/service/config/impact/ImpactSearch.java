@@ -7,6 +7,7 @@ import dev.muster.config.application.ChangeAnalysis.Candidate;
 import dev.muster.config.application.ChangeAnalysis.Comparison;
 import dev.muster.config.application.ChangeAnalysis.Effect;
 import dev.muster.config.application.ChangeAnalysis.ValueChange;
+import dev.muster.config.application.RevealedEnvFiles;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.effective.layer.ClientSpec;
@@ -48,6 +49,7 @@ public final class ImpactSearch {
   private final State state;
   private final String namespace;
   private final ChangeAnalysis analysis;
+  private final RevealedEnvFiles revealed;
   private final Predicate<Address> mayRead;
   private final List<ApplicationChange> entries = new ArrayList<>();
   private long charsLeft = EffectiveLimits.IMPACT_CHARS_MAX;
@@ -65,10 +67,15 @@ public final class ImpactSearch {
   private record Clients(Set<String> profiles, Set<SortedMap<String, String>> labelSets) {}
 
   public ImpactSearch(
-      State state, String namespace, ChangeAnalysis analysis, Predicate<Address> mayRead) {
+      State state,
+      String namespace,
+      ChangeAnalysis analysis,
+      RevealedEnvFiles revealed,
+      Predicate<Address> mayRead) {
     this.state = state;
     this.namespace = namespace;
     this.analysis = analysis;
+    this.revealed = revealed;
     this.mayRead = mayRead;
   }
 
@@ -179,7 +186,7 @@ public final class ImpactSearch {
     for (ClientSpec client : candidate.clients()) {
       List<Outcome> outcomes = new ArrayList<>();
       for (SortedMap<String, String> labels : labelSets) {
-        Comparison comparison = analysis.compare(client.withLabels(labels));
+        Comparison comparison = analysis.compare(client.withLabels(labels), revealed);
         if (comparison == null || comparison.effect().equals(Effect.NONE)) {
           continue;
         }

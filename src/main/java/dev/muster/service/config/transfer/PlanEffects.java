@@ -8,6 +8,7 @@ import dev.muster.config.effective.Preview;
 import dev.muster.service.Call;
 import dev.muster.service.config.AnalysisPermits;
 import dev.muster.service.config.PublishWarnings;
+import dev.muster.service.config.SecretEnvFiles;
 import dev.muster.service.config.impact.Impact;
 import dev.muster.service.config.impact.ImpactSearch;
 import dev.muster.store.core.State;
@@ -19,9 +20,11 @@ import java.util.List;
 @Singleton
 public class PlanEffects {
   private final PublishWarnings warnings;
+  private final SecretEnvFiles envFiles;
 
-  PlanEffects(PublishWarnings warnings) {
+  PlanEffects(PublishWarnings warnings, SecretEnvFiles envFiles) {
     this.warnings = warnings;
+    this.envFiles = envFiles;
   }
 
   /** The effective configurations that a plan breaks, and the values that it changes. */
@@ -41,9 +44,11 @@ public class PlanEffects {
     return AnalysisPermits.run(
         () -> {
           ChangeAnalysis analysis = ChangeAnalysis.of(state, namespace, edits);
+          var revealed = envFiles.reveal(call, state, state, namespace, edits);
           return new Effects(
-              warnings.find(call, analysis, plan, edits),
-              new ImpactSearch(state, namespace, analysis, at -> call.isAllowed(Verb.READ, at))
+              warnings.find(call, analysis, plan, edits, revealed),
+              new ImpactSearch(
+                      state, namespace, analysis, revealed, at -> call.isAllowed(Verb.READ, at))
                   .run());
         });
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.application.RevealedEnvFiles;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.change.ItemWriter;
@@ -98,7 +99,7 @@ class EnvFileReadersTest extends ProcessFixture {
         analyze(next).compare(CART).effect().keys());
     assertEquals(
         List.of(List.of("C")),
-        LostKeys.of(store.local(), "n", edit(next)).found().stream()
+        LostKeys.of(store.local(), "n", edit(next), RevealedEnvFiles.NONE).found().stream()
             .map(LostKeys.Loss::keys)
             .toList());
   }

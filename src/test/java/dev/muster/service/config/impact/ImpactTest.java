@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.access.permission.Address;
 import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.application.RevealedEnvFiles;
 import dev.muster.config.effective.Preview.Edit;
 import dev.muster.config.effective.ShopNamespace;
 import dev.muster.config.effective.layer.EffectiveLimits;
@@ -42,7 +43,7 @@ class ImpactTest {
 
   private Impact impact(Predicate<Address> mayRead, List<Edit> edits) {
     var analysis = ChangeAnalysis.of(shop.state(), "shop", edits);
-    return new ImpactSearch(shop.state(), "shop", analysis, mayRead).run();
+    return new ImpactSearch(shop.state(), "shop", analysis, RevealedEnvFiles.NONE, mayRead).run();
   }
 
   private List<String> lines(Edit... edits) {
