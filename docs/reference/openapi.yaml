@@ -247,8 +247,9 @@ components:
           type: array
           items:
             type: string
-          description: The changed secret items that the application reads. Their
-            keys and values are never listed
+          description: "The changed secret items that the application reads. Their\
+            \ values are never listed, and their keys only if they are env files that\
+            \ the caller may reveal"
         problem:
           type: string
           description: Why the application's configuration would fail to load; absent
@@ -10462,11 +10463,12 @@ components:
           description: The property's key
         before:
           type: string
-          description: The resolved value before the change; absent if the key is
-            added
+          description: "The resolved value before the change, or `********` if it\
+            \ depends on a secret; absent if the key is added"
         after:
           type: string
-          description: The resolved value after the change; absent if the key is removed
+          description: "The resolved value after the change, masked in the same way;\
+            \ absent if the key is removed"
       required:
       - key
     WatchResult:

@@ -2844,7 +2844,7 @@ export interface components {
             problem?: string;
             /** @description The profiles with which the application sees this change; `default` is a client without one */
             profiles: string[];
-            /** @description The changed secret items that the application reads. Their keys and values are never listed */
+            /** @description The changed secret items that the application reads. Their values are never listed, and their keys only if they are env files that the caller may reveal */
             secrets: string[];
         };
         ApplicationDetail: {
@@ -8845,9 +8845,9 @@ export interface components {
             schema?: string;
         };
         ValueChange: {
-            /** @description The resolved value after the change; absent if the key is removed */
+            /** @description The resolved value after the change, masked in the same way; absent if the key is removed */
             after?: string;
-            /** @description The resolved value before the change; absent if the key is added */
+            /** @description The resolved value before the change, or `********` if it depends on a secret; absent if the key is added */
             before?: string;
             /** @description The property's key */
             key: string;
