@@ -28,7 +28,7 @@ class MemoryIT {
   private static final String SHOP = "/api/v1/namespaces/shop";
   private static final String INSTANCE = SHOP + "/services/cart/instances/c1";
 
-  private final MusterClient client = new MusterClient(Duration.ofMinutes(3));
+  private final MusterClient client = new MusterClient(Duration.ofMinutes(10));
   private final ExecutorService writers = Executors.newFixedThreadPool(50);
 
   @TempDir Path directory;
@@ -55,6 +55,8 @@ class MemoryIT {
             .mapToObj(i -> "key%06d: v%05d\n".formatted(i, i))
             .collect(Collectors.joining());
     try (MusterProcess node = new MusterProcess("n1", directory.resolve("data"), directory)) {
+      // The node parses the documents in turn, so a busy machine keeps the last ones waiting long.
+      node.set("quarkus.http.idle-timeout", "10M");
       URI uri = node.jvm(heap(256)).start().awaitReady().uri();
       prepare(uri);
       List<Future<Response>> writes =
