@@ -65,11 +65,15 @@ export class BrowserWindow {
   }
 
   /**
-   * Runs axe on the wide layout. With ALL_VIEWS=1, a test file's first check of a page also covers
-   * the narrow layout, and contrast in the dark theme. With SCREENSHOTS=1, checks every view and
-   * saves it in build/screenshots.
+   * Waits until the page has loaded. With ALL_VIEWS=1, then runs axe on the wide layout, and a test
+   * file's first check of a page also covers the narrow layout, and contrast in the dark theme.
+   * With SCREENSHOTS=1, checks every view and saves it in build/screenshots.
    */
   async checkAccessibility(name: string): Promise<void> {
+    if (!process.env.ALL_VIEWS && !process.env.SCREENSHOTS) {
+      await this.page.emulateMedia({ reducedMotion: "reduce" });
+      return this.settle();
+    }
     const page = await this.pageKind();
     const views = [
       ["wide", "light"],
@@ -77,8 +81,7 @@ export class BrowserWindow {
       ...(process.env.SCREENSHOTS ? ([["narrow", "dark"]] as const) : []),
       ["wide", "dark"],
     ] as const;
-    const isOptional = !process.env.ALL_VIEWS || this.checkedPages.has(page);
-    const isWideOnly = isOptional && !process.env.SCREENSHOTS;
+    const isWideOnly = this.checkedPages.has(page) && !process.env.SCREENSHOTS;
     this.checkedPages.add(page);
     for (const [size, colorScheme] of isWideOnly ? views.slice(0, 1) : views) {
       await this.page.setViewportSize(size === "wide" ? WIDE : NARROW);

@@ -138,10 +138,11 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <excludes>
-            <!-- Starts more processes, so it runs only on Boot 3.5 unless -Dit.test names it. -->
+            <!-- Starts more processes, so it runs only if -Dit.test names it. -->
             <exclude>**/LocalServerIT.java</exclude>
             <!-- CI runs these on Boot 3.5. The stage "spring" of .ci/release runs them on Boot 4. -->
             <exclude>**/till/*</exclude>
+            <exclude>**/requests/*</exclude>
             <exclude>**/CallsIT.java</exclude>
             <exclude>**/DiscoveryIT.java</exclude>
           </excludes>

@@ -112,6 +112,8 @@
           <excludes>
             <!-- Starts more processes, so it runs only on Boot 4 unless -Dit.test names it. -->
             <exclude>**/CanaryIT.java</exclude>
+            <!-- Tests a convenience for development. The stage "spring" of .ci/release runs it. -->
+            <exclude>**/LocalServerIT.java</exclude>
           </excludes>
         </configuration>
       </plugin>

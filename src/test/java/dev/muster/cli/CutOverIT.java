@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the configuration between two single nodes, as the guide to regions does. */
-@Tag("extended")
+@Tag("release")
 class CutOverIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final MusterClient HTTP = new MusterClient(TIMEOUT);

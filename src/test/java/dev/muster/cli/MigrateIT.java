@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the documented procedure against a cluster, also with a real Consul and a failover. */
-@Tag("extended")
+@Tag("release")
 class MigrateIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String SERVICE =
@@ -163,7 +163,6 @@ class MigrateIT {
 
   /** The old server is another namespace, through Muster's Eureka API. */
   @Test
-  @Tag("release")
   void deletingABridgeWaitsForEurekasCache() throws IOException {
     String instance = "/api/v1/namespaces/fleet/services/cart/instances/c1";
     http.put(node, "/api/v1/namespaces/legacy", "").expect(201);

@@ -74,6 +74,7 @@ class ContentionIT {
 
   /** Shows that the checker can fail, by running a deliberately broken server. */
   @Test
+  @Tag("release")
   void detectsAServerThatIgnoresFences() throws Exception {
     Path control = ControlBuild.with("dev.muster.coordination.sync.FencedStore", data);
     try (MusterCluster cluster = new MusterCluster(1, data, logs)) {
@@ -92,6 +93,7 @@ class ContentionIT {
   }
 
   @Test
+  @Tag("release")
   void detectsAServerThatAcknowledgesRenewalsBeforeRecordingThem() throws Exception {
     Path control = ControlBuild.with("dev.muster.store.leader.HeartbeatRelay", data);
     try (MusterCluster cluster = new MusterCluster(1, data, logs)) {

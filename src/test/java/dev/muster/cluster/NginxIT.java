@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests two nodes behind the documented nginx configuration, and a third without authentication.
  */
 @Timeout(120)
-@Tag("extended")
+@Tag("release")
 class NginxIT {
   private static final String CLIENT = "127.0.0.1";
   private static final String FORGED = "192.0.2.1";

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that both TLS engines serve HTTPS and load a renewed certificate without dropping a
  * client.
  */
-@Tag("extended")
+@Tag("release")
 class TlsEngineIT {
   @TempDir Path directory;
 

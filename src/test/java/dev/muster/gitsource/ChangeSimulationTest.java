@@ -38,6 +38,12 @@ class ChangeSimulationTest {
 
   @Test
   @Tag("extended")
+  void noneOfTwoHundredSeedsBreaksARule() {
+    runSeeds(200);
+  }
+
+  @Test
+  @Tag("release")
   void noneOfAThousandSeedsBreaksARule() {
     runSeeds(Integer.getInteger("muster.changes.seeds", 1_000));
   }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Push hooks from a real Gitea. The sources poll once a day, so only a hook makes them sync. */
-@Tag("extended")
+@Tag("release")
 class PushHooksIT {
   private static final String SECRET = "hunter2";
   private static final MusterClient CLIENT = new MusterClient(Duration.ofSeconds(30));

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests bridges against a real API server and controller manager, with the chart's permissions.
  * {@code KubernetesRolloutIT} in {@code compatibility/eureka} checks how fast pods leave traffic.
  */
-@Tag("extended")
+@Tag("release")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubernetesBridgeIT {
   private static final Duration WITHIN = Duration.ofSeconds(90);
@@ -413,7 +413,6 @@ class KubernetesBridgeIT {
   }
 
   @Test
-  @Tag("release")
   void idleBridgeOfTenThousandEndpointsWritesNothing() throws Exception {
     for (int slice = 0; slice < 10; slice++) {
       String endpoint = "{addresses: [10.%d.%%d.%%d]}".formatted(100 + slice);

@@ -44,6 +44,7 @@ class TeamsSimulationTest {
   }
 
   @Test
+  @Tag("release")
   void controlStrictOrderMakesTeamsWait() {
     try (var simulation = new TeamsSimulation(1, PLAN, false)) {
       simulation.runDay();

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -37,6 +38,10 @@ class ConsulBridgeIT {
   static class Application {}
 
   @Test
+  @EnabledIfSystemProperty(
+      named = "muster.soak",
+      matches = "true",
+      disabledReason = "Run .ci/release")
   void noCallFailsWhileAFleetMovesToMusterAndBack() throws IOException {
     try (var fleet = fleet()) {
       assertEquals(Set.of(), fleet.moveThereAndBack("consul"));
@@ -47,6 +52,10 @@ class ConsulBridgeIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(
+      named = "muster.soak",
+      matches = "true",
+      disabledReason = "Run .ci/release")
   void callsFailWithoutABridge() throws IOException {
     try (var fleet = fleet()) {
       assertEquals(Set.of(FleetMigration.UNBRIDGED_FAULT), fleet.moveWithoutBridge());
