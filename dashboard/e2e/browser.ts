@@ -71,6 +71,7 @@ export class BrowserWindow {
    */
   async checkAccessibility(name: string): Promise<void> {
     if (!process.env.ALL_VIEWS && !process.env.SCREENSHOTS) {
+      await this.page.setViewportSize(WIDE);
       await this.page.emulateMedia({ reducedMotion: "reduce" });
       return this.settle();
     }
