@@ -174,13 +174,14 @@ final class ConfigReports {
         .join();
   }
 
+  /** Returns a future that completes once all reports are acknowledged or finally rejected. */
+  synchronized CompletableFuture<@Nullable Void> whenSent() {
+    return idle.copy();
+  }
+
   /** Waits until all reports are acknowledged, at most for the close timeout. */
   void awaitSent() {
-    CompletableFuture<@Nullable Void> done;
-    synchronized (this) {
-      done = idle.copy();
-    }
-    done.completeOnTimeout(null, context.closeTimeoutMillis(), TimeUnit.MILLISECONDS).join();
+    whenSent().completeOnTimeout(null, context.closeTimeoutMillis(), TimeUnit.MILLISECONDS).join();
   }
 
   private synchronized void record(

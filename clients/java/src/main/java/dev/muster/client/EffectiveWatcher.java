@@ -84,6 +84,8 @@ final class EffectiveWatcher implements EffectiveWatch {
   /** Guarded by {@link #deferred}. */
   private boolean isStarted;
 
+  private final CompletableFuture<@Nullable Void> deferredRan = new CompletableFuture<>();
+
   EffectiveWatcher(
       Muster.ClientContext context,
       ConfigReports reports,
@@ -452,6 +454,7 @@ final class EffectiveWatcher implements EffectiveWatch {
       deferred.clear();
       cache.unlockAttempt();
     }
+    deferredRan.complete(null);
     if (skipped != null) {
       poll.repeat();
     }
@@ -508,7 +511,11 @@ final class EffectiveWatcher implements EffectiveWatch {
     return restartFacts;
   }
 
-  /** Starts a consent that ends with this watch. */
+  /**
+   * Starts a consent that ends with this watch. It waits until the servers have the reports of this
+   * start: they would otherwise take those of an earlier process with the same name for its own,
+   * and ask it for the restart that has just happened.
+   */
   synchronized void allowRestarts(RestartConsent newConsent) {
     if (!mayFailToStart) {
       throw new IllegalArgumentException(
@@ -519,7 +526,12 @@ final class EffectiveWatcher implements EffectiveWatch {
     }
     consent = newConsent;
     if (!isClosed) {
-      newConsent.start();
+      var unused =
+          ready
+              .exceptionally(failure -> null)
+              .thenCompose(loaded -> deferredRan)
+              .thenCompose(queued -> reports.whenSent())
+              .thenRun(newConsent::start);
     }
   }
 

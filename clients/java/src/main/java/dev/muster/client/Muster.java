@@ -251,7 +251,8 @@ public final class Muster implements AutoCloseable {
   /**
    * Lets Muster restart this process for the keys that an applier cannot apply, until the watch is
    * closed. A supervisor must start the process again. Call this as soon as the application could
-   * shut down in order, even if it is not ready. Does not block.
+   * shut down in order, even if it is not ready. The consent is sent after the report of the
+   * application's start. Does not block.
    *
    * @param watch the result of this client's {@link #applyEffective}, for an applier that
    *     {@linkplain ConfigApplier#startsOnCanary starts on a canary}

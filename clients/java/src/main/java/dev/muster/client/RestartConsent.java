@@ -21,7 +21,7 @@ final class RestartConsent {
   /**
    * How often the body is checked for a change, which is sent without waiting for the next poll.
    */
-  private static final long STEP_MILLIS = 500;
+  static final long STEP_MILLIS = 500;
 
   private static final long READINESS_MILLIS = 2_000;
   private static final long POLL_MILLIS = 5_000;

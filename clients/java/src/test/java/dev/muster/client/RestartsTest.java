@@ -21,7 +21,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +36,7 @@ class RestartsTest extends ClientFixture {
   /** Never becomes ready, and needs a restart for all its keys after any change. */
   static final class Application implements ConfigApplier, RestartHandler {
     final List<EffectiveConfig> offered = new CopyOnWriteArrayList<>();
+    CompletableFuture<?> started = CompletableFuture.completedFuture(true);
 
     /** Exits while a shutdown hook hangs. */
     public static void main(String[] arguments) {
@@ -53,6 +53,11 @@ class RestartsTest extends ClientFixture {
     @Override
     public boolean startsOnCanary() {
       return true;
+    }
+
+    @Override
+    public CompletableFuture<?> started() {
+      return started;
     }
 
     @Override
@@ -94,6 +99,28 @@ class RestartsTest extends ClientFixture {
     server.respondTo(request -> request.method().equals("GET"), version);
   }
 
+  private static boolean isConsent(FakeServer.Request request) {
+    return request.path().equals("/api/v1/namespaces/shop/restarts/cart/consent");
+  }
+
+  private boolean isConsentScheduled() {
+    return timer.delays().contains(RestartConsent.STEP_MILLIS);
+  }
+
+  /** Acknowledges all reports, and returns the consent that follows. */
+  private FakeServer.Request awaitConsent() throws InterruptedException {
+    Await.until(
+        "the reports are acknowledged",
+        () -> {
+          server.tryRespondTo(
+              request -> !request.method().equals("GET"), FakeServer.json(200, 8, "{}"));
+          return isConsentScheduled();
+        });
+    timer.advance(RestartConsent.STEP_MILLIS);
+    server.respondTo(RestartsTest::isConsent, FakeServer.json(200, 8, "{\"restart\":false}"));
+    return server.requests().stream().filter(RestartsTest::isConsent).findFirst().orElseThrow();
+  }
+
   private static boolean losesKeys(String before, String after, String restartKey) {
     Function<String, EffectiveConfig> config =
         properties -> EffectiveConfig.decode(Texts.utf8(version(1, properties).body()), false);
@@ -114,18 +141,30 @@ class RestartsTest extends ClientFixture {
     Await.until("the change", () -> ((EffectiveWatcher) watch).restartFacts().isNeeded());
     client.allowRestarts(
         watch, new RestartOptions(true, Duration.ZERO, Duration.ofSeconds(1)), application);
-    timer.advance(500);
-    Predicate<FakeServer.Request> isConsent =
-        request -> request.path().equals("/api/v1/namespaces/shop/restarts/cart/consent");
-    server.respondTo(isConsent, FakeServer.json(200, 8, "{\"restart\":false}"));
-    FakeServer.Request consent =
-        server.requests().stream().filter(isConsent).findFirst().orElseThrow();
+    FakeServer.Request consent = awaitConsent();
     assertEquals(client.clientName(), consent.header("Muster-Client"));
     assertEquals("DOWN: Z?rich?", consent.header("Muster-Check-Output"));
     assertEquals(
         """
         {"run":"RUN","single":true,"ready":false,"holdsLocks":false,"startedWithCanary":true,"losesKeys":true,"exiting":false}""",
         consent.body().replaceFirst("\"[0-9a-f]{1,16}\"", "\"RUN\""));
+  }
+
+  /** The server would take a namesake's report of a needed restart for this process's own. */
+  @Test
+  void consentsOnlyOnceTheServerHasTheReportOfItsStart() throws Exception {
+    Application application = new Application();
+    application.started = new CompletableFuture<>();
+    EffectiveWatch watch = client.applyEffective(QUERY, application);
+    client.allowRestarts(watch, RestartOptions.DEFAULT, application);
+    assertFalse(isConsentScheduled(), "nothing is loaded");
+    serve(version(7, "url=db"));
+    watch.ready().get();
+    assertFalse(isConsentScheduled(), "the report waits for the start");
+    application.started.complete(null);
+    assertFalse(isConsentScheduled(), "the report is under way");
+
+    awaitConsent();
   }
 
   @Test
