@@ -214,8 +214,7 @@ class FailoverIT {
           List.of(
               "spring.cloud.config.password=" + token,
               "spring.cloud.config.label=release",
-              "eureka.client.service-url.defaultZone=" + eureka,
-              "eureka.instance.lease-renewal-interval-in-seconds=2"));
+              "eureka.client.service-url.defaultZone=" + eureka));
     } else {
       properties.add("muster.token=" + token);
     }

@@ -153,7 +153,7 @@ class KafkaConsumersIT {
     assertEquals("published", state(consumers));
     consumers.awaitAllUse(consumers.first.changed());
     assertEquals(Set.of(List.of(REQUESTED)), Set.copyOf(consumers.exits()));
-    assertFalse(consumers.haveRestartsStopped());
+    assertFalse(consumers.haveRestartsStopped(), "the restarts never stop");
   }
 
   private static String state(Consumers consumers) {
