@@ -42,8 +42,8 @@ export function Budget({ status }: { status: ClusterStatus }) {
       </p>
       {status.dataCapacityBytes < status.dataBudgetBytes && (
         <p className="muster-subtle">
-          The smallest heap in the cluster cannot hold the budget of{" "}
-          {formatBytes(status.dataBudgetBytes)}.
+          The smallest heap in the cluster sets this limit. With larger heaps, it rises to the
+          budget of {formatBytes(status.dataBudgetBytes)}.
         </p>
       )}
       {isEditing && settings.data && (

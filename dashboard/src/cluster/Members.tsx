@@ -38,7 +38,7 @@ export function Members({ status }: { status: ClusterStatus }) {
   return (
     <>
       <Table aria-label="Members" variant="compact" gridBreakPoint="grid-lg">
-        <Thead>
+        <Thead noWrap>
           <Tr>
             <Th>Name</Th>
             <Th>Role</Th>
