@@ -199,6 +199,54 @@ class RequestSignalTest {
 
   @ParameterizedTest
   @CsvSource({
+    "SLOW, 5, ERRORS, halted",
+    "SLOW, 10, ERRORS, halted",
+    "SLOW, 13, ERRORS, halted",
+    "SLOW, 20, ERRORS, halted",
+    "SLOW, 10, GOOD, published",
+    "SERVER_ERRORS, 10, ERRORS, halted",
+    "SERVER_ERRORS, 10, GOOD, published"
+  })
+  void aShortIncidentJustBeforeAChangeDoesNotExcuseACanary(
+      Regression.Kind kind, int seconds, Effect effect, String outcome) {
+    harm = kind;
+    deploy(3);
+    Predicate<Pod> byChange = isHarmed;
+    isHarmed = pod -> true;
+    run(seconds * SECOND);
+    commit(effect);
+    isHarmed = byChange;
+    assertOutcome(3 * MINUTE, outcome);
+  }
+
+  @Test
+  void aProcessThatWasAlwaysSlowerThanItsPeersIsNotSuspected() {
+    harm = Regression.Kind.SLOW;
+    isHarmed = pod -> pod == fleet.pods.get(0);
+    deploy(3);
+    commit(Effect.GOOD);
+    run(5 * SECOND);
+    assertEquals(List.of(fleet.pods.get(0)), fleet.canaries());
+    assertOutcome(130 * SECOND, "published");
+  }
+
+  @Test
+  void aCanaryThatRecoversFromASlowMomentLaterThanItsPeersPasses() {
+    harm = Regression.Kind.SLOW;
+    deploy(3);
+    isHarmed = pod -> true;
+    run(10 * SECOND);
+    commit(Effect.GOOD);
+    run(2 * SECOND);
+    Pod canary = fleet.canaries().get(0);
+    isHarmed = pod -> pod == canary;
+    run(MINUTE);
+    isHarmed = pod -> false;
+    assertOutcome(6 * MINUTE, "published");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "GOOD, SERVER_ERRORS, 0.0001, published",
     "ERRORS, SERVER_ERRORS, 5, halted",
     "ERRORS, CLIENT_ERRORS, 5, halted"

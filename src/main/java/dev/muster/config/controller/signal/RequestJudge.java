@@ -41,12 +41,13 @@ final class RequestJudge extends CountJudge<RequestCounts, Comparison> {
 
   /**
    * Returns the cohort's past. The processes without the change stand in for it if it has no
-   * requests, or if it shows an incident from which they have recovered.
+   * requests, or if it shows errors or slowness from which they have recovered.
    */
   @Override
   RequestCounts usual(CountRound round, RequestCounts total) {
-    if (total.all() >= Comparison.REQUESTS_MIN
-        && 10 * (total.serverErrors() + total.clientErrors()) < total.all()) {
+    long errors = total.serverErrors() + total.clientErrors();
+    long slow = total.slower().get(Regression.FIRST_SLOW_BUCKET);
+    if (total.all() >= Comparison.REQUESTS_MIN && 10 * Math.max(errors, slow) < total.all()) {
       return total;
     }
     RequestCounts peers = peers(round);
@@ -56,10 +57,19 @@ final class RequestJudge extends CountJudge<RequestCounts, Comparison> {
         : total;
   }
 
-  /** Returns a process's own past if that differs from the total, or else the larger sample. */
+  /**
+   * Returns a process's own past if that differs from the total, or else the larger sample. After
+   * an incident from which the others have recovered, a difference says nothing about the process,
+   * because each one's counts cover another part of the incident.
+   */
   @Override
   RequestCounts expected(RequestCounts own, RequestCounts total, RequestCounts usual) {
-    return Stretch.differ(own, total) ? own : usual;
+    if (!Stretch.differ(own, total)) {
+      return usual;
+    }
+    boolean haveOthersRecovered =
+        !usual.equals(total) && Regression.find(usual, total.minus(own)) != null;
+    return haveOthersRecovered ? usual : own;
   }
 
   @Override
