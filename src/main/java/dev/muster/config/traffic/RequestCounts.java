@@ -1,6 +1,5 @@
 package dev.muster.config.traffic;
 
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -62,13 +61,5 @@ public record RequestCounts(long all, long serverErrors, long clientErrors, List
         IntStream.range(0, slower.size())
             .mapToObj(i -> slower.get(i) + other.slower.get(i))
             .toList());
-  }
-
-  /** Subtracts other counts, but none to below zero. */
-  public RequestCounts minus(RequestCounts other) {
-    long[] values = toArray(0);
-    long[] others = other.toArray(0);
-    Arrays.setAll(values, i -> Math.max(0, values[i] - others[i]));
-    return ofArray(values, 0);
   }
 }

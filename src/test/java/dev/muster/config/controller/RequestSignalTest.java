@@ -1,5 +1,6 @@
 package dev.muster.config.controller;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -219,15 +220,21 @@ class RequestSignalTest {
     assertOutcome(3 * MINUTE, outcome);
   }
 
-  @Test
-  void aProcessThatWasAlwaysSlowerThanItsPeersIsNotSuspected() {
-    harm = Regression.Kind.SLOW;
-    isHarmed = pod -> pod == fleet.pods.get(0);
-    deploy(3);
-    commit(Effect.GOOD);
+  @ParameterizedTest
+  @CsvSource({"SLOW, 3, 10, 0", "SLOW, 4, 50, 03", "SERVER_ERRORS, 4, 50, 03"})
+  void processesThatWereAlwaysWorseThanTheirPeersAreNotSuspected(
+      Regression.Kind kind, int processes, int percent, String canaries) {
+    harm = kind;
+    isHarmed = pod -> canaries.contains(indexOf(pod));
+    deploy(processes);
+    fleet.commit(Fleet.plan(percent + ":2m,100"), Effect.GOOD, "cart.yml");
     run(5 * SECOND);
-    assertEquals(List.of(fleet.pods.get(0)), fleet.canaries());
+    assertEquals(canaries, fleet.canaries().stream().map(this::indexOf).collect(joining()));
     assertOutcome(130 * SECOND, "published");
+  }
+
+  private String indexOf(Pod pod) {
+    return Integer.toString(fleet.pods.indexOf(pod));
   }
 
   @Test

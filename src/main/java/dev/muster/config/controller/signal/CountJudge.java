@@ -13,9 +13,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,11 +81,8 @@ public abstract class CountJudge<T, C extends CountJudge.Compared<T>> {
 
   public abstract Retest.Cause cause();
 
-  /** Returns what is usual for the cohort, given its past. */
-  abstract T usual(CountRound round, T total);
-
-  /** Returns what one process is compared with. */
-  abstract T expected(T own, T total, T usual);
+  /** Returns what a process is compared with in this round, as a function of its own past. */
+  abstract UnaryOperator<T> expectation(CountRound round, Baseline<T> past);
 
   /**
    * Compares the end of a history, which is not empty, with a baseline.
@@ -159,10 +158,19 @@ public abstract class CountJudge<T, C extends CountJudge.Compared<T>> {
 
   /** Returns how the processes that have not had the change are doing now. */
   final T peers(CountRound round) {
+    return sumOfPeers(round, each -> type.summarize().apply(intervals(round, each)));
+  }
+
+  /** Returns how the same processes were doing before the change. */
+  final T peersBefore(CountRound round, Baseline<T> past) {
+    return sumOfPeers(round, each -> past.own(each.client(), intervals(round, each)));
+  }
+
+  private T sumOfPeers(CountRound round, Function<Subject, T> counts) {
     return round.subjects().stream()
         .filter(each -> each.role() == Role.PEER && !round.isRetested(each))
         .limit(Baseline.PROCESSES_MAX)
-        .map(each -> type.summarize().apply(intervals(round, each)))
+        .map(counts)
         .reduce(type.none(), type.plus());
   }
 
@@ -180,7 +188,6 @@ public abstract class CountJudge<T, C extends CountJudge.Compared<T>> {
 
   /** Measures the baseline when the first process gets the change, and once more a little later. */
   private void updateBaseline(CountRound round) {
-
     long exposedMillis = round.exposedMillis();
     if (baseline == null
         ? exposedMillis >= 0 && hasCounts(round)
@@ -221,7 +228,7 @@ public abstract class CountJudge<T, C extends CountJudge.Compared<T>> {
   /** The processes without the change matter only for a retest. */
   private Map<String, C> compareAll(CountRound round, Baseline<T> past) {
     CountRound.Retesting retest = round.retest();
-    T usual = usual(round, past.total());
+    UnaryOperator<T> expectation = expectation(round, past);
     Map<String, C> next = new HashMap<>();
     for (Subject process : round.subjects()) {
       boolean isCompared = process.runsChange() || (retest != null && process.role() == Role.PEER);
@@ -234,7 +241,7 @@ public abstract class CountJudge<T, C extends CountJudge.Compared<T>> {
       if (retest != null && startsAfresh(round, process)) {
         ageMillis = Math.min(ageMillis, clock.ageMillis(retest.state().sinceMillis()));
       }
-      T before = expected(past.own(process.client(), all), past.total(), usual);
+      T before = expectation.apply(past.own(process.client(), all));
       C last = comparisons.get(process.client());
       // Most rounds bring no new counts, and a bake time may cover thousands of processes.
       boolean isCurrent =

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A process is failing if its requests fare clearly worse than they did before the change. */
@@ -40,11 +41,24 @@ final class RequestJudge extends CountJudge<RequestCounts, Comparison> {
   }
 
   /**
+   * Selects a process's own past if that differs from the total, or else the larger sample. After
+   * an incident from which the peers have recovered, a difference says nothing about the process,
+   * because each one's counts cover another part of the incident.
+   */
+  @Override
+  UnaryOperator<RequestCounts> expectation(CountRound round, Baseline<RequestCounts> past) {
+    RequestCounts total = past.total();
+    RequestCounts usual = usual(round, total);
+    boolean havePeersRecovered =
+        !usual.equals(total) && Regression.find(usual, peersBefore(round, past)) != null;
+    return own -> !havePeersRecovered && Stretch.differ(own, total) ? own : usual;
+  }
+
+  /**
    * Returns the cohort's past. The processes without the change stand in for it if it has no
    * requests, or if it shows errors or slowness from which they have recovered.
    */
-  @Override
-  RequestCounts usual(CountRound round, RequestCounts total) {
+  private RequestCounts usual(CountRound round, RequestCounts total) {
     long errors = total.serverErrors() + total.clientErrors();
     long slow = total.slower().get(Regression.FIRST_SLOW_BUCKET);
     if (total.all() >= Comparison.REQUESTS_MIN && 10 * Math.max(errors, slow) < total.all()) {
@@ -55,21 +69,6 @@ final class RequestJudge extends CountJudge<RequestCounts, Comparison> {
             && (total.all() < Comparison.REQUESTS_MIN || Regression.find(peers, total) != null)
         ? peers
         : total;
-  }
-
-  /**
-   * Returns a process's own past if that differs from the total, or else the larger sample. After
-   * an incident from which the others have recovered, a difference says nothing about the process,
-   * because each one's counts cover another part of the incident.
-   */
-  @Override
-  RequestCounts expected(RequestCounts own, RequestCounts total, RequestCounts usual) {
-    if (!Stretch.differ(own, total)) {
-      return usual;
-    }
-    boolean haveOthersRecovered =
-        !usual.equals(total) && Regression.find(usual, total.minus(own)) != null;
-    return haveOthersRecovered ? usual : own;
   }
 
   @Override

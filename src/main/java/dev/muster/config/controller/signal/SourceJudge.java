@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -104,17 +105,13 @@ final class SourceJudge extends CountJudge<SourceBaseline, SourceJudge.Finding> 
   }
 
   @Override
-  SourceBaseline usual(CountRound round, SourceBaseline total) {
+  UnaryOperator<SourceBaseline> expectation(CountRound round, Baseline<SourceBaseline> past) {
     if (peers == null || clock.ageMillis(peersMillis) > PEERS_REUSE_MILLIS) {
       peersMillis = clock.millis();
       peers = peers(round);
     }
-    return total.correctedBy(peers);
-  }
-
-  @Override
-  SourceBaseline expected(SourceBaseline own, SourceBaseline total, SourceBaseline usual) {
-    return usual.forProcess(own, total);
+    SourceBaseline usual = past.total().correctedBy(peers);
+    return own -> usual.forProcess(own, past.total());
   }
 
   @Override
