@@ -1,8 +1,11 @@
 package dev.muster.cli;
 
+import static java.util.function.Predicate.not;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Follows a published change until every process uses it, or until that needs a person. */
@@ -18,24 +21,35 @@ record AdoptionWait(ConnectionOptions connection, Terminal terminal, ChangeWait 
   }
 
   private int follow(String subject, @Nullable Long revision) {
+    List<String> shown = List.of();
     while (true) {
       JsonNode adoption =
           ApiClient.json(
               waiter.read(() -> connection.request("GET", "adoption").param("revision", revision)));
       String state = adoption.path("state").asText();
-      waiter.note(describe(subject, adoption));
+      List<String> parts = describe(subject, adoption);
       if (state.equals("pending")) {
+        note(parts.stream().filter(not(Set.copyOf(shown)::contains)).toList());
+        shown = parts;
         if (waiter.pause()) {
           continue;
         }
         waiter.noteTimeout();
       }
+      note(parts);
       terminal.result(adoption, "");
       return state.equals("applied") ? 0 : Cli.EXIT_CHECK_FAILED;
     }
   }
 
-  private static String describe(String subject, JsonNode adoption) {
+  private void note(List<String> parts) {
+    if (!parts.isEmpty()) {
+      waiter.note(String.join("\n", parts));
+    }
+  }
+
+  /** Returns the parts that change separately: a headline, each process, and the restarts. */
+  private static List<String> describe(String subject, JsonNode adoption) {
     String headline =
         switch (adoption.path("state").asText()) {
           case "applied" -> "Every process uses " + subject + ".";
@@ -55,19 +69,20 @@ record AdoptionWait(ConnectionOptions connection, Terminal terminal, ChangeWait 
                       adoption.path("processes"),
                       adoption.has("filtered") ? " that you may see" : "");
         };
-    List<String> lines = new ArrayList<>(List.of(headline));
-    for (JsonNode process : adoption.path("pending")) {
-      lines.add(
-          "  %s: %s"
-              .formatted(
-                  process.path(process.has("instance") ? "instance" : "client").asText(),
-                  process.path("status").asText()));
-      process.findValuesAsText("failure").forEach(failure -> lines.add("    " + failure));
-      KeyText.ofProcess(process).forEach(line -> lines.add("    " + line));
-    }
+    List<String> parts = new ArrayList<>(List.of(headline));
+    adoption.path("pending").forEach(process -> parts.add(describe(process)));
     if (!adoption.at("/restarts/applications").isEmpty()) {
-      lines.add(RestartText.of(adoption.path("restarts")));
+      parts.addAll(RestartText.of(adoption.path("restarts")).lines().toList());
     }
-    return String.join("\n", lines);
+    return parts;
+  }
+
+  private static String describe(JsonNode process) {
+    String name = process.path(process.has("instance") ? "instance" : "client").asText();
+    List<String> lines =
+        new ArrayList<>(List.of("  " + name + ": " + process.path("status").asText()));
+    lines.addAll(process.findValuesAsText("failure"));
+    lines.addAll(KeyText.ofProcess(process));
+    return String.join("\n    ", lines);
   }
 }

@@ -93,6 +93,8 @@ class RestartCommandsTest extends CliFixture {
 
     load("prod", "");
     assertEnds(0, "Every process uses revision", wait);
+    String progress = wait.join().err();
+    assertEquals(1, progress.lines().filter(line -> line.endsWith("0 of 1.")).count(), progress);
   }
 
   @Test
