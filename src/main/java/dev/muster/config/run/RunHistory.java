@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -34,6 +35,9 @@ public final class RunHistory {
 
   /** One run, from round to round. Another start under the same name gets a new entry. */
   public static final class Entry {
+    /** The previous run under its name, as it was last seen. */
+    private final @Nullable Run predecessor;
+
     private Run run;
     private long countedSinceMillis;
     private boolean hasStarted;
@@ -42,9 +46,15 @@ public final class RunHistory {
     /** Null while it does not serve. */
     private @Nullable Long servingMillis;
 
-    private Entry(Run first) {
+    private Entry(Run first, @Nullable Run predecessor) {
+      this.predecessor = predecessor;
       this.run = first;
       this.ending = first.hasExited() ? Ending.ON_REQUEST : null;
+    }
+
+    /** Returns whether a mark of its start, such as its consent, is no longer its predecessor's. */
+    private boolean hasOwn(Function<Run, ?> mark) {
+      return predecessor == null || !mark.apply(run).equals(mark.apply(predecessor));
     }
 
     /** Returns the run as it was last seen before its end. */
@@ -108,7 +118,7 @@ public final class RunHistory {
         ended.add(entry);
       }
       if (entry == null || isNextStart) {
-        entry = new Entry(run);
+        entry = new Entry(run, entry == null ? null : entry.run);
         if (entry.ending == null && run.isEnded()) {
           entry.ending = Ending.UNOBSERVED;
         }
@@ -148,22 +158,33 @@ public final class RunHistory {
     return now.isOver() || (before.isRegistered() && !now.isRegistered());
   }
 
+  /**
+   * A successor replaces its predecessor's consent and instance at different times, and only the
+   * first of the two shows a start.
+   */
   private boolean isNextStart(Entry entry, Run run, long countedSinceMillis) {
     Run last = entry.run;
     if (run.isOver()) {
       return false;
-    } else if (last.consent() != null && run.says(each -> !each.run().equals(runId(last)))) {
+    } else if (last.consent() != null
+        && entry.hasOwn(RunHistory::runId)
+        && run.says(each -> !each.run().equals(runId(last)))) {
       return true;
     } else if (entry.ending != null) {
       return over.contains(run.client()) || (last.isRegistered() && run.isRegistered());
     }
     return last.isRegistered()
         ? run.health().takeovers() > last.health().takeovers()
+            && entry.hasOwn(RunHistory::registration)
         : entry.countedSinceMillis != 0 && countedSinceMillis > entry.countedSinceMillis;
   }
 
   private static String runId(Run run) {
-    return Objects.requireNonNull(run.consent()).run();
+    return run.consent() == null ? "" : run.consent().run();
+  }
+
+  private static String registration(Run run) {
+    return run.health().registrations().toList() + " " + run.health().takeovers();
   }
 
   private static Ending ending(Entry entry, List<Run> current) {

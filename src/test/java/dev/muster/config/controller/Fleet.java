@@ -377,6 +377,11 @@ final class Fleet implements AutoCloseable {
   void crashAndRestart(Pod pod) {
     pods.remove(pod);
     start(pod);
+    takeOverInstance(pod);
+  }
+
+  /** Registers a process in place of its crashed predecessor, if that has left an instance. */
+  void takeOverInstance(Pod pod) {
     Node instance = store.local().tree().find(pod.instance().path());
     if (instance != null) {
       put(
@@ -411,7 +416,9 @@ final class Fleet implements AutoCloseable {
   }
 
   void setHealth(Pod pod, Health health) {
-    register(pod, InstanceStatus.HEARTBEAT, health);
+    if (!pod.holdsRegistration) {
+      register(pod, InstanceStatus.HEARTBEAT, health);
+    }
   }
 
   private void register(Pod pod, String component, Health health) {

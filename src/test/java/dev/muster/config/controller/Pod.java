@@ -95,6 +95,9 @@ final class Pod {
   /** Whether it has no instance until it is first ready, as with Muster's own clients. */
   boolean registersOnceReady;
 
+  /** Whether it leaves its instance as it is, because it has yet to register. */
+  boolean holdsRegistration;
+
   /** Whether it starts on the first values of its files, whatever it is served. */
   boolean startsFromCache;
 

@@ -3,6 +3,7 @@ package dev.muster.config.controller.evidence;
 import dev.muster.config.controller.evidence.Member.Condition;
 import dev.muster.config.run.RunHistory;
 import dev.muster.config.run.Use;
+import org.jspecify.annotations.Nullable;
 
 /** One run's part in a trial, from round to round. Only its {@link ProcessWatch} changes it. */
 final class Participant {
@@ -22,6 +23,10 @@ final class Participant {
   final boolean isYoung;
 
   final boolean startedWithChange;
+
+  /** The entry that its name had before it started. */
+  private final RunHistory.@Nullable Entry previousEntry;
+
   RunHistory.Entry entry;
   Member last;
   Stage stage;
@@ -39,8 +44,10 @@ final class Participant {
   long stepMillis;
   private boolean hasMissedChange;
 
-  Participant(RunHistory.Entry entry, Member first, boolean isNew, boolean isRestart) {
+  Participant(RunHistory.Entry entry, Member first, boolean isNew, @Nullable Participant previous) {
+    boolean isRestart = previous != null;
     Long startMillis = first.exposure().startMillis();
+    this.previousEntry = previous == null ? null : previous.entry;
     this.entry = entry;
     this.last = first;
     this.isNew = isNew;
@@ -61,6 +68,17 @@ final class Participant {
 
   boolean isUp() {
     return stage == Stage.UP;
+  }
+
+  /** Returns how long its instance must be healthy before it counts as up. */
+  long registeredMillisMin() {
+    if (!startedWithChange || !isNew || !last.isRegistered()) {
+      return 0;
+    } else if (last.use() == Use.RECEIVED) {
+      return TrialTimes.REGISTERED_MILLIS_MIN; // It cannot report, and its start may still fail.
+    }
+    // The instance may be that of a crashed predecessor, whose lease has yet to expire.
+    return entry == previousEntry ? TrialTimes.OUTLIVE_MILLIS : 0;
   }
 
   /** Returns whether it has taken a seat or, if it reads once, has loaded other content. */

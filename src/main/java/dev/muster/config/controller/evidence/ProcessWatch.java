@@ -223,7 +223,7 @@ public final class ProcessWatch {
     if (known != null && known.stage != Stage.GONE && (isNextRun || known.last.isLeaseExpired())) {
       end(known);
     }
-    Participant participant = new Participant(entry, member, !isFirst, known != null);
+    Participant participant = new Participant(entry, member, !isFirst, known);
     Long start = member.exposure().startMillis();
     participant.isStartCounted =
         isFirst && retest != null && start != null && start < retest.sinceMillis();
@@ -284,13 +284,7 @@ public final class ProcessWatch {
     boolean seemsUp = !participant.isUp() && hasComeUp(participant);
     participant.registeredMillis =
         seemsUp && wasRegistered ? participant.registeredMillis + elapsedMillis : 0;
-    boolean mayStillFail =
-        participant.startedWithChange
-            && participant.isNew
-            && member.use() == Use.RECEIVED
-            && member.isRegistered()
-            && participant.registeredMillis < TrialTimes.REGISTERED_MILLIS_MIN;
-    if (seemsUp && !mayStillFail) {
+    if (seemsUp && participant.registeredMillis >= participant.registeredMillisMin()) {
       participant.stage = Stage.UP;
       participant.waitedMillis = 0;
       boolean withChange = participant.startedWithChange && member.isCanary();
