@@ -51,7 +51,7 @@ export function columnsOf(name: ServiceName, selected: string): readonly Column<
     ...always,
     {
       name: "Reason",
-      width: "minmax(8rem, 2fr)",
+      width: "minmax(7rem, 2fr)",
       wideOnly: true,
       cell: (instance) => <Reason name={name} instance={instance} />,
     },
@@ -63,7 +63,7 @@ export function columnsOf(name: ServiceName, selected: string): readonly Column<
     },
     {
       name: "Version",
-      width: "minmax(4rem, 0.7fr)",
+      width: "minmax(5rem, 0.7fr)",
       wideOnly: true,
       cell: ({ version }) => version,
     },
