@@ -154,7 +154,7 @@ class CommitRolloutTest extends CanaryFixture {
     register("pay", "10.0.0.2", Health.CRITICAL);
     advance(10_000);
     assertEquals(
-        "pay: 10.0.0.2 turned unhealthy. Muster took the change from the canaries.",
+        "pay: 10.0.0.2 turned unhealthy. Muster withdrew the change from the canaries.",
         rollout().plan().reason());
   }
 

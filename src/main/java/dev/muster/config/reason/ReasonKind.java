@@ -51,10 +51,10 @@ public enum ReasonKind {
   CHANGED_ITEM("The change edits %s."),
 
   // The course of a retest.
-  TAKEN_FROM_CANARIES("Muster took the change from the canaries."),
+  TAKEN_FROM_CANARIES("Muster withdrew the change from the canaries."),
   NO_LONGER_SERVED(
       "Muster no longer serves the change, but a process that started with it keeps it."),
-  TAKEN_FROM_ONE("Muster took the change from one process, or the next to start."),
+  TAKEN_FROM_ONE("Muster withdrew the change from one process, or the next to start."),
   TRIES_AGAIN("It tries again after two minutes without a failure."),
   APPLICATION_RECOVERED("The application recovered, so Muster gave it again."),
   RECOVERED("%s recovered, so Muster gave it again."),

@@ -134,7 +134,7 @@ class SourceSignalTest {
     run(20 * SECOND);
     long endMillis = fleet.now() + minutes * MINUTE;
     isHarmed = any -> fleet.now() < endMillis;
-    assertOutcome(MINUTE, "running: .*took the change");
+    assertOutcome(MINUTE, "running: .*withdrew the change");
     assertOutcome(12 * MINUTE, "published");
   }
 

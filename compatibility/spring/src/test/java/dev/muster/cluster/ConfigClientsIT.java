@@ -144,7 +144,7 @@ class ConfigClientsIT implements ConfigServerComparisons, ApolloScenarios {
     assertThrows(BeanCreationException.class, () -> SpringApps.checkout(eureka, token).close());
     await(NAMESPACE + "/reports/checkout.yml", "checkout@127.0.0.1");
     muster.admin("POST", rollout + "?percent=1&steps=1:1s,100", "");
-    await(rollout, "Muster took the change from the canaries");
+    await(rollout, "Muster withdrew the change from the canaries");
     assertEquals("pool.size: 1", spring("/checkout/default/main/checkout.yml", "*/*").text());
 
     muster.admin("DELETE", rollout, "");

@@ -252,7 +252,7 @@ class ProcessesTest extends ProcessFixture {
     RolloutPlan plan = planAfter(60_000);
     assertTrue(plan.isWaiting());
     assertEquals(
-        "till: t1 turned unhealthy. Muster took the change from the canaries.", plan.reason());
+        "till: t1 turned unhealthy. Muster withdrew the change from the canaries.", plan.reason());
   }
 
   /** Neither the instance's id nor its address is in the extension's default client name. */
