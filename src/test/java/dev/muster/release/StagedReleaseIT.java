@@ -1,6 +1,7 @@
 package dev.muster.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -200,6 +201,7 @@ class StagedReleaseIT {
             "$mvn" -B -ntp test
             """);
     assertTrue(output.matches("(?s).*Tests run: [1-9]\\d*, Failures: 0.*"), output);
+    assertFalse(output.contains("Failed to index"), output);
     assertTrue(
         Files.exists(
             directory.resolve(
