@@ -130,7 +130,7 @@ class FailedRequestsIT {
   private void goodChange(Shop shop) {
     shop.payments.failAtRandom(0.2);
     Servers.until("a minute of errors", () -> shop.shoppers.get(0).failedSeconds() >= 0.2 * 60);
-    shop.startRollout(shop.goodFile.replace("350", "400"));
+    shop.startRollout(shop.goodFile.replace("cents: 350", "cents: 400"));
     shop.operate();
     JsonNode change = shop.lastChange();
     shop.log("a good change: " + change);
