@@ -53,6 +53,15 @@ public record Regression(Kind kind, int bucket, RequestCounts before, RequestCou
     return candidates(before, after).anyMatch(each -> each.logRatio() >= POSSIBLE_LOG_RATIO);
   }
 
+  /**
+   * Returns whether the earlier requests were clearly worse. A slow tenth is enough, because it
+   * would raise the bound above which a later request counts as slow.
+   */
+  public static boolean hasRecovered(RequestCounts past, RequestCounts now) {
+    return find(now, past) != null
+        || (slowBucket(past) > slowBucket(now) && Stretch.differ(past, now));
+  }
+
   private static Stream<Regression> candidates(RequestCounts before, RequestCounts after) {
     int bucket = slowBucket(before);
     // A short past can miss up to three failures by chance.

@@ -46,7 +46,7 @@ final class Meter {
             + poisson(mean * (1 - pod.serverErrorShare - pod.clientErrorShare));
     List<Long> slower =
         RequestCounts.BOUNDS_MILLIS.stream()
-            .map(bound -> pod.latencyMillis > bound ? all : 0)
+            .map(bound -> pod.latencyMillis > bound ? Math.round(all * pod.latencyShare) : 0)
             .toList();
     counts = counts.plus(new RequestCounts(all, serverErrors, clientErrors, slower));
     if (pod.sources != null) {

@@ -148,6 +148,10 @@ final class Pod {
   double serverErrorShare;
   double clientErrorShare;
   long latencyMillis;
+
+  /** The share of its requests that take that long. The others take no time. */
+  double latencyShare = 1;
+
   Meter meter;
 
   /** Counts what fails inside it, even without requests; null if it counts no sources. */

@@ -41,6 +41,10 @@ class RequestSignalTest {
   private double usualErrorShare;
   private Regression.Kind harm = Regression.Kind.SERVER_ERRORS;
   private Predicate<Pod> isHarmed = pod -> pod.effects.contains(Effect.ERRORS);
+
+  /** The processes at which 15% of the requests take two seconds. */
+  private Predicate<Pod> hasSlowTail = pod -> false;
+
   private int exposedSeconds;
 
   @AfterEach
@@ -57,7 +61,9 @@ class RequestSignalTest {
           pod.requestsPerSecond = requestsPerSecond;
           pod.serverErrorShare = own == Regression.Kind.SERVER_ERRORS ? 1 : usualErrorShare;
           pod.clientErrorShare = own == Regression.Kind.CLIENT_ERRORS ? 1 : 0;
-          pod.latencyMillis = own == Regression.Kind.SLOW ? 3_000 : 5;
+          boolean isSlow = own == Regression.Kind.SLOW;
+          pod.latencyMillis = isSlow ? 3_000 : hasSlowTail.test(pod) ? 2_000 : 5;
+          pod.latencyShare = isSlow ? 1 : 0.15;
         });
   }
 
@@ -218,6 +224,26 @@ class RequestSignalTest {
     commit(effect);
     isHarmed = byChange;
     assertOutcome(3 * MINUTE, outcome);
+  }
+
+  /** The tail is too small to be a failure, but it raises the bound for a slow request to 10 s. */
+  @ParameterizedTest
+  @CsvSource({
+    "012, '', ERRORS, halted",
+    "012, '', GOOD, published",
+    "012, 0, GOOD, published",
+    "012, 012, GOOD, published",
+    "0, 0, GOOD, published"
+  })
+  void aSlowTailThatIsOverDoesNotExcuseACanary(
+      String before, String after, Effect effect, String outcome) {
+    harm = Regression.Kind.SLOW;
+    requestsPerSecond = 20;
+    hasSlowTail = pod -> before.contains(indexOf(pod));
+    deploy(3);
+    commit(effect);
+    hasSlowTail = pod -> after.contains(indexOf(pod));
+    assertOutcome(135 * SECOND, outcome);
   }
 
   @ParameterizedTest

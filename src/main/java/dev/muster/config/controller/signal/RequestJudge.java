@@ -50,7 +50,7 @@ final class RequestJudge extends CountJudge<RequestCounts, Comparison> {
     RequestCounts total = past.total();
     RequestCounts usual = usual(round, total);
     boolean havePeersRecovered =
-        !usual.equals(total) && Regression.find(usual, peersBefore(round, past)) != null;
+        !usual.equals(total) && Regression.hasRecovered(peersBefore(round, past), usual);
     return own -> !havePeersRecovered && Stretch.differ(own, total) ? own : usual;
   }
 
@@ -66,7 +66,7 @@ final class RequestJudge extends CountJudge<RequestCounts, Comparison> {
     }
     RequestCounts peers = peers(round);
     return peers.all() >= Comparison.REQUESTS_MIN
-            && (total.all() < Comparison.REQUESTS_MIN || Regression.find(peers, total) != null)
+            && (total.all() < Comparison.REQUESTS_MIN || Regression.hasRecovered(total, peers))
         ? peers
         : total;
   }
