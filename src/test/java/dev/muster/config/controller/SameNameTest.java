@@ -46,7 +46,7 @@ class SameNameTest extends SupervisedFleet {
   }
 
   @Test
-  void theCrashOfTheSuccessorIs() {
+  void theCrashOfTheSuccessorIsHeldAgainstTheChange() {
     Pod canary = returnAsCanary();
     run(30 * SECOND);
     assertEquals(Set.of(), suspicions, this::describe);
