@@ -20,6 +20,7 @@ public class DnsAndChecks implements QuarkusTestProfile {
         "muster.checks.allow", "127.0.0.1/32",
         "muster.dns.enabled", "true",
         "muster.dns.port", Integer.toString(Ports.free()),
+        "muster.zookeeper.port", Integer.toString(Ports.free()),
         "muster.dns.domain", "cluster.example.",
         "muster.dns.ttl", "2s");
   }
