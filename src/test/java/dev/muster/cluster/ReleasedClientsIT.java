@@ -130,11 +130,12 @@ class ReleasedClientsIT {
   }
 
   /** Lets each version continue from the other's records, which elections would leave to chance. */
-  private void leadWithBothVersions(MusterProcess upgraded, MusterProcess released) {
+  private void leadWithBothVersions(MusterProcess upgraded, MusterProcess released)
+      throws IOException {
     RollingUpgrade.transferLeadership(cluster, upgraded);
-    restarts.awaitUpgradeHold(upgraded.uri());
+    restarts.awaitHoldForSuccessor(upgraded.uri());
     RollingUpgrade.transferLeadership(cluster, released);
-    restarts.awaitReleasedLeader(upgraded.uri());
+    restarts.awaitHoldForSuccessor(upgraded.uri());
   }
 
   /** Lets a canary fail and lose its change. The retest then waits ten minutes for a recovery. */

@@ -2,7 +2,6 @@ package dev.muster.cluster;
 
 import static java.util.Collections.nCopies;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -49,24 +48,8 @@ final class UpgradedRestarts implements AutoCloseable {
     assertEquals(1, status.path("restarting").size(), status::toString);
   }
 
-  /** Waits until an upgraded leader holds the restarts for the rest of the upgrade. */
-  void awaitUpgradeHold(URI api) {
-    awaitStatus(
-        api,
-        "the upgrade holds the restarts",
-        status -> assertEquals("upgrade", status.path("hold").asText(), status::toString));
-  }
-
-  /** Waits until a released leader has rewritten the record, which drops the newer field "hold". */
-  void awaitReleasedLeader(URI upgradedNode) {
-    awaitStatus(
-        upgradedNode,
-        "the release takes the restarts back",
-        status -> assertFalse(status.hasNonNull("hold"), status::toString));
-  }
-
-  /** Checks that the old exit uses up the budget, and then lets its successor become ready. */
-  void resume(URI api) throws IOException {
+  /** Waits until the leader holds the restarts for the first successor alone. */
+  void awaitHoldForSuccessor(URI api) throws IOException {
     awaitStatus(
         api,
         "the restarts wait only for the successor",
@@ -77,6 +60,11 @@ final class UpgradedRestarts implements AutoCloseable {
           assertEquals(PROCESSES - 1, status.path("left").asInt(), status::toString);
         });
     assertOneExitIsPending(api);
+  }
+
+  /** Checks that the old exit uses up the budget, and then lets its successor become ready. */
+  void resume(URI api) throws IOException {
+    awaitHoldForSuccessor(api);
     application.releaseSuccessors();
   }
 

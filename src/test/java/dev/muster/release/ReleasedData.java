@@ -54,7 +54,8 @@ public final class ReleasedData {
           "b50f479b",
           "80e90e46",
           "601835f2",
-          "a9e47164");
+          "a9e47164",
+          "dfe61dbb");
   private static final String ZNODE = "/protected";
 
   /** A loopback address that no stored webhook, source or bridge uses. */

@@ -52,7 +52,9 @@ class ReleasedDataIT {
     "601835f2, log.zip, true",
     "601835f2, snapshot.zip, false",
     "a9e47164, log.zip, true",
-    "a9e47164, snapshot.zip, false"
+    "a9e47164, snapshot.zip, false",
+    "dfe61dbb, log.zip, true",
+    "dfe61dbb, snapshot.zip, false"
   })
   void servesWhatTheReleaseServed(
       String release, String fixture, boolean replaysWholeLog, @TempDir Path directory)
