@@ -1377,6 +1377,11 @@ components:
           format: int64
           description: The seconds for which flap damping still ignores a reported
             recovery; absent if it does not
+        displaced:
+          type: boolean
+          description: "True if another process has taken over the id, so that the\
+            \ heartbeat has renewed nothing; otherwise absent. Keep sending heartbeats,\
+            \ and register again after a 404"
         problem:
           type: object
           additionalProperties: {}
@@ -4189,6 +4194,7 @@ components:
       - revision
       - createdRevision
       - health
+      - traffic
       - components
       - history
       - address
@@ -4247,6 +4253,10 @@ components:
           type: number
           description: The seconds within which the next heartbeat must arrive; absent
             if the instance needs none
+        traffic:
+          $ref: "#/components/schemas/InstanceTraffic"
+          description: "Whether the instance gets traffic after the service's weight\
+            \ rules, and why not"
         unreachable:
           type: boolean
           description: "True if the instance's region or Kubernetes API server cannot\
@@ -4411,6 +4421,20 @@ components:
       maxLength: 128
       pattern: "^[^,]*$"
       type: string
+    InstanceTraffic:
+      type: object
+      properties:
+        result:
+          $ref: "#/components/schemas/TrafficResult"
+          description: '`serving`; `warning` if a check or the heartbeat warns; `kept`
+            if mass-failure protection holds the silent instance; `out` if it gets
+            no traffic'
+        reason:
+          $ref: "#/components/schemas/TrafficReason"
+          description: The most important reason why the instance is `out`; otherwise
+            absent. `offline` and `unhealthy` are set through Nacos's API
+      required:
+      - result
     Item:
       type: object
       properties:
@@ -4884,6 +4908,11 @@ components:
           format: int64
           description: The seconds for which flap damping still ignores a reported
             recovery; absent if it does not
+        displaced:
+          type: boolean
+          description: "True if another process has taken over the id, so that the\
+            \ heartbeat has renewed nothing; otherwise absent. Keep sending heartbeats,\
+            \ and register again after a 404"
       required:
       - id
       - session
@@ -5834,6 +5863,7 @@ components:
       - instances
       - passing
       - revision
+      - serving
       type: object
       properties:
         owner:
@@ -5843,6 +5873,11 @@ components:
           type: integer
           format: int64
           description: The number of registered instances
+        unhealthy:
+          type: integer
+          format: int64
+          description: "The number of instances that warn, fail or are kept, and that\
+            \ nobody has taken out"
         name:
           type: string
           description: The service's name
@@ -5860,7 +5895,8 @@ components:
         passing:
           type: integer
           format: int64
-          description: The number of instances that should get traffic
+          description: "The number of instances that `health=passing` lists, which\
+            \ includes kept ones and those of weight 0"
         kept:
           type: integer
           format: int64
@@ -5871,6 +5907,11 @@ components:
           format: int64
           description: "The number of instances in other regions, which no other count\
             \ includes"
+        serving:
+          type: integer
+          format: int64
+          description: The number of healthy instances that get traffic. The service
+            is down while this is 0
         revision:
           type: integer
           format: int64
@@ -8646,6 +8687,12 @@ components:
           description: "Consumers also get other regions' instances while fewer than\
             \ this many of this region's are passing. The default is 1, and 0 never\
             \ fails over"
+        warnings:
+          type: array
+          items:
+            type: string
+          description: Says so if the weight rules that were just written leave no
+            instance serving; otherwise absent
       required:
       - name
       - revision
@@ -8732,6 +8779,10 @@ components:
           type: string
           description: The output of the least healthy component when its health last
             changed; absent if the instance is passing
+        traffic:
+          $ref: "#/components/schemas/InstanceTraffic"
+          description: "Whether the instance gets traffic after the service's weight\
+            \ rules, and why not"
         kept:
           type: boolean
           description: True if mass-failure protection keeps the instance in traffic
@@ -8786,7 +8837,8 @@ components:
           type: integer
           format: int64
           description: "The relative share of traffic, after the service's weight\
-            \ rules; 0 gets none"
+            \ rules; 0 gets none. If a Nacos instance has a fractional weight, all\
+            \ weights of the service are multiplied by a power of ten"
         zone:
           type: string
           description: "The instance's rack, data center or availability zone, if\
@@ -8817,6 +8869,7 @@ components:
       - revision
       - createdRevision
       - health
+      - traffic
       - address
       - port
       - weight
@@ -8886,10 +8939,16 @@ components:
           type: integer
           format: int64
           description: The number of registered instances
+        serving:
+          type: integer
+          format: int64
+          description: The number of healthy instances that get traffic. The service
+            is down while this is 0
         passing:
           type: integer
           format: int64
-          description: The number of instances that should get traffic
+          description: "The number of instances that `health=passing` lists, which\
+            \ includes kept ones and those of weight 0"
         kept:
           type: integer
           format: int64
@@ -8899,6 +8958,11 @@ components:
           type: integer
           format: int64
           description: The number of instances that are drained or in maintenance
+        unhealthy:
+          type: integer
+          format: int64
+          description: "The number of instances that warn, fail or are kept, and that\
+            \ nobody has taken out"
         remote:
           type: integer
           format: int64
@@ -8915,6 +8979,7 @@ components:
       required:
       - name
       - instances
+      - serving
       - passing
       - revision
     SessionBody:
@@ -10107,6 +10172,22 @@ components:
           description: "During a canary or a retest, the requests of the other processes"
       required:
       - at
+    TrafficReason:
+      type: string
+      enum:
+      - maintenance
+      - drained
+      - offline
+      - critical
+      - unhealthy
+      - weight
+    TrafficResult:
+      type: string
+      enum:
+      - serving
+      - warning
+      - kept
+      - out
     Transfer:
       type: object
       properties:
@@ -10970,6 +11051,7 @@ components:
           - protected-path
           - reserved-branch
           - no-lease
+          - instance-taken-over
           - session-exists
           - not-acquired
           - not-held
@@ -11219,6 +11301,15 @@ components:
       required: false
       description: The names of the failing checks of a process that is not ready.
         A halt quotes up to 256 characters
+      schema:
+        type: string
+    LEASE_SESSION:
+      name: Muster-Lease-Session
+      in: header
+      required: false
+      description: "The session of the lease that the caller holds, or `new` in a\
+        \ registration. The request then cannot affect another process that has taken\
+        \ over the id"
       schema:
         type: string
     SESSION_EPOCH:
@@ -23402,7 +23493,7 @@ paths:
           enum:
           - own
           - all
-      - description: Omits more distant instances if this many nearer ones exist
+      - description: Omits more distant instances if this many nearer ones get traffic
         name: spillBelow
         in: query
         schema:
@@ -23519,6 +23610,7 @@ paths:
         schema:
           type: string
       - $ref: "#/components/parameters/CLIENT_NAME"
+      - $ref: "#/components/parameters/LEASE_SESSION"
       - $ref: "#/components/parameters/SESSION_SECRET_IF_BOUND"
       requestBody:
         content:
@@ -23669,6 +23761,7 @@ paths:
         schema:
           type: string
       - $ref: "#/components/parameters/IF_MATCH"
+      - $ref: "#/components/parameters/LEASE_SESSION"
       responses:
         "200":
           description: OK
@@ -23726,6 +23819,8 @@ paths:
         required: true
         schema:
           type: string
+      - $ref: "#/components/parameters/IF_MATCH"
+      - $ref: "#/components/parameters/LEASE_SESSION"
       responses:
         "200":
           description: OK
@@ -23748,6 +23843,8 @@ paths:
           $ref: "#/components/responses/Status404"
         "409":
           $ref: "#/components/responses/Status409"
+        "412":
+          $ref: "#/components/responses/Status412"
         "429":
           $ref: "#/components/responses/Status429"
         "500":
@@ -23839,6 +23936,8 @@ paths:
         schema:
           type: string
       - $ref: "#/components/parameters/PREFER"
+      - $ref: "#/components/parameters/IF_MATCH"
+      - $ref: "#/components/parameters/LEASE_SESSION"
       responses:
         "200":
           description: OK
@@ -23861,6 +23960,8 @@ paths:
           $ref: "#/components/responses/Status404"
         "409":
           $ref: "#/components/responses/Status409"
+        "412":
+          $ref: "#/components/responses/Status412"
         "429":
           $ref: "#/components/responses/Status429"
         "500":
@@ -23900,6 +24001,7 @@ paths:
           enum:
           - expire
           - end
+      - $ref: "#/components/parameters/LEASE_SESSION"
       responses:
         "200":
           description: OK
@@ -23953,9 +24055,11 @@ paths:
         required: true
         schema:
           type: string
+      - $ref: "#/components/parameters/IF_MATCH"
       - $ref: "#/components/parameters/REQUEST_COUNTS"
       - $ref: "#/components/parameters/SOURCE_COUNTS"
       - $ref: "#/components/parameters/APPLIED"
+      - $ref: "#/components/parameters/LEASE_SESSION"
       requestBody:
         content:
           application/json:
@@ -23993,6 +24097,8 @@ paths:
           $ref: "#/components/responses/Status408"
         "409":
           $ref: "#/components/responses/Status409"
+        "412":
+          $ref: "#/components/responses/Status412"
         "413":
           $ref: "#/components/responses/Status413"
         "415":

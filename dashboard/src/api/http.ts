@@ -72,7 +72,11 @@ interface ApiResponse<T> {
 }
 
 interface RequestOptions {
-  readonly headers?: { readonly "Content-Type"?: string; readonly "If-Match"?: string };
+  readonly headers?: {
+    readonly "Content-Type"?: string;
+    readonly "If-Match"?: string;
+    readonly "Muster-Lease-Session"?: string;
+  };
   /**
    * Writes only if the resource was last modified at this revision; 0 means that it must not exist.
    */

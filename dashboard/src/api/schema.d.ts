@@ -3443,6 +3443,8 @@ export interface components {
         BulkResult: {
             /** @description The entry's list: `register`, `renew` or `deregister` */
             action: string;
+            /** @description True if another process has taken over the id, so that the heartbeat has renewed nothing; otherwise absent. Keep sending heartbeats, and register again after a 404 */
+            displaced?: boolean;
             /**
              * Format: int64
              * @description The seconds for which flap damping still ignores a reported recovery; absent if it does not
@@ -5151,6 +5153,8 @@ export interface components {
             session?: string;
             /** @description The instance's tags, an unordered set */
             tags: string[];
+            /** @description Whether the instance gets traffic after the service's weight rules, and why not */
+            traffic: components["schemas"]["InstanceTraffic"];
             /** @description The seconds within which the next heartbeat must arrive; absent if the instance needs none */
             ttlSeconds?: number;
             /** @description True if the instance's region or Kubernetes API server cannot be reached, so that it may be out of date; otherwise absent. Consumers get such an instance of another region only as a last resort */
@@ -5209,6 +5213,12 @@ export interface components {
             revision: number;
         };
         InstanceTag: string;
+        InstanceTraffic: {
+            /** @description The most important reason why the instance is `out`; otherwise absent. `offline` and `unhealthy` are set through Nacos's API */
+            reason?: components["schemas"]["TrafficReason"];
+            /** @description `serving`; `warning` if a check or the heartbeat warns; `kept` if mass-failure protection holds the silent instance; `out` if it gets no traffic */
+            result: components["schemas"]["TrafficResult"];
+        };
         Item: {
             /** @description The content, if it is valid UTF-8; only with `content=true`, and never for a secret */
             content?: string;
@@ -5469,6 +5479,8 @@ export interface components {
             term: number;
         };
         LeaseRenewed: {
+            /** @description True if another process has taken over the id, so that the heartbeat has renewed nothing; otherwise absent. Keep sending heartbeats, and register again after a 404 */
+            displaced?: boolean;
             /**
              * Format: int64
              * @description The seconds for which flap damping still ignores a reported recovery; absent if it does not
@@ -6031,7 +6043,7 @@ export interface components {
             owner?: string;
             /**
              * Format: int64
-             * @description The number of instances that should get traffic
+             * @description The number of instances that `health=passing` lists, which includes kept ones and those of weight 0
              */
             passing: number;
             /** @description The service's active mass-failure protection; absent if there is none */
@@ -6046,6 +6058,16 @@ export interface components {
              * @description The revision of the latest change to the service or its instances
              */
             revision: number;
+            /**
+             * Format: int64
+             * @description The number of healthy instances that get traffic. The service is down while this is 0
+             */
+            serving: number;
+            /**
+             * Format: int64
+             * @description The number of instances that warn, fail or are kept, and that nobody has taken out
+             */
+            unhealthy?: number;
         };
         NamespacePage: {
             /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
@@ -6497,7 +6519,7 @@ export interface components {
              * @description The stable error code, for programs to match on
              * @enum {string}
              */
-            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-application" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "canary-needed" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "wrong-cluster" | "invalid-secret" | "revision-not-reached" | "unavailable" | "internal-error";
+            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-application" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "canary-needed" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "instance-taken-over" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "wrong-cluster" | "invalid-secret" | "revision-not-reached" | "unavailable" | "internal-error";
             /** @description An explanation of this occurrence; the wording may change */
             detail: string;
             /**
@@ -7793,6 +7815,8 @@ export interface components {
              * @description The revision that last modified the settings; 0 if they are the defaults
              */
             revision: number;
+            /** @description Says so if the weight rules that were just written leave no instance serving; otherwise absent */
+            warnings?: string[];
             /** @description Up to 16 rules, of which the first that matches overrides an instance's registered weight */
             weights: components["schemas"]["Weight"][];
         };
@@ -7884,6 +7908,8 @@ export interface components {
             session?: string;
             /** @description The instance's tags, an unordered set */
             tags: string[];
+            /** @description Whether the instance gets traffic after the service's weight rules, and why not */
+            traffic: components["schemas"]["InstanceTraffic"];
             /** @description The seconds within which the next heartbeat must arrive; absent if the instance needs none */
             ttlSeconds?: number;
             /** @description True if the instance's region or Kubernetes API server cannot be reached, so that it may be out of date; otherwise absent. Consumers get such an instance of another region only as a last resort */
@@ -7892,7 +7918,7 @@ export interface components {
             version?: string;
             /**
              * Format: int64
-             * @description The relative share of traffic, after the service's weight rules; 0 gets none
+             * @description The relative share of traffic, after the service's weight rules; 0 gets none. If a Nacos instance has a fractional weight, all weights of the service are multiplied by a power of ten
              */
             weight: number;
             /** @description The instance's rack, data center or availability zone, if any */
@@ -7953,7 +7979,7 @@ export interface components {
             owner?: string;
             /**
              * Format: int64
-             * @description The number of instances that should get traffic
+             * @description The number of instances that `health=passing` lists, which includes kept ones and those of weight 0
              */
             passing: number;
             /** @description The service's active mass-failure protection; absent if there is none */
@@ -7968,6 +7994,16 @@ export interface components {
              * @description The revision of the latest change to the service or its instances
              */
             revision: number;
+            /**
+             * Format: int64
+             * @description The number of healthy instances that get traffic. The service is down while this is 0
+             */
+            serving: number;
+            /**
+             * Format: int64
+             * @description The number of instances that warn, fail or are kept, and that nobody has taken out
+             */
+            unhealthy?: number;
         };
         SessionBody: {
             /** @description A free-text name for the client, up to 256 bytes, shown with the session's claims */
@@ -8646,6 +8682,10 @@ export interface components {
             /** @description During a canary or a retest, the requests of the other processes */
             withoutChange?: components["schemas"]["TrafficFigures"];
         };
+        /** @enum {string} */
+        TrafficReason: "maintenance" | "drained" | "offline" | "critical" | "unhealthy" | "weight";
+        /** @enum {string} */
+        TrafficResult: "serving" | "warning" | "kept" | "out";
         Transfer: {
             /** @description The applications whose effective values change, as far as the caller may read them */
             applications: components["schemas"]["ApplicationChange"][];
@@ -9246,6 +9286,8 @@ export interface components {
         IF_NONE_MATCH: string;
         /** @description Resumes a stream after this event. Overrides `from` */
         LAST_EVENT_ID: number;
+        /** @description The session of the lease that the caller holds, or `new` in a registration. The request then cannot affect another process that has taken over the id */
+        LEASE_SESSION: string;
         /** @description Delays the response until this node has applied the revision */
         MIN_REVISION: number;
         /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
@@ -17393,7 +17435,7 @@ export interface operations {
                 region?: string;
                 /** @description `own` returns only this region's instances, and `all` also those of other regions. By default, a list has other regions' instances only during a failover, and Prometheus' targets never do */
                 regions?: "own" | "all";
-                /** @description Omits more distant instances if this many nearer ones exist */
+                /** @description Omits more distant instances if this many nearer ones get traffic */
                 spillBelow?: number;
                 /** @description Returns a stable subset of at most this size for each `client` */
                 subset?: number;
@@ -17521,6 +17563,8 @@ export interface operations {
             header?: {
                 /** @description A unique client name, for subscriber lists, canaries and draining */
                 "Muster-Client"?: components["parameters"]["CLIENT_NAME"];
+                /** @description The session of the lease that the caller holds, or `new` in a registration. The request then cannot affect another process that has taken over the id */
+                "Muster-Lease-Session"?: components["parameters"]["LEASE_SESSION"];
                 /** @description Required if the request names a session */
                 "Muster-Session-Secret"?: components["parameters"]["SESSION_SECRET_IF_BOUND"];
             };
@@ -17599,6 +17643,8 @@ export interface operations {
             header?: {
                 /** @description `"17"` requires revision 17; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description The session of the lease that the caller holds, or `new` in a registration. The request then cannot affect another process that has taken over the id */
+                "Muster-Lease-Session"?: components["parameters"]["LEASE_SESSION"];
             };
             path: {
                 id: string;
@@ -17681,6 +17727,10 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description The session of the lease that the caller holds, or `new` in a registration. The request then cannot affect another process that has taken over the id */
+                "Muster-Lease-Session"?: components["parameters"]["LEASE_SESSION"];
                 /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
                 Prefer?: components["parameters"]["PREFER"];
             };
@@ -17709,6 +17759,7 @@ export interface operations {
             403: components["responses"]["Status403"];
             404: components["responses"]["Status404"];
             409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
             429: components["responses"]["Status429"];
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
@@ -17718,7 +17769,12 @@ export interface operations {
     undrainInstance: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description The session of the lease that the caller holds, or `new` in a registration. The request then cannot affect another process that has taken over the id */
+                "Muster-Lease-Session"?: components["parameters"]["LEASE_SESSION"];
+            };
             path: {
                 id: string;
                 namespace: string;
@@ -17744,6 +17800,7 @@ export interface operations {
             403: components["responses"]["Status403"];
             404: components["responses"]["Status404"];
             409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
             429: components["responses"]["Status429"];
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
@@ -17756,7 +17813,10 @@ export interface operations {
                 /** @description On disconnect, `expire` (default) starts the TTL and `end` ends the session */
                 onClose?: "expire" | "end";
             };
-            header?: never;
+            header?: {
+                /** @description The session of the lease that the caller holds, or `new` in a registration. The request then cannot affect another process that has taken over the id */
+                "Muster-Lease-Session"?: components["parameters"]["LEASE_SESSION"];
+            };
             path: {
                 id: string;
                 namespace: string;
@@ -17791,8 +17851,12 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
                 /** @description Reports that the client named in `Muster-Client` has applied an item, as in `default application.yaml 42`. See docs/reference/api.md */
                 "Muster-Applied"?: components["parameters"]["APPLIED"];
+                /** @description The session of the lease that the caller holds, or `new` in a registration. The request then cannot affect another process that has taken over the id */
+                "Muster-Lease-Session"?: components["parameters"]["LEASE_SESSION"];
                 /** @description The requests that the process named in `Muster-Client` has served. See docs/reference/api.md#request-counts */
                 "Muster-Requests"?: components["parameters"]["REQUEST_COUNTS"];
                 /** @description The errors that this process has logged, and its outgoing calls. See docs/reference/api.md#request-counts */
@@ -17841,6 +17905,7 @@ export interface operations {
             404: components["responses"]["Status404"];
             408: components["responses"]["Status408"];
             409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
             413: components["responses"]["Status413"];
             415: components["responses"]["Status415"];
             429: components["responses"]["Status429"];

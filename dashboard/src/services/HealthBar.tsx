@@ -1,30 +1,36 @@
 import { formatNumber } from "../ui/numbers";
+import type { ServiceSummary } from "./api";
 
-/** Shows the healthy fraction of a service. Drained instances are not drawn as failures. */
-export function HealthBar({
-  passing,
-  drained,
-  total,
-  remote = 0,
-}: {
-  passing: number;
-  drained: number;
-  total: number;
-  /** The instances in other regions, which the other counts leave out. */
-  remote?: number;
-}) {
-  const part = (count: number) => ({ width: `${total === 0 ? 0 : (100 * count) / total}%` });
+/** Shows the serving fraction of a service. Instances that are out on purpose are no failures. */
+export function HealthBar({ service }: { service: ServiceSummary }) {
+  const { instances, serving, unhealthy = 0, drained = 0, kept = 0, remote = 0 } = service;
+  const takenOut = instances - serving - unhealthy;
+  const part = (count: number) => ({
+    width: `${instances === 0 ? 0 : (100 * count) / instances}%`,
+  });
+  const notes = [
+    [kept, "kept"],
+    [drained, "drained"],
+    [takenOut - drained, "offline or weight 0"],
+    [remote, "in other regions"],
+  ] as const;
   return (
     <span className="services-health">
-      <span className={total === 0 ? "services-bar services-none" : "services-bar"} aria-hidden>
-        <span style={part(passing)} />
-        <span className="services-drained" style={part(drained)} />
+      <span className={instances === 0 ? "services-bar services-none" : "services-bar"} aria-hidden>
+        <span style={part(serving)} />
+        <span className="services-drained" style={part(takenOut)} />
       </span>
       <span className="services-number">
-        {formatNumber(passing)}/{formatNumber(total)}
+        {formatNumber(serving)}/{formatNumber(instances)}
       </span>
-      {drained > 0 && <span className="muster-subtle">{formatNumber(drained)} drained</span>}
-      {remote > 0 && <span className="muster-subtle">{formatNumber(remote)} in other regions</span>}
+      {notes.map(
+        ([count, text]) =>
+          count > 0 && (
+            <span key={text} className="muster-subtle">
+              {formatNumber(count)} {text}
+            </span>
+          ),
+      )}
     </span>
   );
 }

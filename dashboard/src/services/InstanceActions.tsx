@@ -24,13 +24,16 @@ export function InstanceActions({
 }) {
   const { id, address, draining, maintenance } = instance;
   const path = { ...name, id };
+  // The browser may share an address with a process that this one has replaced.
+  const headers =
+    instance.session === undefined ? {} : { "Muster-Lease-Session": instance.session };
   const [maintaining, setMaintaining] = useState(false);
   const [removing, setRemoving] = useState(false);
   const [confirmingDrain, setConfirmingDrain] = useState(false);
   const serving = useServingIds(name);
   const isLast = serving?.length === 1 && serving[0] === id;
   const drain = useAction(async (method: "PUT" | "DELETE") => {
-    await call(method, `${INSTANCE}/drain`, { path });
+    await call(method, `${INSTANCE}/drain`, { path, headers });
     return method === "DELETE" ? `${id} is back in service` : `Draining ${id}`;
   });
   const endingMaintenance = useAction(async () => {
@@ -103,7 +106,7 @@ export function InstanceActions({
           revision={instance.revision}
           changesSince={() => `The instance is now ${instance.health} at ${address}.`}
           onConfirm={async (ifRevision) => {
-            await call("DELETE", INSTANCE, { path, ifRevision });
+            await call("DELETE", INSTANCE, { path, headers, ifRevision });
             notify(`${id} deregistered`);
             onDeregistered();
           }}

@@ -34,22 +34,9 @@ export function ServiceList({ namespace }: { namespace: string }) {
   );
 }
 
-/**
- * Mirrors the API's `failing` filter. `passing` includes `kept`, the expired instances that
- * mass-failure protection still serves. Drained instances count only if none is passing.
- */
-function isFailing({
-  instances,
-  passing,
-  kept = 0,
-  drained = 0,
-  ...service
-}: ServiceSummary): boolean {
-  return (
-    passing - kept + drained < instances ||
-    (passing === 0 && drained > 0) ||
-    service.protected !== undefined
-  );
+/** Mirrors the API's `failing` filter. */
+function isFailing({ instances, serving, unhealthy = 0, ...service }: ServiceSummary): boolean {
+  return unhealthy > 0 || (serving === 0 && instances > 0) || service.protected !== undefined;
 }
 
 function ServiceTable({ namespace, rows }: { namespace: string; rows: readonly ServiceSummary[] }) {
@@ -113,9 +100,7 @@ function columnsOf(namespace: string): readonly Column<ServiceSummary>[] {
     {
       name: "Serving",
       width: "minmax(9rem, 1fr)",
-      cell: ({ passing, instances, drained = 0, remote = 0 }) => (
-        <HealthBar passing={passing} drained={drained} total={instances} remote={remote} />
-      ),
+      cell: (service) => <HealthBar service={service} />,
     },
     {
       name: "Owner",

@@ -10,7 +10,6 @@ import { ProtectedAlert } from "./Protected";
 import { RegisterInstance } from "./RegisterInstance";
 import { SettingsTab } from "./SettingsTab";
 import { Subscribers } from "./Subscribers";
-import { servingIds } from "./traffic";
 import { Weights } from "./Weights";
 import "./services.css";
 
@@ -29,7 +28,7 @@ function ServiceTabs({ name }: { name: ServiceName }) {
   const isDown =
     list?.complete &&
     list.instances.some(({ remote }) => !remote) &&
-    servingIds(list.instances).length === 0;
+    !list.instances.some(({ traffic, remote }) => traffic.result === "serving" && !remote);
   const canWrite = useCanOnService("write", name);
   const about = [settings.data?.description, settings.data?.owner].filter(Boolean).join(" · ");
   return (
@@ -45,7 +44,7 @@ function ServiceTabs({ name }: { name: ServiceName }) {
           component="p"
           variant="warning"
           className="services-down"
-          title={`No instance of ${service} serves traffic in this region`}
+          title={`No instance of ${service} is serving in this region`}
         />
       )}
       {protection && <ProtectedAlert name={name} protection={protection} canEnd={canWrite} />}

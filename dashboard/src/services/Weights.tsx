@@ -15,7 +15,7 @@ import {
 import { useInstances, type Instance, type ServiceName } from "../api/instances";
 import { SaveBar, useDraft } from "./draft";
 import { TrafficSplit } from "./TrafficSplit";
-import { countFirstMatches, distinct, isServing, trafficFractions, type Traffic } from "./traffic";
+import { countFirstMatches, distinct, isListed, trafficFractions, type Traffic } from "./traffic";
 import { WeightTable } from "./WeightTable";
 
 const WEIGHTS_MAX = 16;
@@ -134,13 +134,13 @@ function useTraffic(
   const matchedIds = (where: string) =>
     new Set(
       (queries[selectors.indexOf(where)]?.data?.instances ?? [])
-        .filter(isServing)
+        .filter(isListed)
         .map(({ id }) => id),
     );
   const matches = weights.map(({ where }) => matchedIds(where));
   const counts = countFirstMatches(matches);
   const others = instances.filter(
-    (each) => isServing(each) && !matches.some((ids) => ids.has(each.id)),
+    (each) => isListed(each) && !matches.some((ids) => ids.has(each.id)),
   );
   // The API does not return an instance's registered weight while a stored selector overrides it.
   const overridden = stored.map(({ where }) => matchedIds(where));

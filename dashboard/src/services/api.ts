@@ -78,7 +78,8 @@ export function useInstance(name: ServiceName, id: string) {
   return useQuery({
     queryKey: serviceKey(name, "instance", id),
     queryFn: ({ signal }) => get(INSTANCE, { path: { ...name, id }, signal }),
-    meta: { watches: [`/services/${name.namespace}/${name.service}/${id}`] },
+    // Its traffic also depends on the service's weight rules.
+    meta: { watches: [`/services/${name.namespace}/${name.service}`] },
   });
 }
 

@@ -1,5 +1,11 @@
 import { expect, test } from "vitest";
-import { countFirstMatches, servingIds, trafficFractions, weightsForPercent } from "./traffic";
+import {
+  countFirstMatches,
+  isListed,
+  servingIds,
+  trafficFractions,
+  weightsForPercent,
+} from "./traffic";
 import { statusOf, type Instance } from "../api/instances";
 
 test("draining and maintenance take precedence over health", () => {
@@ -7,16 +13,22 @@ test("draining and maintenance take precedence over health", () => {
   expect(statusOf({ health: "critical", draining: true, maintenance: "disk" })).toBe("maintenance");
 });
 
-test("a drained, critical, weightless or remote instance takes no calls", () => {
-  const instances = [
-    { id: "passing" },
-    { id: "protected", health: "critical", kept: true },
-    { id: "drained", draining: true },
-    { id: "critical", health: "critical" },
-    { id: "weightless", weight: 0 },
-    { id: "remote", remote: true },
-  ].map((fields) => ({ health: "passing", weight: 1, ...fields }) as Instance);
-  expect(servingIds(instances)).toEqual(["passing", "protected"]);
+const INSTANCES = [
+  { id: "serving", traffic: { result: "serving" } },
+  { id: "kept", health: "critical", kept: true, traffic: { result: "kept" } },
+  { id: "warning", health: "warning", traffic: { result: "warning" } },
+  { id: "offline", traffic: { result: "out", reason: "offline" } },
+  { id: "weightless", traffic: { result: "out", reason: "weight" } },
+  { id: "remote", remote: true, traffic: { result: "serving" } },
+].map((fields) => ({ health: "passing", ...fields }) as Instance);
+
+test("only this region's serving and kept instances take calls", () => {
+  expect(servingIds(INSTANCES)).toEqual(["serving", "kept"]);
+});
+
+test("a weight rule can give traffic to an instance that is out only for its weight", () => {
+  const ids = INSTANCES.filter(isListed).map(({ id }) => id);
+  expect(ids).toEqual(["serving", "kept", "weightless", "remote"]);
 });
 
 test("an instance counts for the first selector that matches it", () => {

@@ -9,20 +9,18 @@ export const STATUSES: readonly InstanceStatus[] = [
   "maintenance",
 ];
 
-/**
- * Checks whether the instance receives new traffic. `kept` means that it has expired, but
- * mass-failure protection still serves it.
- */
-export function isServing(instance: Instance): boolean {
-  const status = statusOf(instance);
-  return status === "passing" || (status === "critical" && instance.kept === true);
+/** Checks whether `health=passing` lists the instance, which it also does for weight 0. */
+export function isListed({ traffic, health, kept }: Instance): boolean {
+  return traffic.reason === "weight" ? health === "passing" || kept === true : isCalled(traffic);
+}
+
+function isCalled({ result }: Instance["traffic"]): boolean {
+  return result === "serving" || result === "kept";
 }
 
 /** Returns the IDs of this region's instances that callers can select. */
 export function servingIds(instances: readonly Instance[]): string[] {
-  return instances
-    .filter((each) => isServing(each) && each.weight > 0 && !each.remote)
-    .map(({ id }) => id);
+  return instances.filter((each) => isCalled(each.traffic) && !each.remote).map(({ id }) => id);
 }
 
 export interface Filter {

@@ -17,12 +17,27 @@ export function StatusLabel({ status }: { status: InstanceStatus }) {
   );
 }
 
-/** Shows an instance's status, and whether mass-failure protection still serves it after expiry. */
+/** The reasons for getting no traffic that an instance's health does not show. */
+const HIDDEN_REASONS: Readonly<Partial<Record<string, string>>> = {
+  offline: "offline in Nacos",
+  unhealthy: "unhealthy in Nacos",
+  weight: "weight 0",
+};
+
+/** Shows an instance's status, and whether its traffic differs from what that suggests. */
 export function InstanceStatusLabel({ instance }: { instance: Instance }) {
+  const hidden = HIDDEN_REASONS[instance.traffic.reason ?? ""];
+  if (hidden !== undefined) {
+    return (
+      <Label isCompact color={instance.traffic.reason === "unhealthy" ? "red" : "grey"}>
+        out: {hidden}
+      </Label>
+    );
+  }
   return (
     <>
       <StatusLabel status={statusOf(instance)} />
-      {instance.kept && (
+      {instance.traffic.result === "kept" && (
         <span className="muster-subtle" title={`The ${instance.keptBy ?? "service"} is protected`}>
           {" "}
           still served

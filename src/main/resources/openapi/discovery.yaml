@@ -31,6 +31,7 @@ ServiceInstance, InstanceDetail:
   createdRevision: The revision that first registered the instance
   health: The worst health among the instance's lease, heartbeat status and checks
   reason: The output of the least healthy component when its health last changed; absent if the instance is passing
+  traffic: Whether the instance gets traffic after the service's weight rules, and why not
   kept: True if mass-failure protection keeps the instance in traffic although its lease expired; otherwise absent
   keptBy: Whether the protection is that of the `service` or the `zone`; absent unless `kept`
   draining: True if the instance is being drained and gets no traffic; otherwise absent
@@ -43,7 +44,7 @@ ServiceInstance, InstanceDetail:
   graceSeconds: The seconds from lease expiry to removal; absent if the registration set none, in which case the TTL applies
 
 ServiceInstance:
-  weight: The relative share of traffic, after the service's weight rules; 0 gets none
+  weight: The relative share of traffic, after the service's weight rules; 0 gets none. If a Nacos instance has a fractional weight, all weights of the service are multiplied by a power of ten
 
 InstanceDetail:
   weight: The registered share of traffic, before the service's weight rules; 0 gets none
@@ -51,6 +52,10 @@ InstanceDetail:
   components: The health of each source (the lease, the heartbeat status and each check); one that has always passed may be missing
   history: The last 10 changes of the overall health, oldest first
   checks: The instance's health checks; header values and bodies are `<redacted>` without the `register` permission
+
+InstanceTraffic:
+  result: "`serving`; `warning` if a check or the heartbeat warns; `kept` if mass-failure protection holds the silent instance; `out` if it gets no traffic"
+  reason: The most important reason why the instance is `out`; otherwise absent. `offline` and `unhealthy` are set through Nacos's API
 
 ComponentHealth:
   health: The component's current health
@@ -93,6 +98,7 @@ LeaseRenewed:
 
 LeaseRenewed, BulkResult:
   heldBackSeconds: The seconds for which flap damping still ignores a reported recovery; absent if it does not
+  displaced: True if another process has taken over the id, so that the heartbeat has renewed nothing; otherwise absent. Keep sending heartbeats, and register again after a 404
 
 BulkBody:
   register: The instances to register or update; a request holds up to 500 entries in total
@@ -173,6 +179,7 @@ Service, ServiceBody, Weights:
 
 Service:
   revision: The revision that last modified the settings; 0 if they are the defaults
+  warnings: Says so if the weight rules that were just written leave no instance serving; otherwise absent
 
 ServiceReset:
   revision: The revision that reset the settings
@@ -183,7 +190,8 @@ Weight:
 
 ServiceSummary, NamespacedService:
   instances: The number of registered instances
-  passing: The number of instances that should get traffic
+  serving: The number of healthy instances that get traffic. The service is down while this is 0
+  passing: The number of instances that `health=passing` lists, which includes kept ones and those of weight 0
   revision: The revision of the latest change to the service or its instances
 
 ServicePage, AllServicesPage:

@@ -64,6 +64,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.Timer;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
@@ -73,6 +74,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -283,6 +285,47 @@ class ArchitectureTest {
         .dependOnClassesThat()
         .belongToAnyOf(Trial.class, Signal.class, Observed.class, CohortFindings.class)
         .check(MAIN);
+  }
+
+  /**
+   * About twenty places once decided who gets traffic, and disagreed. Only the rule combines its
+   * inputs now. The other classes here write an input, or show or copy it as it is.
+   */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "InstanceStatus.isDraining      | RegisteredInstances",
+        "InstanceStatus.isInMaintenance | RegisteredInstances HostMaintenance",
+        "InstanceStatus.isProtected     | LeaseStatusWriter CriticalReaper",
+        "InstanceStatus.protectedBy     | LeaseStatusWriter ExpiredLease HealthReports Registration InstanceView"
+            + " HealthCheck NodeCheckPropagation StatusWording",
+        "InstanceStatus.health          | LeaseStatusWriter HealthReports Registration CriticalReaper Copies"
+            + " Entry InstanceView HealthCheck ServiceEntry RegisteredInstances LabelledInstances",
+        "NacosMetadata.isEnabled        | ServiceSettings NacosInstances",
+        "NacosMetadata.isHealthy        | ServiceSettings NacosInstances InstanceWrites",
+        "ServiceSettings.weight         | Weights Entry",
+        "Instance.weight                | ServiceSettings NacosMetadata InstanceView OverrideService Entry"
+            + " ConsulService RegistrationEditor CuratorInstances InstanceMapping NacosInstances"
+            + " InstanceJson PrometheusTarget MusterZone TxtStrings",
+      })
+  void onlyOneRuleDecidesWhoGetsTraffic(String input, String otherReaders) {
+    assertEquals(
+        new TreeSet<>(List.of(otherReaders.split(" +"))),
+        readersOf(input),
+        "Ask TrafficStatus instead of reading " + input);
+  }
+
+  /** Returns the top-level classes that use a method, besides its own and the rule. */
+  private static Set<String> readersOf(String method) {
+    String[] name = method.split("\\.", -1);
+    return MAIN.that(resideInAPackage(in("discovery"))).stream()
+        .filter(type -> type.getSimpleName().equals(name[0]))
+        .flatMap(type -> type.getAccessesToSelf().stream())
+        .filter(access -> access.getName().equals(name[1]))
+        .map(access -> access.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", ""))
+        .filter(reader -> !reader.equals(name[0]) && !reader.equals("TrafficStatus"))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   @Test

@@ -8,12 +8,15 @@ import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.protection.ProtectionControl;
 import dev.muster.discovery.protection.Zones;
+import dev.muster.discovery.registration.DisplacedProcesses;
 import dev.muster.discovery.registration.HostMaintenance;
 import dev.muster.discovery.registration.InstanceDrains;
 import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.InstanceUpdates;
+import dev.muster.discovery.registration.Leases;
 import dev.muster.store.leader.Heartbeats;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.peer.Peers;
 import dev.muster.store.session.Sessions;
 import dev.muster.store.tree.RawTree;
 import io.quarkus.runtime.Startup;
@@ -33,6 +36,25 @@ class DiscoveryProducer {
       AddressPolicy policy,
       InstanceLimits limits) {
     return new InstanceRegistry(store, sessions, heartbeats, policy, limits, store.clock()::millis);
+  }
+
+  /** Starts with the node, because it receives what the other nodes have heard. */
+  @Produces
+  @Singleton
+  @Startup
+  DisplacedProcesses displacedProcesses(ReplicatedStore store, Peers peers) {
+    return new DisplacedProcesses(store, peers);
+  }
+
+  @Produces
+  @Singleton
+  Leases leases(
+      ReplicatedStore store,
+      InstanceRegistry registry,
+      HealthReports reports,
+      Sessions sessions,
+      DisplacedProcesses displaced) {
+    return new Leases(store, registry, reports, sessions, displaced);
   }
 
   @Produces

@@ -1,6 +1,7 @@
 package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -26,17 +27,42 @@ final class ServicesCommand implements Callable<Integer> {
     String name = service;
     if (name == null) {
       var all = api.listVisible("services", () -> connection.request("GET", "services"));
-      terminal.list(all, "name", "instances", "passing", "drained");
+      terminal.list(all, "name", "instances", "serving", "passing", "drained");
     } else {
       JsonNode all =
           api.list("instances", () -> connection.request("GET", "services", name, "instances"));
       terminal.result(
           all,
-          Terminal.table(all, "id", "address", "port", "health", "zone", "version", "draining"));
+          Terminal.table(
+              withTrafficAsText(all),
+              "id",
+              "address",
+              "port",
+              "health",
+              "zone",
+              "version",
+              "draining",
+              "traffic"));
       if (all.isEmpty()) {
         terminal.note("No instance of '" + name + "' is registered.");
       }
     }
     return 0;
+  }
+
+  /**
+   * Returns a copy of the instances in which each one's traffic is a text such as "out (drained)".
+   */
+  private static JsonNode withTrafficAsText(JsonNode instances) {
+    JsonNode rows = instances.deepCopy();
+    for (JsonNode row : rows) {
+      JsonNode reason = row.at("/traffic/reason");
+      ((ObjectNode) row)
+          .put(
+              "traffic",
+              row.at("/traffic/result").asText("-")
+                  + (reason.isTextual() ? " (" + reason.asText() + ")" : ""));
+    }
+    return rows;
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.discovery;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
@@ -53,10 +54,15 @@ public record Registrant(
    * heartbeat.
    */
   public boolean isRestartOf(Node instance, State state, long nowMillis) {
-    return library != null
-        && library.startsWith("muster-java/")
+    return isJavaClient()
         && state.settings().has(Feature.SIGNALS)
         && nowMillis >= instance.stat().modifiedMillis() + RETRY_MILLIS;
+  }
+
+  /** Returns whether this is Muster's own client, and so a process rather than an operator. */
+  @JsonIgnore
+  public boolean isJavaClient() {
+    return library != null && library.startsWith("muster-java/");
   }
 
   public static PSortedMap<String, String> countRestart(

@@ -144,6 +144,7 @@ public enum ErrorCode {
   PROTECTED_PATH(403, "Protected path"),
   RESERVED_BRANCH(403, "Reserved branch"),
   NO_LEASE(409, "Instance has no lease"),
+  INSTANCE_TAKEN_OVER(409, "Instance taken over"),
   SESSION_EXISTS(409, "Session exists"),
   NOT_ACQUIRED(409, "Not acquired"),
   NOT_HELD(409, "Not held"),

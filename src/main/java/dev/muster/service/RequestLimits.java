@@ -83,8 +83,5 @@ public final class RequestLimits {
   public static final int ENCODED_RESPONSE_BYTES_MAX = 4 << 20;
   public static final long ENCODED_BYTES_MAX = 32 << 20;
 
-  /** Services whose count of passing instances is cached. */
-  public static final int COUNTED_SERVICES_MAX = 1 << 16;
-
   private RequestLimits() {}
 }

@@ -1,8 +1,7 @@
 package dev.muster.webhook;
 
 import dev.muster.discovery.catalog.Failover;
-import dev.muster.discovery.instance.Health;
-import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.catalog.TrafficCounts;
 import dev.muster.outbox.EventType;
 import dev.muster.outbox.Notification;
 import dev.muster.outbox.Outbox;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * A leader task that reports when a service loses its last healthy instance, and when it recovers.
+ * A leader task that reports when a service loses its last serving instance, and when it recovers.
  * It scans only the namespaces with a webhook for these events.
  *
  * <p>The last reported status is a marker at {@code /muster/service-status/{namespace}/{service}},
@@ -111,19 +110,16 @@ public final class ServiceMonitor implements LeaderTask {
 
   private List<Change> update(
       State state, String namespace, String name, @Nullable Node service, @Nullable Node marker) {
-    Map<String, Node> instances = service == null ? Map.of() : Failover.OWN.instances(service);
-    boolean isUp = instances.values().stream().anyMatch(ServiceMonitor::isHealthy);
+    TrafficCounts counts = TrafficCounts.of(service);
+    boolean isUp = !counts.isDown();
     Bytes status = isUp ? UP : DOWN;
     if (marker != null && marker.data().equals(status)) {
-      return instances.isEmpty() && clock.ageMillis(marker.stat().modifiedMillis()) >= FORGET_MILLIS
+      return counts.instances() == 0
+              && clock.ageMillis(marker.stat().modifiedMillis()) >= FORGET_MILLIS
           ? List.of(new Change.Delete(MARKERS.child(namespace).trustedChild(name)))
           : List.of();
     }
-    if (marker == null
-        && !isUp
-        && instances.values().stream()
-            .allMatch(
-                instance -> clock.ageMillis(instance.stat().createdMillis()) < STARTUP_MILLIS)) {
+    if (marker == null && !isUp && (service == null || isStarting(service))) {
       return List.of();
     }
     Path folder = MARKERS.child(namespace);
@@ -131,15 +127,14 @@ public final class ServiceMonitor implements LeaderTask {
     changes.add(new Change.Ensure(folder, NodeLifetime.persistent()));
     changes.add(new Change.Put(folder.trustedChild(name), status, TreePMap.empty()));
     if (marker != null || !isUp) {
-      changes.addAll(Outbox.emit(state, event(namespace, name, isUp, instances.size())));
+      changes.addAll(Outbox.emit(state, event(namespace, name, isUp, counts.instances())));
     }
     return changes;
   }
 
-  /** Ignores mass-failure protection, which keeps failed instances in traffic. */
-  private static boolean isHealthy(Node instance) {
-    return !InstanceStatus.isDrained(instance)
-        && InstanceStatus.health(instance) != Health.CRITICAL;
+  private boolean isStarting(Node service) {
+    return Failover.OWN.instances(service).values().stream()
+        .allMatch(instance -> clock.ageMillis(instance.stat().createdMillis()) < STARTUP_MILLIS);
   }
 
   private static Notification event(String namespace, String name, boolean isUp, int instances) {
@@ -149,8 +144,8 @@ public final class ServiceMonitor implements LeaderTask {
         "The service "
             + name
             + (isUp
-                ? " has a healthy instance again"
-                : " has no healthy instance (" + instances + " registered)"),
+                ? " has a serving instance again"
+                : " has no serving instance (" + instances + " registered)"),
         Map.of("service", name, "instanceCount", instances));
   }
 

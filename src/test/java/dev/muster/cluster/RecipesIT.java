@@ -136,9 +136,13 @@ class RecipesIT {
     Map<String, ?> payment = Map.of("address", "10.0.0.8", "port", 8443, "ttlSeconds", 600);
     CLIENT.putJson(node.uri(), SHOP + "/services/payment/instances/p2", payment).expect(201);
 
+    var standby = Map.of("address", "10.0.0.7", "port", 8443, "ttlSeconds", 600, "weight", 0);
+    CLIENT.putJson(node.uri(), SHOP + "/services/payment/instances/p0", standby).expect(201);
+
     Path output = launch("python3", "worker.py", block(RECIPES, "urlopen"));
 
-    Await.until("the instance list", () -> Files.readString(output).contains("'10.0.0.8:8443'"));
+    Await.until("a call", () -> Files.readString(output).contains("calling 10.0.0.8:8443"));
+    assertFalse(Files.readString(output).contains("10.0.0.7"), "the standby has got a call");
     var worker = CLIENT.get(node.uri(), SHOP + "/services/worker/instances/worker-1").expect(200);
     assertTrue(worker.text().contains("10.0.0.9"), worker::toString);
   }

@@ -2,6 +2,8 @@ package dev.muster.bridge.engine;
 
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.StoredInstance;
+import dev.muster.discovery.catalog.TrafficStatus;
+import dev.muster.discovery.catalog.TrafficStatus.Reason;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
@@ -111,7 +113,13 @@ record Entry(
       return forRegion(settings, id, node);
     }
     int weight = settings.weight(id, instance);
-    Health health = InstanceStatus.isProtected(node) ? Health.PASSING : InstanceStatus.health(node);
+    var traffic = TrafficStatus.of(settings, id, node);
+    Health health =
+        switch (traffic.result()) {
+          case SERVING, KEPT -> Health.PASSING;
+          case WARNING -> Health.WARNING;
+          case OUT -> Health.CRITICAL;
+        };
     // Another cluster's bridge registers its copies here as any client would. They lack the
     // attributes of a local copy, so only their mark identifies them.
     OriginMark mark = OriginMark.of(instance);
@@ -120,10 +128,10 @@ record Entry(
     return new Entry(
         id,
         weight == instance.weight() ? instance : instance.withWeight(weight),
-        weight == 0 || InstanceStatus.isDrained(node) ? Health.CRITICAL : health,
+        health,
         isCopy
             ? Role.OTHER_COPY
-            : health == Health.CRITICAL && isDead(node) ? Role.DEAD_ORIGINAL : Role.ORIGINAL,
+            : traffic.has(Reason.CRITICAL) && isDead(node) ? Role.DEAD_ORIGINAL : Role.ORIGINAL,
         "");
   }
 
@@ -133,7 +141,9 @@ record Entry(
    */
   static Entry forRegion(ServiceSettings settings, String id, Node node) {
     Instance instance = StoredInstance.of(node).instance();
-    Health health = InstanceStatus.isProtected(node) ? Health.PASSING : InstanceStatus.health(node);
+    var traffic = TrafficStatus.of(settings, id, node);
+    boolean isKept = traffic.otherwise() == TrafficStatus.Result.KEPT;
+    Health health = isKept ? Health.PASSING : InstanceStatus.health(node);
     if (Copies.isRemote(node)) {
       Role role = Copies.isUnreachable(node) ? Role.UNREACHABLE_COPY : Role.REGION_COPY;
       return new Entry(id, instance, health, Copies.hasOriginalDrain(node), role, "", null);
@@ -144,8 +154,7 @@ record Entry(
     if (mark != null && !mark.origin().equals(BridgeSettings.Type.KUBERNETES.text())) {
       role = Role.OTHER_COPY;
     } else {
-      boolean isSilent =
-          InstanceStatus.isProtected(node) || (health == Health.CRITICAL && isDead(node));
+      boolean isSilent = isKept || (traffic.has(Reason.CRITICAL) && isDead(node));
       role = isSilent ? Role.DEAD_ORIGINAL : Role.ORIGINAL;
     }
     int weight = settings.weight(id, instance);
@@ -153,7 +162,7 @@ record Entry(
         id,
         weight == instance.weight() ? instance : instance.withWeight(weight),
         health,
-        InstanceStatus.isDrained(node),
+        traffic.isDrained(),
         role,
         "",
         StoredInstance.of(node).originalPayload());

@@ -8,10 +8,11 @@ import dev.muster.bridge.engine.PodBinding;
 import dev.muster.bridge.engine.RemoteInstance;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.bridge.engine.SyncContext;
+import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.StoredInstance;
+import dev.muster.discovery.catalog.TrafficStatus;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.GuardedWrites;
-import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceAddresses;
 import dev.muster.discovery.instance.InstanceKey;
@@ -172,7 +173,8 @@ final class PodRegistrations {
         if (isSelected
             && pod != null
             && isUnready(service, pod)
-            && InstanceStatus.receivesTraffic(node, Health.WARNING)) {
+            && !TrafficStatus.of(ServiceSettings.of(state.tree().find(path.parent())), id, node)
+                .isOut()) {
           problems.add(
               new Problem(
                   service,

@@ -360,7 +360,7 @@ final class NacosRemote implements RemoteRegistry {
 
   /** Returns an instance as Muster's Nacos API would list it. */
   private ObjectNode host(String service, Instance instance) {
-    return NacosInstances.encode(ServiceId.of(namespace, service), instance, true, false, true);
+    return NacosInstances.encode(ServiceId.of(namespace, service), instance);
   }
 
   private String adminApi() {

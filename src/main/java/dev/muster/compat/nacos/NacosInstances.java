@@ -4,8 +4,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
+import dev.muster.discovery.catalog.TrafficStatus;
+import dev.muster.discovery.catalog.TrafficStatus.Reason;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.NacosMetadata;
 import dev.muster.discovery.instance.Safeguards;
 import dev.muster.error.MusterException;
 import dev.muster.service.discovery.InstanceView;
@@ -22,12 +25,12 @@ import org.jspecify.annotations.Nullable;
 /** Converts between Nacos and Muster instances. Fields that Muster lacks are kept as metadata. */
 public final class NacosInstances {
   static final String DEFAULT_CLUSTER = "DEFAULT";
-  public static final String WEIGHT = "nacos.weight";
-  public static final String ENABLED = "nacos.enabled";
+  public static final String WEIGHT = NacosMetadata.WEIGHT;
+  public static final String ENABLED = NacosMetadata.ENABLED;
   private static final String CLUSTER = "nacos.cluster";
   private static final String ID = "nacos.instanceId";
   private static final String IP = "nacos.ip";
-  private static final String HEALTHY = "nacos.healthy";
+  private static final String HEALTHY = NacosMetadata.HEALTHY;
 
   /**
    * The key prefix under which the client's registered value is saved while an override replaces
@@ -85,7 +88,7 @@ public final class NacosInstances {
         return Map.of(
             "enabled", enabled(fields),
             "weight", weight(fields),
-            "healthy", Boolean.toString(isHealthy(registered)));
+            "healthy", Boolean.toString(NacosMetadata.isHealthy(registered)));
       }
     };
   }
@@ -98,7 +101,7 @@ public final class NacosInstances {
   }
 
   public static String weight(NacosFields fields) {
-    return parseWeight(fields.text("weight", "1"))
+    return NacosMetadata.parseWeight(fields.text("weight", "1"))
         .orElseThrow(
             () ->
                 MusterException.invalidParameter(
@@ -108,10 +111,6 @@ public final class NacosInstances {
 
   public static String enabled(NacosFields fields) {
     return Boolean.toString(fields.flag("enabled", fields.flag("enable", true)));
-  }
-
-  public static boolean isHealthy(Instance instance) {
-    return !"false".equals(instance.metadata().get(HEALTHY));
   }
 
   public static Instance withHealthy(Instance current, boolean healthy) {
@@ -149,10 +148,12 @@ public final class NacosInstances {
     metadata.remove(HEALTHY, "true");
     double weight =
         Optional.ofNullable(metadata.remove(WEIGHT))
-            .flatMap(NacosInstances::parseWeight)
+            .flatMap(NacosMetadata::parseWeight)
             .orElse((double) current.weight());
     int rounded =
-        metadata.containsKey(ENABLED) || metadata.containsKey(HEALTHY) ? 0 : roundUp(weight);
+        metadata.containsKey(ENABLED) || metadata.containsKey(HEALTHY)
+            ? 0
+            : NacosMetadata.roundUp(weight);
     putUnlessDefault(metadata, WEIGHT, weight, (double) rounded);
     return new Instance(
         current.address(),
@@ -184,27 +185,21 @@ public final class NacosInstances {
 
   /** Encodes an instance, whichever protocol registered it. A drained one is disabled. */
   public static ObjectNode encode(ServiceId service, InstanceView view) {
-    return encode(
-        service, view.instance(), view.acceptsTraffic(), view.isDrained(), view.session() != null);
+    TrafficStatus traffic = view.traffic();
+    // Nacos has fields of their own for these two reasons.
+    boolean healthy = !traffic.ignoring(Reason.WEIGHT).ignoring(Reason.OFFLINE).isOut();
+    return encode(service, view.instance())
+        .put("weight", view.exactWeight())
+        .put("healthy", healthy)
+        .put("enabled", !traffic.isWithdrawn())
+        .put("ephemeral", view.session() != null);
   }
 
-  public static ObjectNode encode(
-      ServiceId service,
-      Instance instance,
-      boolean acceptsTraffic,
-      boolean drained,
-      boolean ephemeral) {
+  /** Encodes an ephemeral instance with the weight and the flags that it has registered. */
+  public static ObjectNode encode(ServiceId service, Instance instance) {
     Map<String, String> stored = instance.metadata();
     String ip = stored.getOrDefault(IP, instance.address());
     String cluster = cluster(instance);
-    boolean enabled = !"false".equals(stored.get(ENABLED));
-    boolean healthy = isHealthy(instance);
-    // The exact weight applies unless a weight rule has replaced the rounded one.
-    double weight =
-        Optional.ofNullable(stored.get(WEIGHT))
-            .flatMap(NacosInstances::parseWeight)
-            .filter(exact -> !enabled || !healthy || roundUp(exact) == instance.weight())
-            .orElse((double) instance.weight());
     ObjectNode json =
         JsonNodeFactory.instance
             .objectNode()
@@ -214,10 +209,10 @@ public final class NacosInstances {
                     ID, ip + "#" + instance.port() + "#" + cluster + "#" + service.groupedName()))
             .put("ip", ip)
             .put("port", instance.port())
-            .put("weight", weight)
-            .put("healthy", healthy && acceptsTraffic)
-            .put("enabled", enabled && !drained)
-            .put("ephemeral", ephemeral)
+            .put("weight", NacosMetadata.exactWeight(instance))
+            .put("healthy", NacosMetadata.isHealthy(instance))
+            .put("enabled", NacosMetadata.isEnabled(instance))
+            .put("ephemeral", true)
             .put("clusterName", cluster)
             .put("serviceName", service.groupedName());
     ObjectNode metadata = json.putObject("metadata");
@@ -255,20 +250,6 @@ public final class NacosInstances {
           "ip", "must be at most 253 ASCII characters without spaces");
     }
     return ip.startsWith("[") && ip.endsWith("]") ? ip.substring(1, ip.length() - 1) : ip;
-  }
-
-  private static Optional<Double> parseWeight(String text) {
-    try {
-      return Optional.of(Double.valueOf(text))
-          .filter(weight -> weight >= 0 && weight <= DiscoveryLimits.WEIGHT_MAX);
-    } catch (NumberFormatException malformed) {
-      return Optional.empty();
-    }
-  }
-
-  /** Keeps a small weight above 0, so that it still gets traffic. */
-  private static int roundUp(double weight) {
-    return (int) Math.ceil(weight);
   }
 
   private static <T> void putUnlessDefault(

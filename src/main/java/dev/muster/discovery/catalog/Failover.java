@@ -3,9 +3,7 @@ package dev.muster.discovery.catalog;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.discovery.instance.Copies;
-import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Node;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,7 +36,7 @@ public enum Failover {
 
   /**
    * Returns the regions that a service's consumers get. They get other regions' instances while
-   * fewer than {@link ServiceSettings#failoverBelow} of this region's are passing. They get those
+   * fewer than {@link ServiceSettings#failoverBelow} of this region's are serving. They get those
    * of an unreachable region only if no other instance receives traffic.
    */
   public static Failover of(@Nullable Node service) {
@@ -51,18 +49,15 @@ public enum Failover {
       return OWN;
     }
     ServiceSettings settings = ServiceSettings.of(service);
-    int ownPassing = 0;
+    int ownServing = 0;
     boolean isServed = false;
     for (var entry : instances.entrySet()) {
       Node node = entry.getValue();
-      if (REACHABLE.includes(node)
-          && InstanceStatus.receivesTraffic(node, Health.WARNING)
-          && settings.weight(entry.getKey(), StoredInstance.of(node).instance()) > 0) {
-        isServed = true;
-        ownPassing += OWN.includes(node) && InstanceStatus.health(node) == Health.PASSING ? 1 : 0;
-      }
+      TrafficStatus traffic = TrafficStatus.of(settings, entry.getKey(), node);
+      isServed |= REACHABLE.includes(node) && !traffic.isOut();
+      ownServing += OWN.includes(node) && traffic.isServing() ? 1 : 0;
     }
-    if (ownPassing >= settings.failoverBelow()) {
+    if (ownServing >= settings.failoverBelow()) {
       return OWN;
     }
     return isServed ? REACHABLE : ALL;

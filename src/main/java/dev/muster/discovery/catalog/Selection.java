@@ -1,9 +1,10 @@
 package dev.muster.discovery.catalog;
 
 import dev.muster.discovery.RendezvousHash;
+import dev.muster.discovery.catalog.TrafficStatus.Reason;
+import dev.muster.discovery.catalog.TrafficStatus.Result;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
-import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Node;
 import java.util.ArrayList;
@@ -18,12 +19,11 @@ import org.jspecify.annotations.Nullable;
  * An immutable query for a service's instances. Results are ordered by distance and then by id, so
  * the same state always gives the same response.
  *
- * @param worst the worst health to include, among instances that are not drained; null includes all
- *     instances
+ * @param worst selects by health, as {@link #isListed} describes; null includes all instances
  * @param tags the tags that an instance must all have
  * @param port a named port that an instance must have, or null
  * @param near the consumer's location, or null to ignore distance
- * @param spillBelow omits more distant instances if this many nearer ones exist; 0 omits none
+ * @param spillBelow omits more distant instances if this many nearer ones get traffic; 0 omits none
  * @param subset the size of a stable subset for the consumer; 0 selects all
  * @param client the consumer's name, which determines its subset
  * @param regions the regions whose instances to include, or null for those that consumers get
@@ -63,12 +63,12 @@ public record Selection(
   /**
    * A selected instance.
    *
-   * @param weight the effective weight, after the service's weight rules
+   * @param weight the {@linkplain Weights#whole whole weight}
    * @param distance 0 in the same zone, 1 in the same region, otherwise 2; always 0 without a
    *     location
    */
   public record SelectedInstance(
-      String id, Node node, Instance instance, int weight, int distance) {}
+      String id, Node node, TrafficStatus traffic, int weight, int distance) {}
 
   /** Returns whether instances can be selected without decoding or sorting them. */
   public boolean filtersOnlyByHealth() {
@@ -81,13 +81,22 @@ public record Selection(
   }
 
   /** Returns whether an instance passes the filters, ignoring regions, distance and subsetting. */
-  public boolean matches(String id, Node node) {
-    return matchesHealth(node)
+  public boolean matches(String id, Node node, TrafficStatus traffic) {
+    return (worst == null || isListed(traffic, worst))
         && (filtersOnlyByHealth() || matches(id, StoredInstance.of(node).instance()));
   }
 
-  private boolean matchesHealth(Node node) {
-    return worst == null || InstanceStatus.receivesTraffic(node, worst);
+  /**
+   * Returns whether a list with this worst health has an instance. Lists ignore the weight: callers
+   * follow it themselves, and deployments preview the instances that have none yet.
+   */
+  static boolean isListed(TrafficStatus traffic, Health worst) {
+    Result result = traffic.ignoring(Reason.WEIGHT).result();
+    return switch (worst) {
+      case PASSING -> result == Result.SERVING || result == Result.KEPT;
+      case WARNING -> result != Result.OUT;
+      case CRITICAL -> !traffic.isWithdrawn();
+    };
   }
 
   private boolean matches(String id, Instance instance) {
@@ -102,17 +111,16 @@ public record Selection(
     if (service == null) {
       return selected;
     }
-    ServiceSettings settings = ServiceSettings.of(service);
+    Weights weights = Weights.of(service);
     for (Map.Entry<String, Node> entry : regionsOf(service).instances(service).entrySet()) {
       String id = entry.getKey();
       Node node = entry.getValue();
-      if (matchesHealth(node)) {
+      TrafficStatus traffic = TrafficStatus.of(weights.settings(), id, node);
+      if (matches(id, node, traffic)) {
         Instance instance = StoredInstance.of(node).instance();
-        if (matches(id, instance)) {
-          int distance = near == null ? 0 : near.distance(instance);
-          selected.add(
-              new SelectedInstance(id, node, instance, settings.weight(id, instance), distance));
-        }
+        int distance = near == null ? 0 : near.distance(instance);
+        selected.add(
+            new SelectedInstance(id, node, traffic, weights.whole(id, instance), distance));
       }
     }
     if (near != null) {
@@ -125,16 +133,23 @@ public record Selection(
 
   /** Cuts the list only between distances, so that equally distant instances share the load. */
   private List<SelectedInstance> dropDistant(List<SelectedInstance> nearestFirst) {
-    if (spillBelow == 0 || nearestFirst.size() <= spillBelow) {
+    if (spillBelow == 0) {
       return nearestFirst;
     }
-    int farthest = nearestFirst.get(spillBelow - 1).distance();
+    int farthest =
+        nearestFirst.stream()
+            .filter(each -> !each.traffic().isOut())
+            .skip(spillBelow - 1)
+            .mapToInt(SelectedInstance::distance)
+            .findFirst()
+            .orElse(Integer.MAX_VALUE);
     return nearestFirst.stream().takeWhile(each -> each.distance() <= farthest).toList();
   }
 
   /**
    * Picks the nearest instances, and among those the best by rendezvous hashing. Consumers spread
    * over all instances, and adding or removing one changes at most one entry of each subset.
+   * Instances that are out only fill the places that are left.
    */
   private List<SelectedInstance> subset(List<SelectedInstance> all) {
     if (all.size() <= subset) {
@@ -143,7 +158,11 @@ public record Selection(
     Comparator<SelectedInstance> byScore =
         Comparator.comparingDouble(each -> RendezvousHash.score(client, each.id(), each.weight()));
     return all.stream()
-        .sorted(NEAREST_FIRST.thenComparing(byScore.reversed()).thenComparing(SelectedInstance::id))
+        .sorted(
+            Comparator.comparing((SelectedInstance each) -> each.traffic().isOut())
+                .thenComparing(NEAREST_FIRST)
+                .thenComparing(byScore.reversed())
+                .thenComparing(SelectedInstance::id))
         .limit(subset)
         .sorted(NEAREST_FIRST.thenComparing(SelectedInstance::id))
         .toList();

@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.NacosMetadata;
 import dev.muster.discovery.instance.StoredJson;
 import dev.muster.discovery.instance.TextRules;
 import dev.muster.format.selector.Selector;
@@ -139,8 +140,19 @@ public record ServiceSettings(
     return service == null ? null : service.child(NODE);
   }
 
+  /**
+   * Returns an instance's weight after the rules. It is 0 while a flag of Nacos keeps the instance
+   * out, so that no rule can return it to traffic.
+   */
   public int weight(String id, Instance instance) {
-    if (!weights.isEmpty()) {
+    return isFlagged(instance)
+        ? 0
+        : Objects.requireNonNullElse(ruleWeight(id, instance), instance.weight());
+  }
+
+  /** Returns the weight of the first rule that applies to an instance, or null if none does. */
+  @Nullable Integer ruleWeight(String id, Instance instance) {
+    if (!weights.isEmpty() && !isFlagged(instance)) {
       InstanceLabels labels = new InstanceLabels(id, instance);
       for (WeightRule rule : weights) {
         if (rule.where().matches(labels)) {
@@ -148,7 +160,11 @@ public record ServiceSettings(
         }
       }
     }
-    return instance.weight();
+    return null;
+  }
+
+  private static boolean isFlagged(Instance instance) {
+    return !NacosMetadata.isEnabled(instance) || !NacosMetadata.isHealthy(instance);
   }
 
   /** The stored fields. Those of the {@link SettingsSummary} come first. */

@@ -10,6 +10,7 @@ import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.health.check.CheckJson;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.NacosMetadata;
 import dev.muster.discovery.instance.StoredJson;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
@@ -37,6 +38,8 @@ public final class StoredInstance {
   private static final String LEGACY_HEALTH = "health";
 
   private static final byte[] CHECKS_MARKER = Bytes.utf8('"' + CheckJson.FIELD + "\":[{").array();
+  private static final byte[] NO_WEIGHT_MARKER = Bytes.utf8("\"weight\":0").array();
+  private static final byte[] NACOS_MARKER = Bytes.utf8('"' + NacosMetadata.PREFIX).array();
 
   private static final StoredJson<Document> DOCUMENT = new StoredJson<>(Document.class);
   private static final StoredJson<Instance> INSTANCE = new StoredJson<>(Instance.class);
@@ -179,10 +182,23 @@ public final class StoredInstance {
    * none. The marker cannot occur inside a string, where quotes are escaped.
    */
   public static boolean hasChecks(Bytes data) {
+    return contains(data, CHECKS_MARKER);
+  }
+
+  /**
+   * Tests without decoding whether an instance may have weight 0, a fractional weight or a flag of
+   * Nacos. False means that it has none of them.
+   */
+  static boolean mayLimitItsTraffic(Node node) {
+    return contains(node.data(), NO_WEIGHT_MARKER) || contains(node.data(), NACOS_MARKER);
+  }
+
+  /** Searches for a marker that starts with a quote. */
+  private static boolean contains(Bytes data, byte[] marker) {
     byte[] array = data.array();
-    int length = CHECKS_MARKER.length;
+    int length = marker.length;
     for (int i = 0; i + length <= array.length; i++) {
-      if (array[i] == '"' && Arrays.equals(array, i, i + length, CHECKS_MARKER, 0, length)) {
+      if (array[i] == '"' && Arrays.equals(array, i, i + length, marker, 0, length)) {
         return true;
       }
     }

@@ -1,9 +1,9 @@
 package dev.muster.discovery.health;
 
 import dev.muster.discovery.catalog.ServiceSettings;
-import dev.muster.discovery.catalog.StoredInstance;
+import dev.muster.discovery.catalog.TrafficStatus;
+import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.InstanceStatus.HealthChange;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
@@ -39,13 +39,9 @@ public final class FlapDamping {
     ServiceSettings settings = ServiceSettings.of(service);
     return service != null
         && InstanceKey.instances(service).entrySet().stream()
-            .filter(
-                other ->
-                    !other.getKey().equals(key.id()) && InstanceStatus.isLive(other.getValue()))
+            .filter(other -> !other.getKey().equals(key.id()) && !Copies.isCopy(other.getValue()))
             .anyMatch(
-                other ->
-                    settings.weight(other.getKey(), StoredInstance.of(other.getValue()).instance())
-                        > 0);
+                other -> TrafficStatus.of(settings, other.getKey(), other.getValue()).isServing());
   }
 
   public static boolean isFlapping(List<HealthChange> history, long nowMillis) {

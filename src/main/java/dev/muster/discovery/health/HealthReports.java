@@ -12,7 +12,9 @@ import dev.muster.store.core.Node;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,41 +73,50 @@ public final class HealthReports {
 
   /** Records a report. A report that changes nothing writes nothing. */
   public CompletableFuture<ReportResult> record(InstanceKey key, HealthReport report) {
+    return record(key, report, any -> true)
+        .thenApply(
+            result -> {
+              if (result == null) {
+                throw DiscoveryErrors.unknownInstance(key);
+              }
+              return result;
+            });
+  }
+
+  /** Records a report for one registration. Yields null if that has been removed or replaced. */
+  public CompletableFuture<@Nullable ReportResult> record(
+      InstanceKey key, HealthReport report, LongPredicate isCreatedRevision) {
     AtomicLong heldBackMillis = new AtomicLong();
-    return tryRecord(key, report, heldBackMillis)
+    Supplier<CompletableFuture<InstanceStatusWriter.UpdateOutcome>> attempt =
+        () -> {
+          Node node = store.local().tree().find(key.path());
+          return node == null || !isCreatedRevision.test(node.stat().createdRevision())
+              ? CompletableFuture.completedFuture(InstanceStatusWriter.UpdateOutcome.GONE)
+              : statusWriter.update(
+                  key,
+                  node.stat().createdRevision(),
+                  status -> applyReport(key, status, report, Safeguards.of(node), heldBackMillis));
+        };
+    return attempt
+        .get()
         .thenCompose(
             outcome ->
                 outcome == InstanceStatusWriter.UpdateOutcome.WRITTEN
                     ? CompletableFuture.completedFuture(outcome)
                     // The local state may lack a report that another node just wrote.
-                    : store
-                        .linearizable()
-                        .thenCompose(latest -> tryRecord(key, report, heldBackMillis)))
+                    : store.linearizable().thenCompose(latest -> attempt.get()))
         .thenApply(
             outcome ->
                 switch (outcome) {
                   case WRITTEN -> new ReportResult(heldBackMillis.get() == 0, heldBackMillis.get());
                   case UNCHANGED -> new ReportResult(false, heldBackMillis.get());
-                  case GONE -> throw DiscoveryErrors.unknownInstance(key);
+                  case GONE -> null;
                 });
   }
 
   /**
-   * Applies the report to the local state, and sets {@code heldBackMillis} to the resulting delay.
-   */
-  private CompletableFuture<InstanceStatusWriter.UpdateOutcome> tryRecord(
-      InstanceKey key, HealthReport report, AtomicLong heldBackMillis) {
-    Node node = store.local().tree().find(key.path());
-    return node == null
-        ? CompletableFuture.completedFuture(InstanceStatusWriter.UpdateOutcome.GONE)
-        : statusWriter.update(
-            key,
-            node.stat().createdRevision(),
-            status -> applyReport(key, status, report, Safeguards.of(node), heldBackMillis));
-  }
-
-  /**
-   * Returns the status after a report, which also restores the lease. Flap damping may ignore it.
+   * Returns the status after a report, which also restores the lease. Flap damping may ignore it,
+   * and then sets {@code heldBackMillis} to the delay.
    */
   private InstanceStatus applyReport(
       InstanceKey key,

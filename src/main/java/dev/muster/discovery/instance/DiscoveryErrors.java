@@ -69,6 +69,14 @@ public final class DiscoveryErrors {
         ErrorCode.NO_LEASE, "instance '" + key.id() + "' has no lease of its own: " + reason);
   }
 
+  /** Returns the error for a request of a process whose id now belongs to another one. */
+  public static MusterException takenOver(InstanceKey key, String endpoint) {
+    return new MusterException(
+        ErrorCode.INSTANCE_TAKEN_OVER,
+        "the process at %s has taken over instance '%s' from this caller. To act on that process, send its session in Muster-Lease-Session"
+            .formatted(endpoint, key.id()));
+  }
+
   /** Returns a revision conflict. An actual revision of 0 means that the target does not exist. */
   public static MusterException conflict(String target, long expected, long actual) {
     return new MusterException(

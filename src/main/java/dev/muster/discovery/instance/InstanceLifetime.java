@@ -31,6 +31,10 @@ public record InstanceLifetime(NodeLifetime life, PSortedMap<String, String> att
     return new InstanceLifetime(NodeLifetime.persistent(), TreePMap.empty());
   }
 
+  public InstanceLifetime with(Map<String, String> more) {
+    return new InstanceLifetime(life, attributes.plusAll(more));
+  }
+
   /** Returns whether the node's session is a lease that is opened and closed with the instance. */
   public static boolean hasOwnLease(Node node) {
     return OWN.equals(node.attributes().get(LEASE));

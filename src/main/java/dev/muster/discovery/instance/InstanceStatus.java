@@ -198,24 +198,9 @@ public record InstanceStatus(
         isForHost ? maintenance : reason);
   }
 
-  /**
-   * Returns whether the instance is draining or its host is in maintenance, whatever its health.
-   */
-  public static boolean isDrained(Node node) {
-    return node.attributes().containsKey(DRAINING_ATTRIBUTE) || isInMaintenance(node);
-  }
-
-  /**
-   * Returns whether the instance receives new traffic: it is not drained, and it is either
-   * protected or at least as healthy as {@code worst}.
-   */
-  public static boolean receivesTraffic(Node node, Health worst) {
-    return !isDrained(node) && (health(node).compareTo(worst) <= 0 || isProtected(node));
-  }
-
-  /** Returns whether an instance gets traffic on its own merits, and is neither kept nor a copy. */
-  public static boolean isLive(Node node) {
-    return health(node) == Health.PASSING && !isDrained(node) && !Copies.isCopy(node);
+  /** Returns whether a drain has begun. {@code TrafficStatus} says who gets traffic. */
+  public static boolean isDraining(Node node) {
+    return node.attributes().containsKey(DRAINING_ATTRIBUTE);
   }
 
   /** Returns the worst health of all components. */

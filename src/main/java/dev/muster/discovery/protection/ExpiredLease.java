@@ -1,8 +1,9 @@
 package dev.muster.discovery.protection;
 
+import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.StoredInstance;
+import dev.muster.discovery.catalog.TrafficStatus;
 import dev.muster.discovery.instance.AgentOptions;
-import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLifetime;
 import dev.muster.discovery.instance.InstanceStatus;
@@ -111,11 +112,12 @@ final class ExpiredLease {
                 ? FOREVER_MILLIS
                 : StoredInstance.of(node).graceMillis().orElse(session.ttlMillis());
       }
+      ServiceSettings settings = ServiceSettings.of(state.tree().find(path.parent()));
       instances.add(
           new OwnedInstance(
               path,
               node.stat().createdRevision(),
-              InstanceStatus.receivesTraffic(node, Health.WARNING),
+              !TrafficStatus.of(settings, path.name(), node).isOut(),
               InstanceStatus.protectedBy(node),
               domains(path.parent(), node, state)));
     }

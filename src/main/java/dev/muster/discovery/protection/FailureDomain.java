@@ -2,8 +2,8 @@ package dev.muster.discovery.protection;
 
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.catalog.TrafficStatus;
 import dev.muster.discovery.instance.Copies;
-import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Change;
@@ -89,12 +89,13 @@ sealed interface FailureDomain {
       int serving = 0;
       int protectedCount = 0;
       if (service != null) {
-        for (Node instance : InstanceKey.instances(service).values()) {
+        ServiceSettings settings = ServiceSettings.of(service);
+        for (var instance : InstanceKey.instances(service).entrySet()) {
+          var traffic = TrafficStatus.of(settings, instance.getKey(), instance.getValue());
           // A bridge's copies send no heartbeats, and would hide the failure of those that do.
-          if (InstanceStatus.receivesTraffic(instance, Health.WARNING)
-              && !Copies.isCopy(instance)) {
+          if (!traffic.isOut() && !Copies.isCopy(instance.getValue())) {
             serving++;
-            protectedCount += InstanceStatus.isProtected(instance) ? 1 : 0;
+            protectedCount += traffic.result() == TrafficStatus.Result.KEPT ? 1 : 0;
           }
         }
       }

@@ -1,8 +1,7 @@
 package dev.muster.discovery.protection;
 
-import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.catalog.TrafficStatus;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
@@ -205,8 +204,8 @@ final class MassFailureProtector {
   private static int countNotServing(DomainFailures failures, State state) {
     int count = 0;
     for (Path expired : failures.recent()) {
-      Node node = state.tree().find(expired);
-      count += node != null && InstanceStatus.receivesTraffic(node, Health.WARNING) ? 0 : 1;
+      TrafficStatus traffic = TrafficStatus.find(state, InstanceKey.of(expired));
+      count += traffic == null || traffic.isOut() ? 1 : 0;
     }
     return count;
   }

@@ -1,7 +1,9 @@
 package dev.muster.discovery.protection;
 
+import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.catalog.TrafficStatus;
+import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -50,13 +52,15 @@ final class Replacements {
           Set<String> used = usedIds.computeIfAbsent(path, key -> new HashSet<>());
           kept.forEach(instance -> used.add(instance.path.name()));
           kept.sort(Comparator.comparingLong(instance -> instance.lease.silentSinceMillis()));
+          ServiceSettings settings = ServiceSettings.of(service);
           Deque<Kept> waiting = new ArrayDeque<>(kept);
           InstanceKey.instances(service)
               .forEach(
                   (id, node) -> {
                     Kept first = waiting.peek();
                     if (first != null
-                        && InstanceStatus.isLive(node)
+                        && !Copies.isCopy(node)
+                        && TrafficStatus.of(settings, id, node).isServing()
                         && clock.ageMillis(node.stat().createdMillis())
                             < nowMillis - first.lease.silentSinceMillis()
                         && used.add(id)) {

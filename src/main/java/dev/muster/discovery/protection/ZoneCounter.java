@@ -2,10 +2,9 @@ package dev.muster.discovery.protection;
 
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.StoredInstance;
+import dev.muster.discovery.catalog.TrafficStatus;
 import dev.muster.discovery.instance.Copies;
-import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -79,11 +78,14 @@ final class ZoneCounter {
   private static Map<String, ZoneCounts> count(Node service) {
     boolean allowsProtection = allowsProtection(service);
     Map<String, ZoneCounts> zones = new HashMap<>();
-    for (Node instance : InstanceKey.instances(service).values()) {
+    ServiceSettings settings = ServiceSettings.of(service);
+    for (var each : InstanceKey.instances(service).entrySet()) {
+      Node instance = each.getValue();
       String zone = StoredInstance.scanZone(instance);
       if (zone != null) {
-        int serving = InstanceStatus.receivesTraffic(instance, Health.WARNING) ? 1 : 0;
-        int protectedCount = InstanceStatus.isProtected(instance) ? 1 : 0;
+        var traffic = TrafficStatus.of(settings, each.getKey(), instance);
+        int serving = traffic.isOut() ? 0 : 1;
+        int protectedCount = traffic.result() == TrafficStatus.Result.KEPT ? 1 : 0;
         int eligible = allowsProtection && !Copies.isCopy(instance) ? serving : 0;
         ZoneCounts one =
             new ZoneCounts(1, serving, eligible, protectedCount, eligible * protectedCount);

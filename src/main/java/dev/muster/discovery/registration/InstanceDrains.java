@@ -8,6 +8,7 @@ import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -50,15 +51,20 @@ public final class InstanceDrains {
     }
   }
 
-  /** Starts a drain. A drain that is in progress keeps its start time. */
-  public CompletableFuture<Drain> begin(InstanceKey key) {
+  /**
+   * Starts a drain, unless the requester may not change the instance. A drain that is in progress
+   * keeps its start time.
+   */
+  public CompletableFuture<Drain> begin(InstanceKey key, Requester requester) {
     long now = clockMillis.getAsLong();
     return update(
-        key, status -> status.drainingSinceMillis() == null ? status.withDraining(now) : status);
+        key,
+        requester,
+        status -> status.drainingSinceMillis() == null ? status.withDraining(now) : status);
   }
 
-  public CompletableFuture<Drain> end(InstanceKey key) {
-    return update(key, status -> status.withDraining(null));
+  public CompletableFuture<Drain> end(InstanceKey key, Requester requester) {
+    return update(key, requester, status -> status.withDraining(null));
   }
 
   /** Returns an instance's drain status, or null if it is not registered. */
@@ -73,24 +79,22 @@ public final class InstanceDrains {
             node.stat().modifiedRevision());
   }
 
-  private CompletableFuture<Drain> update(InstanceKey key, UnaryOperator<InstanceStatus> change) {
+  private CompletableFuture<Drain> update(
+      InstanceKey key, Requester requester, UnaryOperator<InstanceStatus> change) {
     return GuardedWrites.retry(
         key,
-        () -> {
-          Drain current = find(store.local(), key);
-          // The instance may have just registered on another node.
-          return current != null
-              ? attempt(key, current, change)
-              : store
-                  .linearizable()
-                  .thenCompose(latest -> attempt(key, require(latest, key), change));
-        });
+        () ->
+            requester
+                .read(store, key)
+                .thenCompose(state -> attempt(key, requester, state, change)));
   }
 
   private CompletableFuture<@Nullable Drain> attempt(
-      InstanceKey key, Drain current, UnaryOperator<InstanceStatus> change) {
+      InstanceKey key, Requester requester, State state, UnaryOperator<InstanceStatus> change) {
+    Drain current = require(state, key);
+    requester.requireMayChange(key, Objects.requireNonNull(state.tree().find(key.path())));
     return statusWriter
-        .update(key, current.createdRevision(), change)
+        .update(key, current.createdRevision(), requester.guards(key), change)
         .thenCompose(
             outcome -> {
               if (outcome == InstanceStatusWriter.UpdateOutcome.WRITTEN) {

@@ -11,16 +11,13 @@ import dev.muster.discovery.instance.InstanceLifetime;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.Reply;
 import dev.muster.store.core.Session;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.Heartbeats;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.write.RetryLoop;
 import dev.muster.store.session.SessionId;
 import dev.muster.store.session.Sessions;
 import java.util.ArrayList;
@@ -67,8 +64,13 @@ public final class InstanceRegistry {
     this.writer = new RegistrationWriter(store, sessions, heartbeats, limits, clockMillis);
   }
 
-  /** A renewed lease, valid for {@code ttlMillis} from now. */
-  public record Renewed(InstanceKey key, long session, long ttlMillis, long modifiedRevision) {}
+  /**
+   * A renewed lease, valid for its TTL from now.
+   *
+   * @param instance the instance's node after the renewal
+   * @param isDisplaced whether the lease is another process's, so that it was not renewed
+   */
+  public record Renewed(InstanceKey key, Session session, Node instance, boolean isDisplaced) {}
 
   public record Deregistered(InstanceKey key, long revision) {}
 
@@ -79,6 +81,12 @@ public final class InstanceRegistry {
    * @throws InvalidInstanceException if the address policy does not allow its checks
    */
   public CompletableFuture<Registered> register(InstanceKey key, Registration registration) {
+    return register(key, registration, Requester.ANYONE);
+  }
+
+  /** Like {@link #register(InstanceKey, Registration)}, but a new process gets a new lease. */
+  public CompletableFuture<Registered> register(
+      InstanceKey key, Registration registration, Requester requester) {
     policy.checkRegistration(registration.instance().address(), registration.checks());
     return GuardedWrites.retry(
         key,
@@ -86,8 +94,10 @@ public final class InstanceRegistry {
             registration.presence() instanceof Presence.Bound bound
                 ? sessions
                     .keepAlive(bound.session(), bound.secret())
-                    .thenCompose(session -> writer.write(key, registration, session, store.local()))
-                : writer.write(key, registration, null, store.local()));
+                    .thenCompose(
+                        session ->
+                            writer.write(key, registration, requester, session, store.local()))
+                : writer.write(key, registration, requester, null, store.local()));
   }
 
   /**
@@ -135,7 +145,7 @@ public final class InstanceRegistry {
   public CompletableFuture<@Nullable Registered> tryRegister(
       InstanceKey key, Registration registration, State state) {
     policy.checkRegistration(registration.instance().address(), registration.checks());
-    return writer.write(key, registration, null, state);
+    return writer.write(key, registration, Requester.ANYONE, null, state);
   }
 
   /**
@@ -145,25 +155,22 @@ public final class InstanceRegistry {
    * have just registered on another node.
    */
   public CompletableFuture<Renewed> renew(InstanceKey key) {
-    return GuardedWrites.retry(
-        key,
-        () -> {
-          State state = store.local();
-          Node node = Copies.findOriginal(state, key);
-          return node != null
-              ? renew(key, node, state)
-              : store.linearizable().thenCompose(current -> renew(key, current));
-        });
+    return renew(key, Requester.ANYONE);
   }
 
-  /**
-   * Removes an instance and closes its lease.
-   *
-   * @param modifiedRevision the expected revision for compare-and-delete, or null for any
-   */
-  public CompletableFuture<Deregistered> deregister(
-      InstanceKey key, @Nullable Long modifiedRevision) {
-    return GuardedWrites.retry(key, () -> deregisterOnce(key, modifiedRevision));
+  /** Like {@link #renew(InstanceKey)}, but renews nothing for a displaced process. */
+  CompletableFuture<Renewed> renew(InstanceKey key, Requester requester) {
+    return GuardedWrites.retry(
+        key,
+        () -> requester.read(store, key).thenCompose(state -> renewOnce(key, requester, state)));
+  }
+
+  /** Removes an instance and closes its lease. Fails if the requester may not change it. */
+  public CompletableFuture<Deregistered> deregister(InstanceKey key, Requester requester) {
+    return GuardedWrites.retry(
+        key,
+        () ->
+            requester.read(store, key).thenCompose(state -> deregisterOnce(key, requester, state)));
   }
 
   /** Reports a missing namespace as such, because registering again would not help the client. */
@@ -173,24 +180,28 @@ public final class InstanceRegistry {
         : DiscoveryErrors.unknownNamespace(key.namespace());
   }
 
-  private CompletableFuture<@Nullable Renewed> renew(InstanceKey key, State linearizable) {
-    Node node = Copies.findOriginal(linearizable, key);
-    return node == null
-        ? CompletableFuture.failedFuture(notFound(key, linearizable))
-        : renew(key, node, linearizable);
-  }
-
-  /** Yields null if the instance has meanwhile registered with another lease. */
-  private CompletableFuture<@Nullable Renewed> renew(InstanceKey key, Node node, State state) {
+  /** Yields null if the instance has meanwhile changed so that the request may not apply. */
+  private CompletableFuture<@Nullable Renewed> renewOnce(
+      InstanceKey key, Requester requester, State state) {
+    Node node = Copies.findOriginal(state, key);
+    if (node == null) {
+      throw notFound(key, state);
+    }
     Session session = InstanceLifetime.sessionOf(node, state);
     if (session == null) {
-      return CompletableFuture.failedFuture(DiscoveryErrors.noLease(key, "it is persistent"));
+      throw DiscoveryErrors.noLease(key, "it is persistent");
     }
     if (!InstanceLifetime.hasOwnLease(node)) {
-      return CompletableFuture.failedFuture(
-          DiscoveryErrors.noLease(
-              key, "keep session " + SessionId.format(session.id()) + " alive instead"));
+      throw DiscoveryErrors.noLease(
+          key, "keep session " + SessionId.format(session.id()) + " alive instead");
     }
+    if (LeaseOwner.hasDisplaced(node, requester)) {
+      if (LeaseOwner.isVacant(node)) {
+        throw DiscoveryErrors.unknownInstance(key);
+      }
+      return CompletableFuture.completedFuture(new Renewed(key, session, node, true));
+    }
+    requester.requireMayChange(key, node);
     return heartbeats
         .renew(session)
         .thenApply(
@@ -201,41 +212,29 @@ public final class InstanceRegistry {
                 throw notFound(key, now);
               }
               return InstanceLifetime.belongsTo(current, session.id())
-                  ? new Renewed(
-                      key, session.id(), session.ttlMillis(), current.stat().modifiedRevision())
+                      && requester.mayChange(current)
+                  ? new Renewed(key, session, current, false)
                   : null;
             });
   }
 
   private CompletableFuture<@Nullable Deregistered> deregisterOnce(
-      InstanceKey key, @Nullable Long modifiedRevision) {
-    State state = store.local();
+      InstanceKey key, Requester requester, State state) {
     Node node = Copies.findOriginal(state, key);
     if (node == null) {
-      return RetryLoop.retryIfFound(
-          store,
-          latest -> Copies.findOriginal(latest, key) != null,
-          Copies.unknownOriginal(state, key));
+      throw Copies.unknownOriginal(state, key);
     }
-    List<Guard> guards = new ArrayList<>();
+    requester.requireMayChange(key, node);
+    List<Guard> guards = new ArrayList<>(requester.guards(key));
     guards.add(new Guard.Created(key.path(), node.stat().createdRevision()));
-    if (modifiedRevision != null) {
-      guards.add(new Guard.Modified(key.path(), modifiedRevision));
-    }
-    return store
-        .submit(new Command.Transact(guards, List.of(new Change.Delete(key.path()))))
+    return GuardedWrites.commit(store, guards, List.of(new Change.Delete(key.path())))
         .thenApply(
-            reply -> {
-              if (reply instanceof Reply.Rejected rejected) {
-                if (modifiedRevision != null && rejected.index() == guards.size() - 1) {
-                  throw DiscoveryErrors.conflict(
-                      "instance '" + key.id() + "'", modifiedRevision, rejected.actual());
-                }
-                DiscoveryErrors.throwUnlessConflict(rejected);
+            revision -> {
+              if (revision == null) {
                 return null;
               }
               writer.closeOwnSession(node, state);
-              return new Deregistered(key, ((Reply.Done) reply).revision());
+              return new Deregistered(key, revision);
             });
   }
 }

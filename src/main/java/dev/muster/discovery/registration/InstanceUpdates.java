@@ -51,7 +51,9 @@ public final class InstanceUpdates {
           .tryRegister(key, put.registration.with(put.status), state)
           .thenApply(done -> done == null ? null : done.revision());
     }
-    return (((Update.Drain) update).draining ? drains.begin(key) : drains.end(key))
+    return (((Update.Drain) update).draining
+            ? drains.begin(key, Requester.ANYONE)
+            : drains.end(key, Requester.ANYONE))
         .thenApply(InstanceDrains.Drain::revision);
   }
 }

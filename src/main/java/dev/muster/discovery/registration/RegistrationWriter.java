@@ -25,6 +25,7 @@ import dev.muster.store.replicated.write.RetryLoop;
 import dev.muster.store.session.Sessions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,11 @@ final class RegistrationWriter {
 
   /** Stores the registration. Yields null on a conflict, so that the caller can retry. */
   CompletableFuture<@Nullable Registered> write(
-      InstanceKey key, Registration registration, @Nullable Session bound, State state) {
+      InstanceKey key,
+      Registration registration,
+      Requester requester,
+      @Nullable Session bound,
+      State state) {
     if (!NamespaceNodes.exists(state, key.namespace())) {
       return RetryLoop.retryIfFound(
           store,
@@ -62,8 +67,12 @@ final class RegistrationWriter {
     limits.check(key, registration.instance(), state);
     Node node = Copies.findOriginal(state, key);
     Session currentSession = InstanceLifetime.sessionOf(node, state);
-    if (node != null && keepsLifetime(node, currentSession, registration.presence())) {
-      return update(key, node, state, currentSession, registration);
+    boolean isTakeover =
+        node != null && LeaseOwner.isTakeover(node, registration.instance(), requester, state);
+    if (node != null
+        && !isTakeover
+        && keepsLifetime(node, currentSession, registration.presence())) {
+      return update(key, node, state, currentSession, registration, requester);
     }
     List<Change> replaced = Copies.deleteReplaced(state, key, registration.instance());
     if (node == null && replaced.isEmpty()) {
@@ -72,7 +81,8 @@ final class RegistrationWriter {
     Creation creation =
         new Creation(key, node, replaced, state, registration, clockMillis.getAsLong());
     return registration.presence() instanceof Presence.Lease lease
-        ? createWithLease(creation, lease)
+        ? createWithLease(
+            creation, lease, LeaseOwner.opened(isTakeover ? node : null, requester, state))
         : create(creation, bound);
   }
 
@@ -145,22 +155,25 @@ final class RegistrationWriter {
       Node node,
       State state,
       @Nullable Session session,
-      Registration registration) {
+      Registration registration,
+      Requester requester) {
     Bytes data = registration.encode();
-    var attributes =
-        registration.attributes(node, node.attributes(), state, clockMillis.getAsLong());
-    boolean sameAttributes = attributes.equals(node.attributes());
+    Registrant registrant = registration.registrant();
+    boolean isRepeated = node.data().equals(data);
+    var attributes = LeaseOwner.kept(node, requester, registrant, state);
+    if (isRepeated
+        && registrant != null
+        && registrant.isRestartOf(node, state, clockMillis.getAsLong())) {
+      attributes = Registrant.countRestart(node, attributes);
+    } else if (!isRepeated || registration.setsStatus()) {
+      attributes = registration.attributes(node, attributes, state, clockMillis.getAsLong());
+    }
     // The lease is renewed before the write, so that a failed renewal means that nothing was done.
     CompletableFuture<State> renewal =
         session != null && registration.presence() instanceof Presence.Lease
             ? heartbeats.renew(session).thenApply(recorded -> store.local())
             : null;
-    Registrant registrant = registration.registrant();
-    if (node.data().equals(data)
-        && registrant != null
-        && registrant.isRestartOf(node, state, clockMillis.getAsLong())) {
-      attributes = Registrant.countRestart(node, node.attributes());
-    } else if (node.data().equals(data) && (!registration.setsStatus() || sameAttributes)) {
+    if (isRepeated && attributes.equals(node.attributes())) {
       return (renewal == null ? store.linearizable() : renewal)
           .thenApply(current -> ifUnchanged(key, node, session, current));
     }
@@ -171,7 +184,9 @@ final class RegistrationWriter {
     }
     guards.addAll(registration.guards(key, node, state));
     guards.add(new Guard.AttributesVersion(key.path(), node.stat().attributesVersion()));
-    var written = registration.withRegistrant(attributes, state);
+    var written =
+        registration.withRegistrant(
+            LeaseOwner.withOpener(attributes, node, requester, state), state);
     List<Change> changes =
         new ArrayList<>(Copies.deleteReplaced(state, key, registration.instance()));
     changes.add(
@@ -202,12 +217,12 @@ final class RegistrationWriter {
    * Submits the session and the node together, so that a registration takes one Raft round trip.
    */
   private CompletableFuture<@Nullable Registered> createWithLease(
-      Creation creation, Presence.Lease lease) {
+      Creation creation, Presence.Lease lease, Map<String, String> owner) {
     Command.OpenSession open =
         sessions.newSession(lease.ttlMillis(), InstanceLifetime.owner(creation.key));
     Command.Transact transact =
         new Command.Transact(
-            creation.guards(), creation.changes(InstanceLifetime.ownLease(open.id())));
+            creation.guards(), creation.changes(InstanceLifetime.ownLease(open.id()).with(owner)));
     CompletableFuture<Reply> openReply = store.submit(open);
     CompletableFuture<Reply> createReply = store.submit(transact);
     return openReply.thenCombine(

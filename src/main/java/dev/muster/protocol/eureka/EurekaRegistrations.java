@@ -21,6 +21,7 @@ import dev.muster.discovery.registration.DeclaredStatus;
 import dev.muster.discovery.registration.InstanceUpdates.Update;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
+import dev.muster.discovery.registration.Requester;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
@@ -110,7 +111,9 @@ class EurekaRegistrations {
   }
 
   Uni<HttpResult> cancel(Exchange exchange) {
-    return registrations.deregister(exchange.call(), key(exchange), null).replaceWith(OK);
+    return registrations
+        .deregister(exchange.call(), key(exchange), Requester.ANYONE)
+        .replaceWith(OK);
   }
 
   Uni<HttpResult> setOverride(Exchange exchange) {

@@ -1,7 +1,7 @@
 package dev.muster.protocol.eureka;
 
 import dev.muster.discovery.catalog.Selection;
-import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.catalog.Weights;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.eureka.ListedInstance.AppAndId;
@@ -38,7 +38,7 @@ final class EurekaRegistry {
   static final long REFRESH_MILLIS = 1_000;
 
   private record EncodedService(
-      long version, ServiceSettings settings, List<ListedInstance> instances, long bytes) {}
+      long version, Weights weights, List<ListedInstance> instances, long bytes) {}
 
   private record Change(ListedInstance instance, long atMillis) {}
 
@@ -167,7 +167,7 @@ final class EurekaRegistry {
       return before;
     }
     Map<String, ListedInstance> reusable = new HashMap<>();
-    if (before != null && before.settings.equals(service.settings())) {
+    if (before != null && before.weights.equals(service.weights())) {
       before.instances.forEach(instance -> reusable.put(instance.key().id(), instance));
     }
     List<ListedInstance> instances = new ArrayList<>();
@@ -182,7 +182,7 @@ final class EurekaRegistry {
       instances.add(instance);
       size += instance.json().length();
     }
-    return new EncodedService(service.version(), service.settings(), instances, size);
+    return new EncodedService(service.version(), service.weights(), instances, size);
   }
 
   private void expire(long now) {

@@ -5,6 +5,7 @@ import dev.muster.compat.eureka.EurekaStatus;
 import dev.muster.compat.eureka.InstanceInfo;
 import dev.muster.compat.eureka.InstanceJson;
 import dev.muster.compat.eureka.InstanceMapping;
+import dev.muster.discovery.catalog.TrafficStatus.Reason;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.store.core.Stat;
 
@@ -25,11 +26,12 @@ record ListedInstance(
     // pod that uses it as its readiness probe would then never become ready.
     boolean isStarting = view.awaitsReadiness();
     var rules =
-        StatusRules.of(info, (view.isDrained() && !isStarting) || view.instance().weight() == 0);
+        StatusRules.of(
+            info, (view.isDrained() && !isStarting) || view.traffic().has(Reason.WEIGHT));
     EurekaStatus status = rules.effectiveStatus();
     EurekaStatus override = rules.override();
     if (!rules.isDraining()) {
-      if (status == EurekaStatus.UP && !view.acceptsTraffic()) {
+      if (status == EurekaStatus.UP && view.traffic().isOut()) {
         status = isStarting ? EurekaStatus.STARTING : EurekaStatus.DOWN;
       }
       // Stork routes to an instance with the override UP, whatever its status is.

@@ -6,8 +6,10 @@ import dev.muster.compat.nacos.ServiceId;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.NacosMetadata;
 import dev.muster.discovery.instance.Safeguards;
 import dev.muster.discovery.registration.Presence;
+import dev.muster.discovery.registration.Requester;
 import dev.muster.error.ErrorCode;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
@@ -79,7 +81,7 @@ class InstanceWrites {
         .chain(
             view -> {
               Instance renewed = view.instance();
-              return view.session() == null || NacosInstances.isHealthy(renewed)
+              return view.session() == null || NacosMetadata.isHealthy(renewed)
                   ? Uni.createFrom().item(renewed)
                   : registrations
                       .edit(
@@ -164,7 +166,7 @@ class InstanceWrites {
 
   private Uni<?> remove(Call call, InstanceKey key) {
     return registrations
-        .deregister(call, key, null)
+        .deregister(call, key, Requester.ANYONE)
         .onFailure(NacosErrors.isAbsent(ErrorCode.UNKNOWN_INSTANCE))
         .recoverWithNull();
   }

@@ -2,6 +2,7 @@ package dev.muster.service.discovery;
 
 import dev.muster.access.permission.Address;
 import dev.muster.discovery.catalog.Selection;
+import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -221,7 +222,11 @@ public class CatalogService {
               () -> {
                 call.reauthorize(); // Masking must use the permissions as they are after a wait.
                 return new RegisteredInstance(
-                    InstanceView.asRegistered(state, key.id(), node),
+                    InstanceView.asRegistered(
+                        state,
+                        ServiceSettings.of(state.tree().find(key.servicePath())),
+                        key.id(),
+                        node),
                     InstanceMasking.visibleJson(call, path, node),
                     InstanceMasking.applies(path, node));
               });

@@ -141,7 +141,7 @@ public class ConnectionLeases {
                 session =
                     new OpenSession(
                         presence,
-                        new KeepAlive(store, sessions, waiting, call, opened.id(), ttlMillis));
+                        new KeepAlive(waiting, call, sessions.keep(opened.id(), ttlMillis)));
                 return presence;
               });
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.registration.InstanceDrains;
 import dev.muster.discovery.registration.InstanceDrains.Drain;
+import dev.muster.discovery.registration.Requester;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
@@ -71,9 +72,10 @@ public class DrainService {
   }
 
   /** Starts a drain, and waits until every subscriber has confirmed it or the timeout passes. */
-  public Uni<Versioned<DrainStatus>> drain(Call call, InstanceKey key, Duration timeout) {
+  public Uni<Versioned<DrainStatus>> drain(
+      Call call, InstanceKey key, Requester requester, Duration timeout) {
     return call.perform(Action.DRAIN_PUT, ServiceKey.addressOf(key))
-        .run(() -> drainAndWait(call, key, timeout));
+        .run(() -> drainAndWait(call, key, requester, timeout));
   }
 
   public Uni<Versioned<DrainStatus>> get(Call call, InstanceKey key, ReadOptions options) {
@@ -81,16 +83,17 @@ public class DrainService {
         .run(() -> queries.state(call, options).flatMap(state -> current(state, key)));
   }
 
-  public Uni<Versioned<DrainStatus>> cancel(Call call, InstanceKey key) {
+  public Uni<Versioned<DrainStatus>> cancel(Call call, InstanceKey key, Requester requester) {
     return call.perform(Action.DRAIN_DELETE, ServiceKey.addressOf(key))
-        .submit(() -> draining.end(key), drain -> status(drain, null));
+        .submit(() -> draining.end(key, requester), drain -> status(drain, null));
   }
 
-  private Uni<Versioned<DrainStatus>> drainAndWait(Call call, InstanceKey key, Duration timeout) {
+  private Uni<Versioned<DrainStatus>> drainAndWait(
+      Call call, InstanceKey key, Requester requester, Duration timeout) {
     AtomicBoolean stopped = new AtomicBoolean();
     Uni<Versioned<DrainStatus>> result =
         Uni.createFrom()
-            .completionStage(() -> draining.begin(key))
+            .completionStage(() -> draining.begin(key, requester))
             .flatMap(
                 drain ->
                     progress(drain, timeout, stopped::get)

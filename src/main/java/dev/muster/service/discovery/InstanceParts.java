@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Caches what adapters derive from single instances, so that a change to a large service encodes
@@ -23,7 +22,7 @@ public final class InstanceParts {
   /** Roughly the heap that a part needs besides its value. */
   private static final int PART_OVERHEAD_BYTES = 160;
 
-  private record Part(String key, @Nullable Integer ruleWeight, Object value, int bytes) {}
+  private record Part(String key, Object variant, Object value, int bytes) {}
 
   private static final Cache<Node, List<Part>> PARTS =
       Caffeine.newBuilder()
@@ -45,18 +44,15 @@ public final class InstanceParts {
   public static <T> T get(
       InstanceView view, String key, Supplier<T> build, ToIntFunction<T> bytes) {
     List<Part> parts = Objects.requireNonNullElse(PARTS.getIfPresent(view.node()), List.of());
+    Object variant = view.variant();
     for (Part part : parts) {
-      if (part.key.equals(key) && Objects.equals(part.ruleWeight, view.ruleWeight())) {
+      if (part.key.equals(key) && part.variant.equals(variant)) {
         return (T) part.value;
       }
     }
     T value = build.get();
     var added =
-        new Part(
-            key,
-            view.ruleWeight(),
-            value,
-            PART_OVERHEAD_BYTES + key.length() + bytes.applyAsInt(value));
+        new Part(key, variant, value, PART_OVERHEAD_BYTES + key.length() + bytes.applyAsInt(value));
     PARTS.put(
         view.node(),
         Stream.concat(Stream.of(added), parts.stream()).limit(PARTS_PER_INSTANCE_MAX).toList());

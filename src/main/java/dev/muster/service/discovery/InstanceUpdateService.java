@@ -2,7 +2,6 @@ package dev.muster.service.discovery;
 
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.health.check.AddressPolicy;
-import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.InstanceUpdates;
@@ -11,7 +10,6 @@ import dev.muster.discovery.registration.Registration;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
@@ -99,7 +97,7 @@ public class InstanceUpdateService {
   }
 
   private static @Nullable InstanceView find(State state, InstanceKey key) {
-    Node node = Copies.findOriginal(state, key);
-    return node == null ? null : InstanceView.asRegistered(state, key.id(), node);
+    InstanceView view = InstanceView.find(state, key);
+    return view == null || view.isCopy() ? null : view;
   }
 }

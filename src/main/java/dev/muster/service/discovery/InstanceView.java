@@ -4,9 +4,13 @@ import dev.muster.discovery.Registrant;
 import dev.muster.discovery.catalog.Selection.SelectedInstance;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.StoredInstance;
+import dev.muster.discovery.catalog.TrafficStatus;
+import dev.muster.discovery.catalog.TrafficStatus.Reason;
+import dev.muster.discovery.catalog.Weights;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.StatusWording;
 import dev.muster.store.core.Bytes;
@@ -15,6 +19,8 @@ import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Session;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
+import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -25,53 +31,74 @@ public final class InstanceView {
   private final String id;
   private final Node node;
 
-  /** The weight that a rule of the service sets, or null if the registered weight applies. */
-  private final @Nullable Integer ruleWeight;
+  private final TrafficStatus traffic;
+
+  /** The service's weights, or null if the view shows the registered one. */
+  private final @Nullable Weights weights;
 
   private final String position;
 
   private InstanceView(
-      @Nullable State state, String id, Node node, @Nullable Integer ruleWeight, String position) {
+      @Nullable State state,
+      String id,
+      Node node,
+      TrafficStatus traffic,
+      @Nullable Weights weights,
+      String position) {
     this.state = state;
     this.id = id;
     this.node = node;
-    this.ruleWeight = ruleWeight;
+    this.traffic = traffic;
+    this.weights = weights;
     this.position = position;
   }
 
-  static InstanceView asRegistered(State state, String id, Node node) {
-    return new InstanceView(state, id, node, null, id);
+  /** Shows the registered weight. The traffic status still follows the service's rules. */
+  static InstanceView asRegistered(State state, ServiceSettings settings, String id, Node node) {
+    return new InstanceView(state, id, node, TrafficStatus.of(settings, id, node), null, id);
   }
 
-  static InstanceView selected(State state, SelectedInstance selected, boolean byDistance) {
+  /** Returns an instance as it is registered, or null if it is not. */
+  static @Nullable InstanceView find(State state, InstanceKey key) {
+    Node service = state.tree().find(key.servicePath());
+    Node node = service == null ? null : service.child(key.id());
+    return node == null ? null : asRegistered(state, ServiceSettings.of(service), key.id(), node);
+  }
+
+  /** Shows the weight that callers get. The state is null for an event. */
+  static InstanceView listed(@Nullable State state, Weights weights, String id, Node node) {
+    return new InstanceView(
+        state, id, node, TrafficStatus.of(weights.settings(), id, node), weights, id);
+  }
+
+  static InstanceView selected(
+      State state, Weights weights, SelectedInstance selected, boolean byDistance) {
     // A distance has one digit, so the text sorts like the number.
     String position = byDistance ? selected.distance() + "/" + selected.id() : selected.id();
     return new InstanceView(
-        state,
-        selected.id(),
-        selected.node(),
-        ifChanged(selected.weight(), selected.instance()),
-        position);
-  }
-
-  static InstanceView ofEvent(String id, Node node, ServiceSettings settings) {
-    if (settings.weights().isEmpty()) {
-      return new InstanceView(null, id, node, null, id);
-    }
-    Instance instance = StoredInstance.of(node).instance();
-    return new InstanceView(null, id, node, ifChanged(settings.weight(id, instance), instance), id);
-  }
-
-  private static @Nullable Integer ifChanged(int weight, Instance registered) {
-    return weight == registered.weight() ? null : weight;
+        state, selected.id(), selected.node(), selected.traffic(), weights, position);
   }
 
   Node node() {
     return node;
   }
 
-  @Nullable Integer ruleWeight() {
-    return ruleWeight;
+  /** Returns all that the view takes from its service, for the key of a cache. */
+  Object variant() {
+    return List.of(
+        traffic,
+        Objects.requireNonNullElse(changedWeight(), -1),
+        weights == null || weights.areAsRegistered() ? -1 : exactWeight());
+  }
+
+  /** Returns the weight that callers get, or null if that is the registered one. */
+  private @Nullable Integer changedWeight() {
+    if (weights == null || (weights.areAsRegistered() && !traffic.has(Reason.WEIGHT))) {
+      return null;
+    }
+    Instance registered = StoredInstance.of(node).instance();
+    int weight = weights.whole(id, registered);
+    return weight == registered.weight() ? null : weight;
   }
 
   public String id() {
@@ -90,13 +117,21 @@ public final class InstanceView {
   /** Returns the address, ports and labels, with the effective weight. */
   public Instance instance() {
     Instance registered = StoredInstance.of(node).instance();
-    return ruleWeight == null ? registered : registered.withWeight(ruleWeight);
+    Integer weight = changedWeight();
+    return weight == null ? registered : registered.withWeight(weight);
+  }
+
+  /** Returns the weight for Nacos's clients, which may be a fraction. */
+  public double exactWeight() {
+    return Objects.requireNonNullElse(weights, Weights.DEFAULT)
+        .exact(id, StoredInstance.of(node).instance());
   }
 
   /** Returns {@link #instance} as the JSON object that lists show. */
   public Bytes json() {
     StoredInstance stored = StoredInstance.of(node);
-    return ruleWeight == null ? stored.listedJson() : stored.listedJson(ruleWeight);
+    Integer weight = changedWeight();
+    return weight == null ? stored.listedJson() : stored.listedJson(weight);
   }
 
   /** Returns the owning session, or null for a persistent instance. */
@@ -134,7 +169,7 @@ public final class InstanceView {
 
   /** Returns whether the instance is draining or its host is in maintenance. */
   public boolean isDrained() {
-    return InstanceStatus.isDrained(node);
+    return traffic.isDrained();
   }
 
   /** Returns whether the instance is drained only because its pod is not ready. */
@@ -158,8 +193,8 @@ public final class InstanceView {
     return Copies.isUnreachable(node);
   }
 
-  public boolean acceptsTraffic() {
-    return InstanceStatus.receivesTraffic(node, Health.WARNING);
+  public TrafficStatus traffic() {
+    return traffic;
   }
 
   /** Returns the type of each active check, such as {@code http}, by its id. */

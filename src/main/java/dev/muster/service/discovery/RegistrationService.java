@@ -1,15 +1,16 @@
 package dev.muster.service.discovery;
 
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.health.HealthReports;
 import dev.muster.discovery.health.HealthReports.HealthReport;
 import dev.muster.discovery.health.check.CheckHeaders;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.registration.InstanceEdits;
 import dev.muster.discovery.registration.InstanceRegistry;
+import dev.muster.discovery.registration.Leases;
 import dev.muster.discovery.registration.Registered;
 import dev.muster.discovery.registration.Registration;
+import dev.muster.discovery.registration.Requester;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -22,7 +23,6 @@ import dev.muster.service.watch.WaitingCalls;
 import dev.muster.store.core.Limits;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.session.SessionId;
-import dev.muster.store.session.Sessions;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -37,20 +37,14 @@ import org.jspecify.annotations.Nullable;
 public class RegistrationService {
   private final ReplicatedStore store;
   private final InstanceRegistry registry;
-  private final HealthReports reports;
-  private final Sessions sessions;
+  private final Leases leases;
   private final WaitingCalls waiting;
 
   RegistrationService(
-      ReplicatedStore store,
-      InstanceRegistry registry,
-      HealthReports reports,
-      Sessions sessions,
-      WaitingCalls waiting) {
+      ReplicatedStore store, InstanceRegistry registry, Leases leases, WaitingCalls waiting) {
     this.store = store;
     this.registry = registry;
-    this.reports = reports;
-    this.sessions = sessions;
+    this.leases = leases;
     this.waiting = waiting;
   }
 
@@ -58,7 +52,11 @@ public class RegistrationService {
       String id, long revision, @Nullable String session, @Nullable Number ttlSeconds) {}
 
   public record LeaseRenewed(
-      String id, String session, Number ttlSeconds, @Nullable Long heldBackSeconds) {}
+      String id,
+      String session,
+      Number ttlSeconds,
+      @Nullable Long heldBackSeconds,
+      @Nullable Boolean displaced) {}
 
   public record InstanceRemoved(String id, long revision) {}
 
@@ -79,14 +77,15 @@ public class RegistrationService {
       boolean created,
       @Nullable Long revision,
       @Nullable String session,
-      @Nullable Long heldBackSeconds,
+      @Nullable LeaseRenewed renewal,
       @Nullable MusterException error) {}
 
   /** Registers an instance. Repeating a registration only renews its lease. */
   public Uni<Versioned<InstanceRegistered>> register(
-      Call call, InstanceKey key, Registration registration) {
+      Call call, InstanceKey key, Registration registration, Requester requester) {
     return call.perform(Action.INSTANCE_PUT, ServiceKey.addressOf(key))
-        .submit(() -> store(key, registration.by(call.registrant())), Function.identity());
+        .submit(
+            () -> store(key, registration.by(call.registrant()), requester), Function.identity());
   }
 
   /** Changes an instance's weight or labels, and keeps its lifetime. */
@@ -99,28 +98,24 @@ public class RegistrationService {
 
   /** Renews a lease, and records the health that the instance reports, if any. */
   public Uni<Versioned<LeaseRenewed>> renew(
-      Call call, InstanceKey key, @Nullable HealthReport health) {
+      Call call, InstanceKey key, Requester requester, @Nullable HealthReport health) {
     return call.perform(Action.INSTANCE_PUT, ServiceKey.addressOf(key))
-        .submit(() -> heartbeat(key, health), Function.identity());
+        .submit(() -> heartbeat(key, requester, health), Function.identity());
   }
 
   /** Renews a lease, and returns a handle that keeps renewing it for an open connection. */
-  public Uni<Versioned<KeepAlive>> keepAlive(Call call, InstanceKey key) {
+  public Uni<Versioned<KeepAlive>> keepAlive(Call call, InstanceKey key, Requester requester) {
     return call.perform(Action.LEASE_STREAM, ServiceKey.addressOf(key))
         .submit(
-            () -> registry.renew(key),
-            lease ->
-                Versioned.at(
-                    store.local().revision(),
-                    new KeepAlive(
-                        store, sessions, waiting, call, lease.session(), lease.ttlMillis())));
+            () -> leases.keep(key, requester),
+            lease -> Versioned.at(store.local().revision(), new KeepAlive(waiting, call, lease)));
   }
 
   public Uni<Versioned<InstanceRemoved>> deregister(
-      Call call, InstanceKey key, @Nullable Long expectedVersion) {
+      Call call, InstanceKey key, Requester requester) {
     return call.perform(Action.INSTANCE_DELETE, ServiceKey.addressOf(key))
         .submit(
-            () -> registry.deregister(key, expectedVersion),
+            () -> registry.deregister(key, requester),
             removed ->
                 Versioned.at(
                     removed.revision(), new InstanceRemoved(key.id(), removed.revision())));
@@ -151,28 +146,29 @@ public class RegistrationService {
 
   private CompletableFuture<BulkOutcome> apply(Call call, String namespace, BulkEntry entry) {
     var key = new InstanceKey(namespace, entry.service(), entry.id());
+    var requester = Requester.at(call.caller().address());
     if (entry instanceof BulkEntry.Register register) {
-      return store(key, register.registration.by(call.registrant()))
+      return store(key, register.registration.by(call.registrant()), requester)
           .thenApply(
               done ->
                   new BulkOutcome(done.created(), done.version(), done.get().session, null, null));
     }
     if (entry instanceof BulkEntry.Renew renew) {
-      return heartbeat(key, renew.health)
+      return heartbeat(key, requester, renew.health)
           .thenApply(
-              done ->
-                  new BulkOutcome(
-                      false, done.version(), done.get().session, done.get().heldBackSeconds, null));
+              done -> new BulkOutcome(false, done.version(), done.get().session, done.get(), null));
     }
     return registry
-        .deregister(key, null)
+        .deregister(key, requester)
         .thenApply(done -> new BulkOutcome(false, done.revision(), null, null, null));
   }
 
   private CompletableFuture<Versioned<InstanceRegistered>> store(
-      InstanceKey key, Registration registration) {
+      InstanceKey key, Registration registration, Requester requester) {
     CheckHeaders.requireUnmasked(registration.checks());
-    return registry.register(key, registration).thenApply(RegistrationService::registered);
+    return registry
+        .register(key, registration, requester)
+        .thenApply(RegistrationService::registered);
   }
 
   private static Versioned<InstanceRegistered> registered(Registered done) {
@@ -188,24 +184,18 @@ public class RegistrationService {
   }
 
   private CompletableFuture<Versioned<LeaseRenewed>> heartbeat(
-      InstanceKey key, @Nullable HealthReport health) {
-    var renewal = registry.renew(key);
-    return health == null
-        ? renewal.thenApply(lease -> renewed(lease, 0))
-        : renewal.thenCompose(
-            lease ->
-                reports
-                    .record(key, health)
-                    .thenApply(report -> renewed(lease, report.heldBackMillis())));
+      InstanceKey key, Requester requester, @Nullable HealthReport health) {
+    return leases.renew(key, requester, health).thenApply(done -> renewed(key, done));
   }
 
-  private Versioned<LeaseRenewed> renewed(InstanceRegistry.Renewed lease, long heldBackMillis) {
+  private Versioned<LeaseRenewed> renewed(InstanceKey key, Leases.Heartbeat done) {
     var value =
         new LeaseRenewed(
-            lease.key().id(),
-            SessionId.format(lease.session()),
-            Seconds.ofMillis(lease.ttlMillis()),
-            heldBackMillis > 0 ? (heldBackMillis + 999) / 1_000 : null);
-    return Versioned.at(store.local().revision(), value).withVersion(lease.modifiedRevision());
+            key.id(),
+            SessionId.format(done.session()),
+            Seconds.ofMillis(done.ttlMillis()),
+            done.heldBackMillis() > 0 ? (done.heldBackMillis() + 999) / 1_000 : null,
+            done.isDisplaced() ? true : null);
+    return Versioned.at(store.local().revision(), value).withVersion(done.revision());
   }
 }

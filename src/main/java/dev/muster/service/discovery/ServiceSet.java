@@ -2,7 +2,7 @@ package dev.muster.service.discovery;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.config.ConfigLimits;
-import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.catalog.Weights;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.MusterException;
@@ -74,7 +74,7 @@ public final class ServiceSet extends CatalogView {
           removed.add(
               new RemovedInstance(
                   changed.parent().name(),
-                  InstanceView.ofEvent(changed.name(), event.node(), ServiceSettings.DEFAULT)));
+                  InstanceView.listed(null, Weights.DEFAULT, changed.name(), event.node())));
         }
       }
     }

@@ -1,15 +1,10 @@
 package dev.muster.service.discovery;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.ServiceSettings;
-import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.catalog.TrafficCounts;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.protection.Protection;
-import dev.muster.service.RequestLimits;
 import dev.muster.store.core.Node;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +15,7 @@ public record ServiceSummary(
     @Nullable String owner,
     @Nullable String description,
     long instances,
+    long serving,
     long passing,
     @Schema(
             description =
@@ -27,58 +23,41 @@ public record ServiceSummary(
         @Nullable Long kept,
     @Schema(description = "The number of instances that are drained or in maintenance")
         @Nullable Long drained,
+    @Schema(
+            description =
+                "The number of instances that warn, fail or are kept, and that nobody has taken out")
+        @Nullable Long unhealthy,
     @Schema(description = "The number of instances in other regions, which no other count includes")
         @Nullable Long remote,
     @JsonProperty("protected") @Nullable Protection protection,
     long revision) {
-  /** Keyed by node identity, so that only changed services are counted again. */
-  private static final Cache<Node, HealthCounts> COUNTS =
-      Caffeine.newBuilder()
-          .executor(Runnable::run)
-          .weakKeys()
-          .maximumSize(RequestLimits.COUNTED_SERVICES_MAX)
-          .build();
-
-  private record HealthCounts(long own, long passing, long kept, long drained) {}
-
   public static ServiceSummary of(String name, Node service) {
     var settings = ServiceSettings.SettingsSummary.of(service);
-    HealthCounts counts = COUNTS.get(service, ServiceSummary::count);
-    long remote = InstanceKey.count(service) - counts.own;
+    TrafficCounts counts = TrafficCounts.of(service);
     return new ServiceSummary(
         name,
         settings.owner().isEmpty() ? null : settings.owner(),
         settings.description().isEmpty() ? null : settings.description(),
-        counts.own,
-        counts.passing,
-        counts.kept == 0 ? null : counts.kept,
-        counts.drained == 0 ? null : counts.drained,
-        remote == 0 ? null : remote,
+        counts.instances(),
+        counts.serving(),
+        counts.passing(),
+        unlessZero(counts.kept()),
+        unlessZero(counts.drained()),
+        unlessZero(counts.unhealthy()),
+        unlessZero(InstanceKey.count(service) - counts.instances()),
         Protection.of(service),
         service.stat().subtreeRevision());
   }
 
-  /** Drained instances count as failures only if no instance is left in traffic. */
+  /** Instances that were taken out on purpose count as failures only if the service is down. */
   static boolean isFailing(Node service) {
-    HealthCounts counts = COUNTS.get(service, ServiceSummary::count);
-    return counts.passing - counts.kept + counts.drained < counts.own
-        || (counts.passing == 0 && counts.drained > 0)
+    TrafficCounts counts = TrafficCounts.of(service);
+    return counts.unhealthy() > 0
+        || (counts.isDown() && counts.instances() > 0)
         || Protection.stored(service) != null;
   }
 
-  private static HealthCounts count(Node service) {
-    int passing = 0;
-    int kept = 0;
-    int drained = 0;
-    var own = Failover.OWN.instances(service).values();
-    for (Node instance : own) {
-      if (InstanceStatus.isDrained(instance)) {
-        drained++;
-      } else if (InstanceStatus.receivesTraffic(instance, Health.PASSING)) {
-        passing++;
-        kept += InstanceStatus.isProtected(instance) ? 1 : 0;
-      }
-    }
-    return new HealthCounts(own.size(), passing, kept, drained);
+  private static @Nullable Long unlessZero(long count) {
+    return count == 0 ? null : count;
   }
 }

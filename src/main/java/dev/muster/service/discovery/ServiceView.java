@@ -3,6 +3,7 @@ package dev.muster.service.discovery;
 import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.Selection;
 import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.catalog.Weights;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.protection.Protection;
@@ -67,13 +68,15 @@ public final class ServiceView extends CatalogView {
         ? Stream.empty()
         : InstanceKey.instances(node, prefix).entrySet().stream()
             .takeWhile(child -> child.getKey().startsWith(prefix))
-            .map(child -> InstanceView.asRegistered(state, child.getKey(), child.getValue()));
+            .map(
+                child ->
+                    InstanceView.asRegistered(state, settings(), child.getKey(), child.getValue()));
   }
 
   /** Returns one instance, without applying weight rules. */
   public Optional<InstanceView> instance(String id) {
     return Optional.ofNullable(node == null || !InstanceKey.isId(id) ? null : node.child(id))
-        .map(found -> InstanceView.asRegistered(state, id, found));
+        .map(found -> InstanceView.asRegistered(state, settings(), id, found));
   }
 
   public int size() {
@@ -87,6 +90,10 @@ public final class ServiceView extends CatalogView {
 
   public ServiceSettings settings() {
     return ServiceSettings.of(node);
+  }
+
+  public Weights weights() {
+    return Weights.of(node);
   }
 
   /** Returns a time at or after the latest change or removal of the settings. */
@@ -112,16 +119,17 @@ public final class ServiceView extends CatalogView {
     if (node == null) {
       return Stream.empty();
     }
-    if (selection.filtersOnlyByHealth() && ServiceSettings.of(node).weights().isEmpty()) {
-      // Nothing has to be decoded or sorted.
+    Weights weights = weights();
+    if (selection.filtersOnlyByHealth()) {
+      // Nothing has to be sorted, so only the instances of one page are read.
       Failover regions = selection.regionsOf(node);
       return InstanceKey.instances(node, after).entrySet().stream()
           .filter(child -> regions.includes(child.getValue()))
-          .filter(child -> selection.matches(child.getKey(), child.getValue()))
-          .map(child -> InstanceView.asRegistered(state, child.getKey(), child.getValue()));
+          .map(child -> InstanceView.listed(state, weights, child.getKey(), child.getValue()))
+          .filter(view -> selection.matches(view.id(), view.node(), view.traffic()));
     }
     return selection.select(node).stream()
-        .map(picked -> InstanceView.selected(state, picked, selection.near() != null))
+        .map(picked -> InstanceView.selected(state, weights, picked, selection.near() != null))
         .filter(instance -> instance.position().compareTo(after) > 0);
   }
 }

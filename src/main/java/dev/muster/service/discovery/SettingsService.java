@@ -3,6 +3,7 @@ package dev.muster.service.discovery;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.ServiceSettings.WeightRule;
 import dev.muster.discovery.catalog.ServiceSettingsStore;
+import dev.muster.discovery.catalog.TrafficCounts;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -16,6 +17,7 @@ import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -28,11 +30,17 @@ import org.jspecify.annotations.Nullable;
 public class SettingsService {
   private final ServiceSettingsStore settingsStore;
   private final BlockingQueries queries;
+  private final ReplicatedStore store;
 
-  SettingsService(ServiceSettingsStore settingsStore, BlockingQueries queries) {
+  SettingsService(
+      ServiceSettingsStore settingsStore, BlockingQueries queries, ReplicatedStore store) {
+    this.store = store;
     this.settingsStore = settingsStore;
     this.queries = queries;
   }
+
+  /** The settings after a write, with a warning if its weight rules leave no instance serving. */
+  public record SettingsChanged(ServiceSettings settings, List<String> warnings) {}
 
   public record ServiceReset(String name, long revision) {}
 
@@ -55,17 +63,17 @@ public class SettingsService {
         .run(() -> queries.poll(call, options, WatchPoint.subtree(path), query));
   }
 
-  public Uni<Versioned<ServiceSettings>> put(
+  public Uni<Versioned<SettingsChanged>> put(
       Call call, ServiceKey key, ServiceSettings settings, @Nullable Long expectedVersion) {
     return call.perform(Action.SERVICE_PUT, key.address())
         .submit(
             () ->
                 fenced(call).update(key.namespace(), key.name(), expectedVersion, old -> settings),
-            result -> versioned(result).createdIf(result.created()));
+            result -> changed(key, result).createdIf(result.created()));
   }
 
   /** Replaces the weight rules and keeps the other settings. */
-  public Uni<Versioned<ServiceSettings>> putWeights(
+  public Uni<Versioned<SettingsChanged>> putWeights(
       Call call, ServiceKey key, List<WeightRule> rules, @Nullable Long expectedVersion) {
     return call.perform(Action.WEIGHTS_PUT, key.address())
         .submit(
@@ -76,7 +84,7 @@ public class SettingsService {
                         key.name(),
                         expectedVersion,
                         old -> old.withWeights(rules)),
-            SettingsService::versioned);
+            result -> changed(key, result));
   }
 
   public Uni<Versioned<ServiceReset>> reset(
@@ -91,8 +99,15 @@ public class SettingsService {
     return call.fenced(settingsStore, settingsStore::withStore);
   }
 
-  private static Versioned<ServiceSettings> versioned(ServiceSettingsStore.SettingsWritten result) {
-    return Versioned.at(result.revision(), result.settings())
+  private Versioned<SettingsChanged> changed(
+      ServiceKey key, ServiceSettingsStore.SettingsWritten result) {
+    TrafficCounts counts = TrafficCounts.of(store.local().tree().find(key.path()));
+    List<String> warnings =
+        counts.isDown() && counts.instances() > 0 && !result.settings().weights().isEmpty()
+            ? List.of(
+                "With these weight rules, no instance of '%s' is serving.".formatted(key.name()))
+            : List.of();
+    return Versioned.at(result.revision(), new SettingsChanged(result.settings(), warnings))
         .withVersion(result.modifiedRevision());
   }
 

@@ -11,11 +11,12 @@ import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.run.Rejections;
+import dev.muster.discovery.catalog.TrafficCounts;
 import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.protection.Protection;
 import dev.muster.discovery.protection.Zones;
 import dev.muster.discovery.registration.HostMaintenance;
 import dev.muster.service.config.rollout.RegisteredInstances;
-import dev.muster.service.discovery.ServiceSummary;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -93,7 +94,7 @@ final class DataProblems {
     if (StandbyNodes.isSuperseded(state, name)) {
       found.add(ProblemKind.SUPERSEDED.at(name, name, ""));
     }
-    services.forEach((service, own) -> addService(name, ServiceSummary.of(service, own)));
+    services.forEach((service, own) -> addService(name, service, own));
     var requests = state.tree().children(ChangeRequest.path(name));
     requests.forEach((number, stored) -> addRequest(name, ChangeRequest.read(number, stored)));
     for (Bake bake :
@@ -115,21 +116,20 @@ final class DataProblems {
     }
   }
 
-  private void addService(String namespace, ServiceSummary service) {
-    long inService = service.instances() - Objects.requireNonNullElse(service.drained(), 0L);
-    long unhealthy = inService - service.passing() + Objects.requireNonNullElse(service.kept(), 0L);
-    ProblemKind kind;
-    if (service.instances() > 0 && service.passing() == 0) {
-      kind = inService == 0 ? ProblemKind.SERVICE_DRAINED : ProblemKind.NO_HEALTHY_INSTANCE;
-    } else if (service.protection() != null) {
-      kind = ProblemKind.SERVICE_PROTECTED;
-    } else if (unhealthy > 0) {
-      kind = ProblemKind.INSTANCES_UNHEALTHY;
-    } else {
-      return;
+  private void addService(String namespace, String name, Node service) {
+    TrafficCounts counts = TrafficCounts.of(service);
+    String share = counts.unhealthy() + " of " + counts.instances();
+    boolean isProtected = Protection.stored(service) != null;
+    if (isProtected) {
+      found.add(ProblemKind.SERVICE_PROTECTED.at(namespace, name, share));
     }
-    String share = unhealthy + " of " + service.instances();
-    found.add(kind.at(namespace, service.name(), share));
+    if (counts.isDown() && counts.instances() > 0) {
+      var kind =
+          counts.unhealthy() == 0 ? ProblemKind.SERVICE_DRAINED : ProblemKind.NO_HEALTHY_INSTANCE;
+      found.add(kind.at(namespace, name, share));
+    } else if (counts.unhealthy() > 0 && !isProtected) {
+      found.add(ProblemKind.INSTANCES_UNHEALTHY.at(namespace, name, share));
+    }
   }
 
   private void addRequest(String namespace, ChangeRequest request) {

@@ -48,6 +48,7 @@ public enum ProblemKind {
   INSTANCES_UNHEALTHY("instances", Severity.NOTICE, Scope.SERVICE),
   SERVICE_DRAINED("instances", Severity.NOTICE, Scope.SERVICE),
   SERVICE_PROTECTED("instances", Severity.WARNING, Scope.SERVICE),
+  INSTANCE_DISPLACED("instances", Severity.NOTICE, Scope.SERVICE),
   ZONE_PROTECTED("zones", Severity.WARNING, Scope.ZONE),
   HOST_MAINTENANCE("zones", Severity.NOTICE, Scope.HOST),
   ROLLOUT_HALTED("changes", Severity.WARNING, Scope.ITEM),

@@ -5,6 +5,7 @@ import dev.muster.access.permission.Verb;
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.traffic.Traffic;
+import dev.muster.discovery.registration.DisplacedProcesses;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
@@ -36,6 +37,7 @@ public class ProblemService {
   private final EffectiveConfigs configs;
   private final Finding.AddOns addOns;
   private final RequestProblems requests;
+  private final DisplacedProcesses displaced;
 
   /** Scans one state at a time, however many callers ask. Only it uses {@link #latest}. */
   private final Scheduler scanner = new Scheduler("muster-problems");
@@ -54,12 +56,14 @@ public class ProblemService {
       ClusterNodes nodes,
       EffectiveConfigs configs,
       Finding.AddOns addOns,
-      Traffic traffic) {
+      Traffic traffic,
+      DisplacedProcesses displaced) {
     this.store = store;
     this.queries = queries;
     this.nodes = nodes;
     this.configs = configs;
     this.addOns = addOns;
+    this.displaced = displaced;
     this.requests = new RequestProblems(traffic, store.clock());
   }
 
@@ -114,11 +118,20 @@ public class ProblemService {
       found.addAll(requests.find(state));
       found.addAll(RestartProblems.find(state, configs, found));
       found.addAll(addOns.find(state));
+      displaced.list(state).forEach(each -> found.add(problem(each)));
       scan =
           new Scan(
               state.revision(), store.clock().monotonicMillis(), found, data.waitingSinceMillis);
       latest = scan;
     }
     return scan.found;
+  }
+
+  private static Finding problem(DisplacedProcesses.Displaced process) {
+    String detail =
+        "%s has taken %s from %s, which still sends heartbeats and gets no traffic"
+            .formatted(process.successor(), process.key().id(), process.host());
+    return ProblemKind.INSTANCE_DISPLACED.at(
+        process.key().namespace(), process.key().service(), detail);
   }
 }

@@ -2,9 +2,8 @@ package dev.muster.service.session;
 
 import dev.muster.service.Call;
 import dev.muster.service.watch.WaitingCalls;
-import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.session.KeptSession;
 import dev.muster.store.session.SessionId;
-import dev.muster.store.session.Sessions;
 import io.smallrye.mutiny.Uni;
 import java.util.concurrent.CompletableFuture;
 import org.jboss.logging.Logger;
@@ -13,36 +12,24 @@ import org.jboss.logging.Logger;
 public final class KeepAlive {
   private static final Logger LOG = Logger.getLogger(KeepAlive.class);
 
-  private final ReplicatedStore store;
-  private final Sessions sessions;
   private final WaitingCalls waiting;
   private final Call call;
-  private final long session;
-  private final long ttlMillis;
+  private final KeptSession session;
 
   /** Creates a handle, or fails if the caller has too many waiting calls. */
-  public KeepAlive(
-      ReplicatedStore store,
-      Sessions sessions,
-      WaitingCalls waiting,
-      Call call,
-      long session,
-      long ttlMillis) {
+  public KeepAlive(WaitingCalls waiting, Call call, KeptSession session) {
     waiting.checkCapacity(call);
-    this.store = store;
-    this.sessions = sessions;
     this.waiting = waiting;
     this.call = call;
     this.session = session;
-    this.ttlMillis = ttlMillis;
   }
 
   public String sessionId() {
-    return SessionId.format(session);
+    return SessionId.format(session.id());
   }
 
   public long ttlMillis() {
-    return ttlMillis;
+    return session.ttlMillis();
   }
 
   public WaitingCalls.Ticket registerWaitingCall() {
@@ -50,7 +37,7 @@ public final class KeepAlive {
   }
 
   public boolean hasEnded() {
-    return !store.local().sessions().containsKey(session);
+    return session.hasEnded();
   }
 
   /**
@@ -58,14 +45,14 @@ public final class KeepAlive {
    * case the client should reconnect.
    */
   public CompletableFuture<Boolean> renew() {
-    return sessions.renew(session).exceptionally(unconfirmed -> false);
+    return session.renew().exceptionally(unconfirmed -> false);
   }
 
   /** Ends the session, unless the disconnect may be due to this node shutting down. */
   public void endAfterDisconnect() {
     if (!waiting.isDraining()) {
       Uni.createFrom()
-          .completionStage(sessions.end(session))
+          .completionStage(session.end())
           .subscribe()
           .with(
               closed -> {},

@@ -104,7 +104,7 @@ public class SessionService {
             session ->
                 Versioned.at(
                     store.local().revision(),
-                    new KeepAlive(store, sessions, waiting, call, id, session.ttlMillis())));
+                    new KeepAlive(waiting, call, sessions.keep(id, session.ttlMillis()))));
   }
 
   /** Ends a session and deletes its ephemeral nodes. */

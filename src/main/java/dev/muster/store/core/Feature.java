@@ -75,7 +75,10 @@ public enum Feature {
   RESTARTS(19),
 
   /** Allows restarts by the rules of a rolling update, with a permit for each process. */
-  ROLLING_RESTARTS(20);
+  ROLLING_RESTARTS(20),
+
+  /** Gives a process that takes over an instance's id a lease of its own. */
+  LEASE_OWNERS(21);
 
   private final int number;
 

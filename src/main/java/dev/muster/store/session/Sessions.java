@@ -29,9 +29,15 @@ public final class Sessions {
 
   private final ReplicatedStore store;
   private final Heartbeats heartbeats;
-  private final SecureRandom random = new SecureRandom();
+  private final SecureRandom random;
 
   public Sessions(ReplicatedStore store, Heartbeats heartbeats) {
+    this(store, heartbeats, new SecureRandom());
+  }
+
+  /** Takes the source of ids and secrets, which a simulation seeds. */
+  public Sessions(ReplicatedStore store, Heartbeats heartbeats, SecureRandom random) {
+    this.random = random;
     this.store = store;
     this.heartbeats = heartbeats;
   }
@@ -108,6 +114,36 @@ public final class Sessions {
     return session == null
         ? CompletableFuture.completedFuture(false)
         : heartbeats.renew(session).thenApply(recorded -> store.local().sessions().containsKey(id));
+  }
+
+  /** Returns the handle with which a stream keeps a session alive. */
+  public KeptSession keep(long id, long ttlMillis) {
+    return new KeptSession() {
+      @Override
+      public long id() {
+        return id;
+      }
+
+      @Override
+      public long ttlMillis() {
+        return ttlMillis;
+      }
+
+      @Override
+      public boolean hasEnded() {
+        return !store.local().sessions().containsKey(id);
+      }
+
+      @Override
+      public CompletableFuture<Boolean> renew() {
+        return Sessions.this.renew(id);
+      }
+
+      @Override
+      public CompletableFuture<?> end() {
+        return Sessions.this.end(id);
+      }
+    };
   }
 
   /** Returns the time until the session expires, if this node is the leader and tracks it. */

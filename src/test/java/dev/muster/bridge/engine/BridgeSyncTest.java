@@ -12,11 +12,13 @@ import dev.muster.bridge.engine.BridgeSettings.Direction;
 import dev.muster.bridge.engine.BridgeStatus.Phase;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.config.namespace.Namespaces;
+import dev.muster.discovery.catalog.Nodes;
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.OriginMark;
+import dev.muster.discovery.registration.Requester;
 import dev.muster.store.core.Change;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.write.Precondition;
@@ -161,7 +163,7 @@ class BridgeSyncTest extends BridgeFixture {
   @Test
   void exportsARestartedInstanceWhileTheCacheStillListsItsRemovedCopy() {
     exportToACachingRegistry();
-    registry.deregister(key("x"), null).join();
+    registry.deregister(key("x"), Requester.ANYONE).join();
     passes(2);
     assertEquals(List.of(), remote.copyNames());
     register(key("x"), A);
@@ -174,7 +176,7 @@ class BridgeSyncTest extends BridgeFixture {
   @Test
   void newLeaderDoesNotTrustACachedCopy() {
     exportToACachingRegistry();
-    registry.deregister(key("x"), null).join();
+    registry.deregister(key("x"), Requester.ANYONE).join();
     passes(2);
     register(key("x"), A);
     elect();
@@ -282,7 +284,7 @@ class BridgeSyncTest extends BridgeFixture {
     changeStatus(key("old"), status -> status.withDraining(1L));
     remote.register("cart", "old", A.withMetadata("a", "1"), PASSING);
     pass();
-    assertTrue(InstanceStatus.isDrained(node(key("old"))));
+    assertTrue(Nodes.isDrained(node(key("old"))));
     assertEquals(PASSING, remote.instances.get("cart/old").health());
   }
 

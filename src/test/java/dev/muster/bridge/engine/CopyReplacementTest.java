@@ -13,6 +13,7 @@ import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.registration.InstanceEdits;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
+import dev.muster.discovery.registration.Requester;
 import dev.muster.error.ErrorCode;
 import java.util.List;
 import java.util.Set;
@@ -119,7 +120,8 @@ class CopyReplacementTest extends BridgeFixture {
   void clientsCannotRenewEditOrDeregisterACopy() {
     pass();
     assertEquals(ErrorCode.UNKNOWN_INSTANCE, errorCode(registry.renew(key("old"))));
-    assertEquals(ErrorCode.UNKNOWN_INSTANCE, errorCode(registry.deregister(key("old"), null)));
+    assertEquals(
+        ErrorCode.UNKNOWN_INSTANCE, errorCode(registry.deregister(key("old"), Requester.ANYONE)));
     assertEquals(
         ErrorCode.UNKNOWN_INSTANCE,
         errorCode(InstanceEdits.edit(store, key("old"), copy -> copy.withWeight(5))));

@@ -4,13 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.muster.bridge.engine.BridgeStatus.Phase;
+import dev.muster.discovery.catalog.Nodes;
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.OriginMark;
+import dev.muster.discovery.registration.Requester;
 import dev.muster.store.core.Node;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,7 @@ class RandomHistoriesTest extends BridgeFixture {
       case 5 -> remote.deregister(key.service(), key.id());
       case 6 -> {
         if (isRegistered) {
-          registry.deregister(key, null).join();
+          registry.deregister(key, Requester.ANYONE).join();
         }
       }
       case 7 -> {
@@ -99,7 +100,7 @@ class RandomHistoriesTest extends BridgeFixture {
 
   private static Set<String> serving(Stream<Map.Entry<String, Node>> instances) {
     return instances
-        .filter(each -> InstanceStatus.receivesTraffic(each.getValue(), Health.WARNING))
+        .filter(each -> Nodes.getsTraffic(each.getValue()))
         .map(RandomHistoriesTest::process)
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -12,6 +12,7 @@ import dev.muster.bridge.engine.RemoteRegistry.Listing;
 import dev.muster.bridge.remote.ListingBuilder;
 import dev.muster.compat.zookeeper.model.CuratorInstances;
 import dev.muster.discovery.catalog.Failover;
+import dev.muster.discovery.catalog.Nodes;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.ServiceSettingsStore;
 import dev.muster.discovery.catalog.StoredInstance;
@@ -22,6 +23,7 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.InstanceStatus.ProtectionScope;
+import dev.muster.discovery.registration.Requester;
 import dev.muster.outbound.RemoteException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -134,7 +136,7 @@ class RegionsTest {
     List<String> addresses(Failover included, boolean inTraffic) {
       return (cart() == null ? Map.<String, Node>of() : included.instances(cart()))
           .values().stream()
-              .filter(node -> !inTraffic || InstanceStatus.receivesTraffic(node, Health.WARNING))
+              .filter(node -> !inTraffic || Nodes.getsTraffic(node))
               .map(StoredInstance::scanAddress)
               .sorted()
               .toList();
@@ -340,7 +342,7 @@ class RegionsTest {
       boolean isRegistered = Copies.findOriginal(region.store.local(), key(id)) != null;
       switch (isRegistered ? random.nextInt(8) : 0) {
         case 0 -> region.add(id, "10.%d.0.%s".formatted(index + 1, id));
-        case 1 -> region.registry.deregister(key(id), null).join();
+        case 1 -> region.registry.deregister(key(id), Requester.ANYONE).join();
         case 2 -> region.setHealth(id, List.of(Health.values()).get(random.nextInt(3)));
         case 3 -> region.drain(id, random.nextBoolean());
         case 4 -> {
@@ -393,8 +395,8 @@ class RegionsTest {
       b.drain("1", isDrained);
       b.drain("2", isDrained);
       passes(1);
-      assertTrue(InstanceStatus.isDrained(a.node(key("2"))));
-      assertEquals(isDrained, InstanceStatus.isDrained(a.node(key("1@" + B1 + ":80"))));
+      assertTrue(Nodes.isDrained(a.node(key("2"))));
+      assertEquals(isDrained, Nodes.isDrained(a.node(key("1@" + B1 + ":80"))));
     }
   }
 
@@ -414,7 +416,7 @@ class RegionsTest {
     assertEquals(List.of(B1, "10.9.0.1", "10.9.0.2"), b.addresses(Failover.OWN, true));
     assertEquals(List.of(A1, B1, "10.9.0.1", "10.9.0.2"), a.addresses(Failover.REACHABLE, true));
 
-    b.registry.deregister(key("moved"), null).join();
+    b.registry.deregister(key("moved"), Requester.ANYONE).join();
     passes(2);
     for (Region region : List.of(a, b)) {
       assertEquals(List.of(A1, B1, "10.9.0.2"), region.all());

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.catalog.Failover;
+import dev.muster.discovery.catalog.Nodes;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
-import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
@@ -33,7 +33,7 @@ class RetentionTest extends BridgeFixture {
     passes(2);
     Node pod = node(key("pod"));
     assertTrue(Copies.isUnreachable(pod));
-    assertTrue(InstanceStatus.receivesTraffic(pod, Health.PASSING));
+    assertTrue(Nodes.getsTraffic(pod));
     assertTrue(Stream.of(Failover.values()).allMatch(regions -> regions.includes(pod)));
 
     remote.down = false;

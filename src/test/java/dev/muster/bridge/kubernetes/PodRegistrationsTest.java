@@ -18,8 +18,8 @@ import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.config.secret.TextCipher;
+import dev.muster.discovery.catalog.Nodes;
 import dev.muster.discovery.catalog.StoredInstance;
-import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
@@ -133,7 +133,7 @@ class PodRegistrationsTest extends BridgeFixture {
   }
 
   private boolean receivesTraffic(InstanceKey key) {
-    return node(key) != null && InstanceStatus.receivesTraffic(node(key), Health.WARNING);
+    return node(key) != null && Nodes.getsTraffic(node(key));
   }
 
   private void registerAndBind(Instance instance) {

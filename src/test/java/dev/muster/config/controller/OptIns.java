@@ -8,6 +8,7 @@ import dev.muster.config.restart.Consent;
 import dev.muster.config.restart.RestartWriter;
 import dev.muster.config.restart.Restarts;
 import dev.muster.config.restarter.RestartProgress;
+import dev.muster.discovery.catalog.Nodes;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Node;
@@ -89,7 +90,7 @@ final class OptIns {
 
   void setDraining(Pod pod, Long sinceMillis) {
     Node node = fleet.store.local().tree().find(pod.instance().path());
-    if (node != null && InstanceStatus.isDrained(node) != (sinceMillis != null)) {
+    if (node != null && Nodes.isDrained(node) != (sinceMillis != null)) {
       fleet.put(
           pod.instance().path(),
           node.data(),

@@ -54,7 +54,9 @@ class StoredInstanceTest {
     Node service = store.local().tree().find(KEY.servicePath());
 
     assertEquals(INSTANCE, stored.instance());
-    assertSame(stored.instance(), Selection.ALL.select(service).get(0).instance());
+    assertSame(
+        stored.instance(),
+        StoredInstance.of(Selection.ALL.select(service).get(0).node()).instance());
     assertSame(stored.instance(), view().instance());
     assertSame(stored.listedJson(), view().json());
     assertSame(stored.checks(), StoredInstance.of(node().data()).checks());

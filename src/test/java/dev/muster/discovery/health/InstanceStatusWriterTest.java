@@ -13,6 +13,7 @@ import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.StatusWording;
 import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.Registration;
+import dev.muster.discovery.registration.Requester;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
@@ -86,7 +87,7 @@ class InstanceStatusWriterTest {
     HealthResult result = result(WEB, Health.CRITICAL);
     store.beforeNextCommand(
         () -> {
-          registry.deregister(KEY, null).join();
+          registry.deregister(KEY, Requester.ANYONE).join();
           registry.register(KEY, Registration.of("10.0.0.1", 8080)).join();
         });
     assertEquals(UpdateOutcome.GONE, get(statusWriter.report(result)));

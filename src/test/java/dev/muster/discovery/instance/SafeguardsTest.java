@@ -2,6 +2,7 @@ package dev.muster.discovery.instance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.discovery.catalog.Nodes;
 import dev.muster.discovery.protection.LeaseFixture;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -55,7 +56,7 @@ class SafeguardsTest extends LeaseFixture {
   private List<Boolean> receivesTraffic(int count) {
     return IntStream.rangeClosed(1, count)
         .mapToObj(i -> store.local().tree().find(PATH.child("i" + i)))
-        .map(node -> InstanceStatus.receivesTraffic(node, Health.PASSING))
+        .map(node -> Nodes.getsTraffic(node))
         .toList();
   }
 }

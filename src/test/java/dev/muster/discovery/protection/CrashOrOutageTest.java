@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.catalog.Nodes;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Node;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +23,7 @@ class CrashOrOutageTest extends LeaseFixture {
   private long serving(String service) {
     Node node = store.local().tree().find(InstanceKey.servicePath("default", service));
     return InstanceKey.instances(node).values().stream()
-        .filter(each -> InstanceStatus.receivesTraffic(each, Health.PASSING))
+        .filter(each -> Nodes.getsTraffic(each))
         .count();
   }
 
@@ -32,6 +32,24 @@ class CrashOrOutageTest extends LeaseFixture {
     advance(10_000);
     stopHeartbeats(from, to);
     advance(TTL + 3_000);
+  }
+
+  @Test
+  void standbysDoNotHideTheSilenceOfAllServingInstances() {
+    register(1, 4, "");
+    LongStream.rangeClosed(5, 8).forEach(id -> registerIn(SERVICE, id, ",\"weight\":0"));
+    silence(1, 4);
+    assertEquals(4, protectedCount());
+    assertEquals(4, servingCount());
+  }
+
+  @Test
+  void silentStandbysDoNotProtectACrashedInstance() {
+    register(1, 4, "");
+    LongStream.rangeClosed(5, 9).forEach(id -> registerIn(SERVICE, id, ",\"weight\":0"));
+    silence(4, 9);
+    assertNull(protectionNode());
+    assertEquals(3, servingCount());
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.muster.discovery.protection;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.discovery.catalog.Nodes;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.instance.Health;
@@ -165,7 +166,7 @@ public abstract class LeaseFixture {
   }
 
   long servingCount() {
-    return instances().filter(node -> InstanceStatus.receivesTraffic(node, Health.PASSING)).count();
+    return instances().filter(node -> Nodes.getsTraffic(node)).count();
   }
 
   Stream<Node> instances() {

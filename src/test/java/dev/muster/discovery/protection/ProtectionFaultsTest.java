@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.catalog.Nodes;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
@@ -80,7 +81,7 @@ class ProtectionFaultsTest extends LeaseFixture {
 
   private long servingCount(Path service) {
     return InstanceKey.instances(find(service)).values().stream()
-        .filter(node -> InstanceStatus.receivesTraffic(node, Health.PASSING))
+        .filter(node -> Nodes.getsTraffic(node))
         .count();
   }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.catalog.Nodes;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.service.problem.ProblemScans;
@@ -57,9 +57,7 @@ class ZoneProtectionTest extends LeaseFixture {
   }
 
   private long servingCount(Path service) {
-    return instancesOf(service)
-        .filter(n -> InstanceStatus.receivesTraffic(n, Health.PASSING))
-        .count();
+    return instancesOf(service).filter(n -> Nodes.getsTraffic(n)).count();
   }
 
   private long protectedCount(InstanceStatus.ProtectionScope scope) {

@@ -64,7 +64,9 @@ class AgentOptionsTest extends LeaseFixture {
     put(LEASED);
     assertEquals(Health.CRITICAL, health(1));
     report(Health.WARNING);
-    new InstanceDrains(store, statusWriter, () -> wallClockMillis).begin(KEY).join();
+    new InstanceDrains(store, statusWriter, () -> wallClockMillis)
+        .begin(KEY, Requester.ANYONE)
+        .join();
     put(LEASED.with(new Presence.Lease(2 * TTL)));
     assertEquals(Health.WARNING, health(1));
     assertEquals(wallClockMillis, InstanceStatus.of(node(1)).drainingSinceMillis());

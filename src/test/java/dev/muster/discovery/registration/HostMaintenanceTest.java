@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.InterleavedStore;
+import dev.muster.discovery.catalog.Nodes;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -68,7 +68,7 @@ class HostMaintenanceTest {
 
   private long drainedCount() {
     return InstanceKey.instances(sharedStore.local().tree().find(CART)).values().stream()
-        .filter(InstanceStatus::isDrained)
+        .filter(Nodes::isDrained)
         .count();
   }
 

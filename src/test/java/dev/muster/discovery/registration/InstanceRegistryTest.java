@@ -184,7 +184,7 @@ class InstanceRegistryTest extends RegistryFixture {
     InstanceRegistry.Renewed renewed = get(registry.renew(KEY));
 
     assertEquals(registered.session(), renewed.session());
-    assertEquals(15_000, renewed.ttlMillis());
+    assertEquals(15_000, renewed.session().ttlMillis());
     assertEquals(List.of(registered.session()), heartbeats.renewed());
     assertEquals(applied, state().applied());
   }
@@ -242,7 +242,7 @@ class InstanceRegistryTest extends RegistryFixture {
     assertSame(before.tree(), state().tree());
     assertEquals(ErrorCode.NO_LEASE, errorCode(registry.renew(KEY)));
 
-    get(registry.deregister(KEY, null));
+    get(registry.deregister(KEY, Requester.ANYONE));
     assertNull(node());
     assertNotNull(state().sessions().get(opened.id()), "the client's session stays open");
   }
@@ -292,11 +292,11 @@ class InstanceRegistryTest extends RegistryFixture {
   @Test
   void deregistersAndEndsTheLease() {
     get(registry.register(KEY, REGISTRATION));
-    get(registry.deregister(KEY, null));
+    get(registry.deregister(KEY, Requester.ANYONE));
 
     assertNull(node());
     assertTrue(state().sessions().isEmpty());
-    assertEquals(ErrorCode.UNKNOWN_INSTANCE, errorCode(registry.deregister(KEY, null)));
+    assertEquals(ErrorCode.UNKNOWN_INSTANCE, errorCode(registry.deregister(KEY, Requester.ANYONE)));
   }
 
   @Test
@@ -304,11 +304,12 @@ class InstanceRegistryTest extends RegistryFixture {
     Registered first = get(registry.register(KEY, REGISTRATION));
     Registered second = get(registry.register(KEY, CHANGED));
     MusterException conflict =
-        (MusterException) failure(registry.deregister(KEY, first.modifiedRevision()));
+        (MusterException)
+            failure(registry.deregister(KEY, Requester.ANYONE.expecting(first.modifiedRevision())));
 
     assertEquals(ErrorCode.REVISION_CONFLICT, conflict.code());
     assertEquals(second.modifiedRevision(), conflict.member("actual"));
-    get(registry.deregister(KEY, second.modifiedRevision()));
+    get(registry.deregister(KEY, Requester.ANYONE.expecting(second.modifiedRevision())));
     assertNull(node());
   }
 
@@ -317,7 +318,7 @@ class InstanceRegistryTest extends RegistryFixture {
     get(registry.register(KEY, REGISTRATION));
     store.beforeNextCommand(
         () -> get(otherNode.register(KEY, REGISTRATION.with(new Presence.Lease(60_000)))));
-    get(registry.deregister(KEY, null));
+    get(registry.deregister(KEY, Requester.ANYONE));
 
     assertNull(node());
     assertTrue(state().sessions().isEmpty());

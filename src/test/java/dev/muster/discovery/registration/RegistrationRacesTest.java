@@ -44,7 +44,7 @@ class RegistrationRacesTest extends RegistryFixture {
   void aLaggingNodeDoesNotAcknowledgeAHeartbeatOfARemovedInstance() {
     get(registry.register(KEY, REGISTRATION));
     store.lag();
-    get(otherNode.deregister(KEY, null));
+    get(otherNode.deregister(KEY, Requester.ANYONE));
 
     Throwable failure = get(registry.renew(KEY).handle((renewed, error) -> error));
     assertEquals(

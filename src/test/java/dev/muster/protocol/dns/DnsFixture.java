@@ -11,6 +11,7 @@ import dev.muster.discovery.registration.InstanceDrains;
 import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
+import dev.muster.discovery.registration.Requester;
 import dev.muster.service.discovery.PublicCatalog;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.WaitingCalls;
@@ -148,7 +149,7 @@ final class DnsFixture implements AutoCloseable {
   }
 
   void drain(String service, String id) {
-    get(drains.begin(new InstanceKey(NAMESPACE, service, id)));
+    get(drains.begin(new InstanceKey(NAMESPACE, service, id), Requester.ANYONE));
   }
 
   void reportHealth(String service, String id, Health health) {

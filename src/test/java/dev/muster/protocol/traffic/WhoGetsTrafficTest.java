@@ -2,6 +2,7 @@ package dev.muster.protocol.traffic;
 
 import static io.restassured.RestAssured.given;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.outbox.Webhook;
 import dev.muster.protocol.rest.DnsAndChecks;
@@ -25,6 +26,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
 
@@ -35,15 +39,68 @@ class WhoGetsTrafficTest {
   /** The table as this test recorded it with 0.8.0. */
   private static final Path RELEASED = Path.of("src/test/resources/traffic/0.8.0.md");
 
+  private static final Path REFERENCE = Path.of("docs/reference/discovery.md");
+
+  /**
+   * The readers of each state that differ from 0.8.0. The changelog names each change. The field
+   * {@code traffic} and the count {@code serving} are new.
+   */
+  private static final String CHANGES =
+      """
+      Warning: `service.down`
+      Critical: Java client with `all()`
+      Silent and protected: Problems
+      Drained: Java client with `all()`
+      In maintenance: Java client with `all()`
+      Weight 0: Prometheus, Problems, `service.down`
+      Weight 0 by a rule: Prometheus, Problems, `service.down`
+      Weight 0 and warning: Prometheus, `service.down`
+      Offline in Nacos: `health=passing`, `health=warning`, `form=compact`, DNS, Prometheus, Counts, Problems, `service.down`
+      Offline in Nacos, and 5 by a rule: `health=passing`, `health=warning`, `form=compact`, Java client, Java client with `all()`, DNS, Consul DNS, Consul, Eureka, ZooKeeper, Prometheus, A bridge's copy, Counts, Problems, `service.down`
+      Unhealthy in Nacos: `health=passing`, `health=warning`, DNS, Prometheus, Counts, Problems, `service.down`
+      Unhealthy in Nacos, and 5 by a rule: `health=passing`, `health=warning`, `form=compact`, Java client, Java client with `all()`, DNS, Consul DNS, Consul, Eureka, ZooKeeper, Prometheus, A bridge's copy, Counts, Problems, `service.down`
+      `OUT_OF_SERVICE` in Eureka: Java client with `all()`
+      `DOWN` in Eureka: Java client with `all()`
+      """;
+
   @Inject LocalStore store;
 
+  /** Run it with {@code -Ddocs.update} to rewrite the reference's table. */
   @Test
-  void everyReaderGivesWhatWasRecorded() throws Exception {
-    String table = String.join("\n", readTable()) + "\n";
+  void readersFollowTheReferenceAndDifferFromTheLastReleaseOnlyOnPurpose() throws Exception {
+    List<String> table = readTable();
+
+    String page = Files.readString(REFERENCE);
+    String expected =
+        page.replaceFirst(
+            "(?m)^\\| State \\|.*\n(\\|.*\n)*",
+            Matcher.quoteReplacement(String.join("\n", table) + "\n"));
     if (System.getProperty("docs.update") != null) {
-      Files.writeString(RELEASED, table);
+      Files.writeString(REFERENCE, expected);
     }
-    assertEquals(Files.readString(RELEASED), table);
+    assertTrue(expected.contains(table.get(0)), "the reference has no table of states");
+    assertEquals(expected, Files.readString(REFERENCE));
+    assertEquals(CHANGES, differences(Files.readAllLines(RELEASED), table));
+  }
+
+  private static String differences(List<String> released, List<String> table) {
+    StringBuilder found = new StringBuilder();
+    List<String> readers = cells(table.get(0));
+    for (int row = 2; row < table.size(); row++) {
+      List<String> before = cells(released.get(row));
+      List<String> now = cells(table.get(row).replace("| serving, ", "| "));
+      String changed =
+          IntStream.range(2, readers.size())
+              .filter(column -> !before.get(column).equals(now.get(column)))
+              .mapToObj(readers::get)
+              .collect(Collectors.joining(", "));
+      found.append(changed.isEmpty() ? "" : now.get(0) + ": " + changed + "\n");
+    }
+    return found.toString();
+  }
+
+  private static List<String> cells(String row) {
+    return List.of(row.substring(2, row.length() - 2).split(" \\| ", -1));
   }
 
   /** Returns a Markdown table with a row for each state and a column for each reader. */

@@ -9,18 +9,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
+import dev.muster.discovery.catalog.Nodes;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.ServiceSettingsStore;
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.instance.Copies;
-import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.registration.HostMaintenance;
 import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
+import dev.muster.discovery.registration.Requester;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -144,7 +145,7 @@ class CuratorDiscoveryTest extends CuratorFixture {
           "the instance is disabled",
           () -> cache.getInstances().stream().noneMatch(ServiceInstance::isEnabled));
 
-      discovery.deregister(KEY, null).get(60, TimeUnit.SECONDS);
+      discovery.deregister(KEY, Requester.ANYONE).get(60, TimeUnit.SECONDS);
       Await.until("the instance is removed", () -> cache.getInstances().isEmpty());
     }
   }
@@ -201,10 +202,10 @@ class CuratorDiscoveryTest extends CuratorFixture {
     raw.create("/services/shop/payment", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
     String path = KEY.path().toString();
     raw.create(path, JSON, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-    assertFalse(InstanceStatus.receivesTraffic(instanceNode(), Health.WARNING));
+    assertFalse(Nodes.getsTraffic(instanceNode()));
     byte[] movedJson = new String(JSON, UTF_8).replace("10.0.0.1", "10.0.0.2").getBytes(UTF_8);
     Stat moved = raw.setData(path, movedJson, 0);
-    assertTrue(InstanceStatus.receivesTraffic(instanceNode(), Health.WARNING));
+    assertTrue(Nodes.getsTraffic(instanceNode()));
     // The version reported to the client is valid for exactly one conditional write.
     assertEquals(moved.getVersion(), raw.exists(path, false).getVersion());
     raw.setData(path, movedJson, moved.getVersion());

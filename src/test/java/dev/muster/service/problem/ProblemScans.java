@@ -20,6 +20,11 @@ public final class ProblemScans {
     return alerting(scan());
   }
 
+  /** Returns the kind and the subject of all problems, including notices. */
+  public List<String> kinds() {
+    return scan().stream().map(at -> at.kind() + " " + at.subject()).toList();
+  }
+
   /** Returns the details of all problems, including notices. */
   public List<String> details() {
     return all().stream().map(Finding::detail).toList();

@@ -14,8 +14,11 @@ final class Drains {
 
   private final Muster.ClientContext context;
 
-  Drains(Muster.ClientContext context) {
+  private final InstanceRegistrations registrations;
+
+  Drains(Muster.ClientContext context, InstanceRegistrations registrations) {
     this.context = context;
+    this.registrations = registrations;
   }
 
   boolean drain(String service, String id, Duration wait) {
@@ -37,7 +40,9 @@ final class Drains {
 
   private ApiResponse send(String method, String service, String id, int waitSeconds) {
     String path = ApiPaths.instance(context.namespace(), service, id) + "/drain";
-    Call call = Call.write(method, path, null, true).waiting(waitSeconds);
+    Call call =
+        registrations.withSession(
+            service, id, Call.write(method, path, null, true).waiting(waitSeconds));
     // Uses the shorter close timeout, because a shutdown is usually waiting for the drain.
     long timeoutMillis =
         Math.max(waitSeconds * 1_000L + RESPONSE_MILLIS, context.closeWaitMillis());

@@ -23,6 +23,11 @@ final class InstanceRegistration implements Registration {
 
   private static final int CREATED = 201;
 
+  /**
+   * Names the lease that a request is for, so that it cannot affect a successor with the same id.
+   */
+  static final String SESSION_HEADER = "Muster-Lease-Session";
+
   /** The heartbeat of a shorter lease has no time to wait until a report is stored. */
   private static final long REPORTING_LEASE_MILLIS_MIN = 10_000;
 
@@ -140,7 +145,7 @@ final class InstanceRegistration implements Registration {
 
   /** Sends one heartbeat. Its response schedules the next, so there is only ever one loop. */
   private synchronized void sendHeartbeat(long expectedSequence) {
-    if (expectedSequence != sequence || closing != null || state == State.REPLACED) {
+    if (expectedSequence != sequence || closing != null) {
       return;
     }
     sequence++;
@@ -171,13 +176,19 @@ final class InstanceRegistration implements Registration {
   /** The name lets the server join the instance with the configuration that this client reads. */
   private Call registrationCall() {
     return withJson(Call.lease("PUT", path, InstanceJson.encode(instance)))
-        .withHeader("Muster-Client", clientName);
+        .withHeader("Muster-Client", clientName)
+        .withHeader(SESSION_HEADER, "new");
   }
 
   private Call renewalCall() {
     byte[] body = healthState.body();
-    Call call = Call.renewal(path + "/lease", body);
+    Call call = withSession(Call.renewal(path + "/lease", body));
     return body == null ? call : withJson(call);
+  }
+
+  /** Adds the session of the latest registration, unless the instance has none. */
+  synchronized Call withSession(Call call) {
+    return session.isEmpty() ? call : call.withHeader(SESSION_HEADER, session);
   }
 
   private static Call withJson(Call call) {
@@ -205,7 +216,9 @@ final class InstanceRegistration implements Registration {
   private void onResponse(@Nullable Health sentHealth, ApiResponse response) {
     // In another cluster the id may be a bridge's copy, which must not count as a replacement.
     boolean hasMoved = sentHealth != null && !response.cluster().equals(cluster);
-    if (response.isSuccess() && !hasMoved) {
+    if (response.isSuccess() && !hasMoved && has(response, "displaced")) {
+      onDisplaced();
+    } else if (response.isSuccess() && !hasMoved) {
       onRenewed(sentHealth, response);
     } else if (hasMoved || (sentHealth != null && response.code().equals("unknown-instance"))) {
       LOG.log(Level.INFO, this + " is no longer registered; registering it again");
@@ -217,10 +230,23 @@ final class InstanceRegistration implements Registration {
     }
   }
 
+  /** Keeps sending heartbeats, which renew nothing, until one shows that the id is free again. */
+  private void onDisplaced() {
+    if (state != State.REPLACED) {
+      LOG.log(
+          Level.WARNING,
+          this + " was replaced by another process. It registers again if that one leaves");
+    }
+    state = State.REPLACED;
+    backoff = newBackoff();
+    schedule(leaseMillis / 3);
+  }
+
   private void onRenewed(@Nullable Health sentHealth, ApiResponse response) {
     String holder = sessionIn(response);
     boolean isOwn = holder.equals(session);
-    // An older ETag comes from a server that has not applied this registration yet.
+    // A server up to 0.8.0 has renewed the successor's lease, so the heartbeats must stop. An older
+    // ETag comes from a server that has not applied this registration yet.
     if (sentHealth != null && response.etag() > modified && !isOwn) {
       LOG.log(
           Level.WARNING,
@@ -250,7 +276,7 @@ final class InstanceRegistration implements Registration {
     backoff = newBackoff();
     firstResult.complete(state);
     if (sentHealth != null) {
-      healthState.onAcknowledged(sentHealth, isHeldBack(response));
+      healthState.onAcknowledged(sentHealth, has(response, "heldBackSeconds"));
     }
     double jitterFactor = 1 - Limits.HEARTBEAT_JITTER * random.nextDouble();
     isRoutine = !healthState.isDue();
@@ -265,10 +291,9 @@ final class InstanceRegistration implements Registration {
     }
   }
 
-  /** Returns whether flap damping is delaying the instance's recovery. */
-  private static boolean isHeldBack(ApiResponse response) {
+  private static boolean has(ApiResponse response, String field) {
     try {
-      return Json.object(response.body()).containsKey("heldBackSeconds");
+      return Json.object(response.body()).containsKey(field);
     } catch (Json.MalformedException e) {
       return false;
     }
@@ -279,8 +304,11 @@ final class InstanceRegistration implements Registration {
       state = State.CLOSED;
       return;
     }
-    isRegistered = false;
-    state = State.PENDING;
+    // A replaced process that registered again would take the id back from its successor.
+    if (state != State.REPLACED) {
+      isRegistered = false;
+      state = State.PENDING;
+    }
     retry(rejection);
   }
 
@@ -361,7 +389,7 @@ final class InstanceRegistration implements Registration {
   /** Deletes only this revision, because another process may have taken over the id. */
   private CompletableFuture<ApiResponse> delete(String ofCluster, long revision) {
     Call call =
-        Call.lease("DELETE", path, null)
+        withSession(Call.lease("DELETE", path, null))
             .inCluster(ofCluster)
             .withHeader("If-Match", "\"" + revision + "\"");
     return calls.callWithRetries(call, closeTimeoutMillis);
@@ -385,7 +413,9 @@ final class InstanceRegistration implements Registration {
           this
               + " may stay registered until its lease expires: "
               + Futures.toMusterException(failure).getMessage());
-    } else if (!response.isSuccess() && response.status() != 404) {
+    } else if (!response.isSuccess()
+        && response.status() != 404
+        && !response.code().equals(MusterException.INSTANCE_TAKEN_OVER)) {
       LOG.log(
           Level.WARNING,
           this

@@ -1,6 +1,7 @@
 package dev.muster.client;
 
 import dev.muster.client.internal.concurrent.Timer;
+import dev.muster.client.internal.transport.Call;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
@@ -81,6 +82,15 @@ final class InstanceRegistrations {
       timeout.cancel();
     }
     return registration;
+  }
+
+  /** Adds the session to a request about an instance, if this client has registered it. */
+  Call withSession(String service, String id, Call call) {
+    InstanceRegistration own;
+    synchronized (this) {
+      own = byName.get(service + "/" + id);
+    }
+    return own == null ? call : own.withSession(call);
   }
 
   private void onClusterMove() {

@@ -382,17 +382,18 @@ public final class Muster implements AutoCloseable {
    *
    * @param wait 0 to 60 whole seconds
    * @return whether all subscribers confirmed in time; the instance stays draining either way
-   * @throws MusterException if the instance is unknown or no server responds
+   * @throws MusterException if the instance is unknown, if another process has taken it over from
+   *     this client, or if no server responds
    */
   public boolean drain(String service, String id, Duration wait) {
     requireOpen();
-    return new Drains(context).drain(service, id, wait);
+    return new Drains(context, registrations).drain(service, id, wait);
   }
 
   /** Cancels an instance's drain, if it has one. Fails like {@link #drain}. */
   public void undrain(String service, String id) {
     requireOpen();
-    new Drains(context).undrain(service, id);
+    new Drains(context, registrations).undrain(service, id);
   }
 
   /**

@@ -43,6 +43,9 @@ public final class MusterException extends RuntimeException {
   /** The item's revision differs from the one in the precondition. */
   public static final String REVISION_CONFLICT = "revision-conflict";
 
+  /** Another process has registered the instance's id, so this one may no longer change it. */
+  public static final String INSTANCE_TAKEN_OVER = "instance-taken-over";
+
   /** The servers now belong to another cluster than the one that the expected revision is from. */
   public static final String WRONG_CLUSTER = "wrong-cluster";
 

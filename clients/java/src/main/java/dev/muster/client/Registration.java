@@ -12,7 +12,10 @@ public interface Registration extends AutoCloseable {
     PENDING,
     /** The last heartbeat succeeded and the lease has not expired. */
     REGISTERED,
-    /** Another process has since registered the same id. This registration has stopped. */
+    /**
+     * Another process has since registered the same id. The client registers again once that one
+     * has left, unless the servers run 0.8.0 or earlier.
+     */
     REPLACED,
     /** Ended by {@link #close()}. */
     CLOSED

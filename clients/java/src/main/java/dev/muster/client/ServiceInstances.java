@@ -20,9 +20,9 @@ public record ServiceInstances(
   }
 
   /**
-   * Picks a random instance in proportion to its weight, or returns empty if none has a positive
-   * weight. Prefers live instances to kept ones. Ignores proximity; use {@link
-   * Selection#spillBelow} for that.
+   * Picks a random instance in proportion to its weight, or returns empty if none gets traffic.
+   * Prefers live instances to kept ones. Ignores proximity; use {@link Selection#spillBelow} for
+   * that.
    */
   public Optional<Instance> pick(RandomGenerator random) {
     return pick(random, InstanceSelector.create());
@@ -34,7 +34,7 @@ public record ServiceInstances(
    */
   public Optional<Instance> pick(RandomGenerator random, InstanceSelector<Instance> selector) {
     List<Instance> usable =
-        selector.usable(instances.stream().filter(instance -> instance.weight() > 0).toList());
+        selector.usable(instances.stream().filter(ServiceInstances::getsTraffic).toList());
     long total = 0;
     for (Instance instance : usable) {
       total += instance.weight();
@@ -51,5 +51,14 @@ public record ServiceInstances(
       }
     }
     throw new AssertionError("weights do not add up");
+  }
+
+  /** Uses the fields that every release of the server sends. A list may have any instance. */
+  private static boolean getsTraffic(Instance instance) {
+    Standing standing = instance.standing();
+    return instance.weight() > 0
+        && !standing.isDraining()
+        && standing.maintenance().isEmpty()
+        && (standing.health() != Health.CRITICAL || standing.isKept());
   }
 }

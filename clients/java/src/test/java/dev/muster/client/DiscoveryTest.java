@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.client.Registration.State;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -101,6 +103,44 @@ class DiscoveryTest extends ClientFixture {
 
     registration.close();
     assertEquals(2, server.requests().size());
+  }
+
+  @Test
+  void aDisplacedProcessWaitsEvenThroughARefusalAndReturnsOnceTheIdIsFree() throws Exception {
+    Registration registration = register();
+    server.enqueue(FakeServer.json(200, 11, "{\"session\":\"another\",\"displaced\":true}"));
+    advanceToNextHeartbeat();
+    Await.until("the replacement is detected", () -> registration.state() == State.REPLACED);
+
+    server.enqueue(FakeServer.problem(403, "not-allowed", "")).enqueue(unknown());
+    server.always(registered(40));
+    Await.until(
+        "registered again",
+        () -> {
+          timer.advance(1_000);
+          return registration.state() == State.REGISTERED;
+        });
+
+    assertTrue(server.awaitRequest(2).path().endsWith("/lease"));
+    assertTrue(server.awaitRequest(3).path().endsWith("/lease"));
+    assertTrue(server.awaitRequest(4).path().endsWith("/cart-1"));
+  }
+
+  @Test
+  void sendsItsSessionWithEveryRequestAboutItsOwnInstance() throws Exception {
+    server.always(
+        FakeServer.json(200, 12, "{\"session\":\"5e\"}").with("Muster-Lease-Seconds", "15"));
+    Registration registration = client.register("cart", CART);
+    advanceToNextHeartbeat();
+    server.awaitRequest(1);
+    client.drain("cart", "cart-1", Duration.ZERO);
+    client.undrain("cart", "cart-1");
+    client.drain("cart", "another", Duration.ZERO);
+    registration.close();
+
+    assertEquals(
+        Arrays.asList("new", "5e", "5e", "5e", null, "5e"),
+        server.requests().stream().map(sent -> sent.header("Muster-Lease-Session")).toList());
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.Registration;
+import dev.muster.discovery.registration.Requester;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -233,7 +234,7 @@ public class AgentService {
   public Uni<Versioned<InstanceKey>> remove(Call call, ServiceEntry entry) {
     return call.perform(Action.INSTANCE_DELETE, entry.accessAddress())
         .submit(
-            () -> registry.deregister(entry.key(), null),
+            () -> registry.deregister(entry.key(), Requester.ANYONE),
             done -> Versioned.at(done.revision(), done.key()));
   }
 

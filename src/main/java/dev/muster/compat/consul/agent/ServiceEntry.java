@@ -2,6 +2,7 @@ package dev.muster.compat.consul.agent;
 
 import dev.muster.access.permission.Address;
 import dev.muster.discovery.catalog.Selection;
+import dev.muster.discovery.catalog.TrafficStatus;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
@@ -193,7 +194,7 @@ public final class ServiceEntry extends ConsulService {
           HealthCheck.serviceMaintenance(
               id, extras.text(Extras.Key.MAINTENANCE, "The instance is draining.")));
     }
-    if (weight() == 0) {
+    if (view.traffic().has(TrafficStatus.Reason.WEIGHT)) {
       checks.add(HealthCheck.zeroWeight(id));
     }
     return checks;

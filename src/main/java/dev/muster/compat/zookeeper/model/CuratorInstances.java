@@ -11,11 +11,10 @@ import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.StoredInstance;
+import dev.muster.discovery.catalog.TrafficStatus;
 import dev.muster.discovery.instance.Copies;
-import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.Port;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
@@ -172,10 +171,11 @@ public final class CuratorInstances {
     Node service = state.tree().find(path.parent());
     Node settings = ServiceSettings.node(service);
     Instance instance = StoredInstance.of(node).instance();
-    boolean hasWeight = ServiceSettings.of(service).weight(path.name(), instance) > 0;
-    boolean isEligible = hasWeight && Failover.of(service).includes(node);
+    var traffic = TrafficStatus.of(ServiceSettings.of(service), path.name(), node);
+    boolean isEligible =
+        !traffic.has(TrafficStatus.Reason.WEIGHT) && Failover.of(service).includes(node);
     boolean isOverridden = isEligible != (instance.weight() > 0);
-    boolean isEnabled = isEligible && InstanceStatus.receivesTraffic(node, Health.WARNING);
+    boolean isEnabled = isEligible && !traffic.isOut();
     Stat stat = node.stat();
     Stat newest =
         settings != null && settings.stat().modifiedRevision() > stat.modifiedRevision()
@@ -251,9 +251,7 @@ public final class CuratorInstances {
       Node node = child.getValue();
       if (isForeign(node)) {
         statusChanges += node.stat().attributesVersion();
-        if (settings.weight(child.getKey(), StoredInstance.of(node).instance()) == 0
-            || !regions.includes(node)
-            || !InstanceStatus.receivesTraffic(node, Health.WARNING)) {
+        if (!regions.includes(node) || TrafficStatus.of(settings, child.getKey(), node).isOut()) {
           listed = listed.minus(child.getKey());
         }
       }

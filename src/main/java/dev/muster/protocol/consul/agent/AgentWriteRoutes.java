@@ -11,6 +11,7 @@ import dev.muster.compat.consul.agent.ServiceDefinition;
 import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.discovery.health.HealthReports;
 import dev.muster.discovery.health.check.CheckLimits;
+import dev.muster.discovery.registration.Requester;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulJson;
@@ -194,8 +195,8 @@ class AgentWriteRoutes implements ConsulRoutes {
         .call(
             () ->
                 reason.isEmpty()
-                    ? drains.cancel(exchange.call(), entry.key())
-                    : drains.drain(exchange.call(), entry.key(), Duration.ZERO));
+                    ? drains.cancel(exchange.call(), entry.key(), Requester.ANYONE)
+                    : drains.drain(exchange.call(), entry.key(), Requester.ANYONE, Duration.ZERO));
   }
 
   private Uni<?> nodeMaintenance(Exchange exchange) {

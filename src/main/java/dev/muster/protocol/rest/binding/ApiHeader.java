@@ -33,6 +33,9 @@ public enum ApiHeader {
   CHECK_OUTPUT(
       "Muster-Check-Output",
       "The names of the failing checks of a process that is not ready. A halt quotes up to 256 characters"),
+  LEASE_SESSION(
+      "Muster-Lease-Session",
+      "The session of the lease that the caller holds, or `new` in a registration. The request then cannot affect another process that has taken over the id"),
   SESSION_EPOCH(
       "Muster-Session-Epoch",
       "A number that the client raises when it gives up on a request. The session's requests with a lower one then fail with `contention`"),

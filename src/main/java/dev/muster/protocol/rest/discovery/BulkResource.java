@@ -85,6 +85,7 @@ public class BulkResource {
       @Nullable Long revision,
       @Nullable String session,
       @Nullable Long heldBackSeconds,
+      @Nullable Boolean displaced,
       @Nullable Map<String, Object> problem) {}
 
   public record BulkResults(List<BulkResult> results, long failed) {}
@@ -122,6 +123,7 @@ public class BulkResource {
         problem = new LinkedHashMap<>(ProblemDetails.json(outcome.error()));
         problem.keySet().removeAll(List.of("type", "status"));
       }
+      var renewal = outcome.renewal();
       return new BulkResult(
           action,
           text("service"),
@@ -129,7 +131,8 @@ public class BulkResource {
           status,
           outcome.revision(),
           outcome.session(),
-          outcome.heldBackSeconds(),
+          renewal == null ? null : renewal.heldBackSeconds(),
+          renewal == null ? null : renewal.displaced(),
           problem);
     }
 

@@ -58,7 +58,7 @@ public record InstanceFilter(
       @Parameter(description = "The consumer's region. Its zones are preferred over others")
           @RestQuery
           @Nullable String region,
-      @Parameter(description = "Omits more distant instances if this many nearer ones exist")
+      @Parameter(description = "Omits more distant instances if this many nearer ones get traffic")
           @RestQuery
           @Min(1)
           @Max(RequestLimits.PAGE_ITEMS_MAX)

@@ -1,6 +1,7 @@
 package dev.muster.protocol.rest.discovery;
 
 import dev.muster.discovery.catalog.Selection;
+import dev.muster.discovery.catalog.TrafficStatus;
 import dev.muster.discovery.health.FlapDamping;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceStatus;
@@ -94,6 +95,9 @@ final class InstanceJson {
     }
     raw(",\"health\":\"" + instance.health().text() + "\"");
     field("reason", instance.reason());
+    TrafficStatus.Reason whyOut = instance.traffic().reason();
+    raw(",\"traffic\":{\"result\":\"" + instance.traffic().result().text());
+    raw(whyOut == null ? "\"}" : "\",\"reason\":\"" + whyOut.text() + "\"}");
     InstanceStatus.ProtectionScope protection = instance.protectedBy();
     if (protection != null) {
       raw(",\"kept\":true,\"keptBy\":\"" + protection.text() + "\"");

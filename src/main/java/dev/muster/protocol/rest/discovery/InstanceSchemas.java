@@ -6,6 +6,7 @@ import static dev.muster.discovery.DiscoveryLimits.TAG_BYTES_MAX;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.discovery.Registrant;
+import dev.muster.discovery.catalog.TrafficStatus;
 import dev.muster.discovery.health.check.CheckJson;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.instance.Health;
@@ -59,6 +60,7 @@ final class InstanceSchemas {
       @Nullable Number ttlSeconds,
       Health health,
       @Nullable String reason,
+      InstanceTraffic traffic,
       @Nullable Boolean kept,
       @Schema(enumeration = {"service", "zone"}) @Nullable String keptBy,
       @Nullable Boolean draining,
@@ -84,6 +86,7 @@ final class InstanceSchemas {
         "revision",
         "createdRevision",
         "health",
+        "traffic",
         "components",
         "history",
         "address",
@@ -98,6 +101,8 @@ final class InstanceSchemas {
       Map<String, ComponentHealth> components,
       List<InstanceStatus.HealthChange> history,
       @Nullable List<Check> checks) {}
+
+  record InstanceTraffic(TrafficStatus.Result result, TrafficStatus.@Nullable Reason reason) {}
 
   record ComponentHealth(Health health, long sinceMillis, String output) {}
 

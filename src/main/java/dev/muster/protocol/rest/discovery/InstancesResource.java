@@ -9,6 +9,7 @@ import dev.muster.discovery.catalog.Selection;
 import dev.muster.discovery.health.HealthReports.HealthReport;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.registration.Requester;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Headers;
@@ -44,6 +45,7 @@ import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.write.Precondition;
+import dev.muster.store.session.SessionId;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -208,7 +210,7 @@ public class InstancesResource {
       operationId = "registerInstance",
       summary = "Register an instance; repeating the request renews its lease")
   @Performs(Action.INSTANCE_PUT)
-  @Accepts({ApiHeader.SESSION_SECRET_IF_BOUND, ApiHeader.CLIENT_NAME})
+  @Accepts({ApiHeader.SESSION_SECRET_IF_BOUND, ApiHeader.CLIENT_NAME, ApiHeader.LEASE_SESSION})
   @Produces(HttpResult.JSON)
   @APIResponseSchema(InstanceRegistered.class)
   @Statuses(201)
@@ -218,7 +220,7 @@ public class InstancesResource {
           ErrorCode.INVALID_HEADER, "Registration does not support If-Match or If-None-Match.");
     }
     return registrations
-        .register(call(), path.key(), body.toRegistration(context()))
+        .register(call(), path.key(), body.toRegistration(context()), requester())
         .map(result -> withLease(result, result.get().ttlSeconds()));
   }
 
@@ -226,15 +228,14 @@ public class InstancesResource {
   @Path("/{id}")
   @Operation(operationId = "deregisterInstance", summary = "Deregister an instance")
   @Performs(Action.INSTANCE_DELETE)
-  @Accepts(ApiHeader.IF_MATCH)
+  @Accepts({ApiHeader.IF_MATCH, ApiHeader.LEASE_SESSION})
+  @Statuses(409)
   public Uni<Versioned<InstanceRemoved>> deregister(@BeanParam InstancePath path) {
-    Precondition condition = precondition();
-    if (condition instanceof Precondition.Absent) {
+    if (precondition() instanceof Precondition.Absent) {
       throw new MusterException(
           ErrorCode.INVALID_HEADER, "'If-None-Match: *' cannot be used with DELETE.");
     }
-    Long expected = condition instanceof Precondition.Modified match ? match.revision() : null;
-    return registrations.deregister(call(), path.key(), expected);
+    return registrations.deregister(call(), path.key(), requester());
   }
 
   @PUT
@@ -244,7 +245,13 @@ public class InstancesResource {
       summary = "Renew a lease and optionally report health; on 404, register again")
   @Performs(Action.INSTANCE_PUT)
   @Produces(HttpResult.JSON)
-  @Accepts({ApiHeader.REQUEST_COUNTS, ApiHeader.SOURCE_COUNTS, ApiHeader.APPLIED})
+  @Accepts({
+    ApiHeader.REQUEST_COUNTS,
+    ApiHeader.SOURCE_COUNTS,
+    ApiHeader.APPLIED,
+    ApiHeader.IF_MATCH,
+    ApiHeader.LEASE_SESSION
+  })
   @APIResponseSchema(LeaseRenewed.class)
   public Uni<HttpResult> renew(@BeanParam InstancePath path, @Nullable Heartbeat body) {
     var health = body == null ? null : HealthReport.of(body.status(), body.output());
@@ -252,7 +259,7 @@ public class InstancesResource {
     counts.acceptWithHeartbeat(key);
     return applied.acceptAfter(
         registrations
-            .renew(call(), key, health)
+            .renew(call(), key, requester(), health)
             .map(result -> withLease(result, result.get().ttlSeconds())));
   }
 
@@ -260,9 +267,10 @@ public class InstancesResource {
   @Path("/{id}/lease")
   @Operation(operationId = "streamLease", summary = "Renew a lease while a stream is open")
   @Statuses(409)
+  @Accepts(ApiHeader.LEASE_SESSION)
   @Events(KeepAliveParams.EVENTS)
   public Uni<HttpResult> stream(@BeanParam InstancePath path, @BeanParam KeepAliveParams params) {
-    return params.stream(() -> registrations.keepAlive(call(), path.key()));
+    return params.stream(() -> registrations.keepAlive(call(), path.key(), requester()));
   }
 
   @PUT
@@ -276,9 +284,11 @@ public class InstancesResource {
               + " lists the rest. Repeat the request to keep waiting. `draining` is false if the"
               + " drain was cancelled meanwhile.")
   @Performs(Action.DRAIN_PUT)
-  @Accepts(ApiHeader.PREFER)
+  @Accepts({ApiHeader.PREFER, ApiHeader.IF_MATCH, ApiHeader.LEASE_SESSION})
+  @Statuses(409)
   public Uni<Versioned<DrainStatus>> drain(@BeanParam InstancePath path) {
-    return drains.drain(call(), path.key(), Duration.ofSeconds(Headers.waitSeconds(context())));
+    return drains.drain(
+        call(), path.key(), requester(), Duration.ofSeconds(Headers.waitSeconds(context())));
   }
 
   @GET
@@ -295,8 +305,31 @@ public class InstancesResource {
   @Path("/{id}/drain")
   @Operation(operationId = "undrainInstance", summary = "Cancel a drain")
   @Performs(Action.DRAIN_DELETE)
+  @Accepts({ApiHeader.IF_MATCH, ApiHeader.LEASE_SESSION})
+  @Statuses(409)
   public Uni<Versioned<DrainStatus>> undrain(@BeanParam InstancePath path) {
-    return drains.cancel(call(), path.key());
+    return drains.cancel(call(), path.key(), requester());
+  }
+
+  /** Describes the sender of the current request. */
+  private static Requester requester() {
+    Requester requester =
+        Requester.at(call().caller().address())
+            .expecting(
+                precondition() instanceof Precondition.Modified match ? match.revision() : null);
+    String header = ApiHeader.LEASE_SESSION.headerName();
+    String session = Headers.single(context(), header);
+    if (session == null) {
+      return requester;
+    }
+    return requester.withSession(
+        session.equals("new")
+            ? null
+            : SessionId.parse(session)
+                .orElseThrow(
+                    () ->
+                        new MusterException(
+                            ErrorCode.INVALID_HEADER, header + " must be a session id or 'new'.")));
   }
 
   private HttpResult detail(HttpResult head, RegisteredInstance instance) {

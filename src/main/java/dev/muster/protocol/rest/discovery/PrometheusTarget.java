@@ -38,7 +38,7 @@ public record PrometheusTarget(List<String> targets, Map<String, String> labels)
     target.label("service", service.name());
     target.label("id", view.id());
     target.label("health", view.health().text());
-    target.label("traffic", view.acceptsTraffic());
+    target.label("traffic", !view.traffic().isOut());
     target.label("address", instance.address());
     target.label("port", instance.port());
     target.label("weight", instance.weight());

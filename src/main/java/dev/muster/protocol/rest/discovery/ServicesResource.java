@@ -33,6 +33,7 @@ import dev.muster.service.discovery.ServiceSet.ServiceFilter;
 import dev.muster.service.discovery.ServiceSet.ServicePage;
 import dev.muster.service.discovery.SettingsService;
 import dev.muster.service.discovery.SettingsService.ServiceReset;
+import dev.muster.service.discovery.SettingsService.SettingsChanged;
 import dev.muster.service.discovery.SubscriberService;
 import dev.muster.service.discovery.SubscriberService.Confirmed;
 import dev.muster.service.discovery.SubscriberService.SubscriberList;
@@ -98,8 +99,14 @@ public class ServicesResource {
       double protectionThreshold,
       long protectionMaxSeconds,
       List<ServiceBody.Weight> weights,
-      int failoverBelow) {
-    static Versioned<Service> of(ServicePath path, Versioned<ServiceSettings> result) {
+      int failoverBelow,
+      @Nullable List<String> warnings) {
+    static Versioned<Service> changed(ServicePath path, Versioned<SettingsChanged> result) {
+      return of(path, result.map(SettingsChanged::settings), result.get().warnings());
+    }
+
+    static Versioned<Service> of(
+        ServicePath path, Versioned<ServiceSettings> result, List<String> warnings) {
       return result.map(
           value ->
               new Service(
@@ -111,7 +118,8 @@ public class ServicesResource {
                   value.protectionThreshold(),
                   value.protectionMaxMillis() / 1_000,
                   value.weights().stream().map(ServiceBody.Weight::of).toList(),
-                  value.failoverBelow()));
+                  value.failoverBelow(),
+                  warnings.isEmpty() ? null : warnings));
     }
   }
 
@@ -153,7 +161,9 @@ public class ServicesResource {
   @Path("/{service}")
   @Operation(operationId = "getService", summary = "Read a service's settings or the defaults")
   public Uni<Versioned<Service>> get(@BeanParam ServicePath path, @BeanParam PollParams poll) {
-    return settings.get(call(), path.key(), poll.options()).map(result -> Service.of(path, result));
+    return settings
+        .get(call(), path.key(), poll.options())
+        .map(result -> Service.of(path, result, List.of()));
   }
 
   @PUT
@@ -167,7 +177,7 @@ public class ServicesResource {
   public Uni<Versioned<Service>> put(@BeanParam ServicePath path, ServiceBody body) {
     return settings
         .put(call(), path.key(), body.toSettings(), expectedVersion())
-        .map(result -> Service.of(path, result));
+        .map(result -> Service.changed(path, result));
   }
 
   @PUT
@@ -178,7 +188,7 @@ public class ServicesResource {
   public Uni<Versioned<Service>> putWeights(@BeanParam ServicePath path, Weights body) {
     return settings
         .putWeights(call(), path.key(), ServiceBody.rules(body.weights()), expectedVersion())
-        .map(result -> Service.of(path, result));
+        .map(result -> Service.changed(path, result));
   }
 
   @DELETE

@@ -118,7 +118,7 @@ public final class RegisteredInstances implements RegisteredInstance.Decoder {
         Registrant.restarts(node),
         since,
         since != null && InstanceStatus.of(node).isLeaseExpired(),
-        InstanceStatus.isDrained(node),
+        InstanceStatus.isDraining(node) || InstanceStatus.isInMaintenance(node),
         node.stat().createdRevision());
   }
 

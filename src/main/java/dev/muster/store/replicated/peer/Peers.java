@@ -57,7 +57,9 @@ public interface Peers {
     READ_INDEX(29),
 
     /** The request counts that a node has received from processes. */
-    TRAFFIC(30);
+    TRAFFIC(30),
+    /** The heartbeats of processes whose id another process has taken over. */
+    DISPLACED(31);
 
     private final int number;
 

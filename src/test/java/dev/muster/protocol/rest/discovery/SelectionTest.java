@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -105,6 +106,66 @@ class SelectionTest extends LongPollTestBase {
 
   private List<String> ids(String query) {
     return list(query).extract().path("instances.id");
+  }
+
+  @Test
+  void instancesThatAreOutAreNoCapacityForASpillOrASubset() {
+    put("a-standby", "\"zone\":\"a\",\"weight\":0");
+    put("a-failed", "\"zone\":\"a\"");
+    reportCheck("a-failed", Health.CRITICAL);
+    put("b-1", "\"zone\":\"b\"");
+
+    assertEquals(List.of("a-standby", "b-1"), ids("?zone=a&spillBelow=1&health=passing"));
+    assertEquals(List.of("a-failed", "a-standby", "b-1"), ids("?zone=a&spillBelow=1"));
+    assertEquals(List.of("b-1"), ids("?zone=a&subset=1&client=c"));
+
+    reportCheck("a-failed", Health.PASSING);
+    assertEquals(List.of("a-failed", "a-standby"), ids("?zone=a&spillBelow=1"));
+  }
+
+  @Test
+  void rulesThatLeaveNoInstanceServingWarn() {
+    put("one", "\"version\":\"1\"");
+    put("two", "\"version\":\"2\"");
+
+    weigh("version=1", 0).body("warnings", nullValue());
+    weigh("version", 0).body("warnings.size()", is(1));
+  }
+
+  private ValidatableResponse weigh(String where, int weight) {
+    return given()
+        .contentType("application/json")
+        .body("{\"weights\":[{\"where\":\"%s\",\"weight\":%d}]}".formatted(where, weight))
+        .put(service + "/weights")
+        .then()
+        .statusCode(200);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 0.1, 10 1 10",
+    "2.5, 0.25, 250 25 100",
+    "1, 2, 1 2 1",
+    "5000, 0.1, 5000 1 1",
+    "1, 0.00001, 1000 1 1000"
+  })
+  void fractionalWeightsOfNacosKeepTheirRatio(float first, float second, String whole) {
+    String nacos = "/nacos/v1/ns/instance%s?serviceName=cart&namespaceId=" + namespace;
+    given()
+        .post(nacos.formatted("") + "&ip=10.0.0.1&port=1&weight=" + first)
+        .then()
+        .statusCode(200);
+    given()
+        .post(nacos.formatted("") + "&ip=10.0.0.1&port=2&weight=" + second)
+        .then()
+        .statusCode(200);
+    put("native", "\"weight\":1");
+
+    assertEquals(
+        "[" + whole.replace(" ", ", ") + "]",
+        list("?").extract().path("instances.weight").toString());
+    assertEquals(
+        List.of(first, second, 1f), given().get(nacos.formatted("/list")).path("hosts.weight"));
   }
 
   @ParameterizedTest

@@ -107,16 +107,16 @@ public final class ManagedInstance {
   /** Returns whether the callers have confirmed the drain, or have had the time to. */
   private boolean drain(Duration timeout) {
     Registration leaving = registration;
-    // In any other state, Muster is unreachable or the id belongs to another process.
-    if (leaving == null || leaving.state() != Registration.State.REGISTERED || timeout.isZero()) {
+    Registration.State state = leaving == null ? Registration.State.CLOSED : leaving.state();
+    // In any other state, Muster is unreachable or the instance is gone.
+    boolean wasListed =
+        state == Registration.State.REGISTERED || state == Registration.State.REPLACED;
+    if (leaving == null || !wasListed || timeout.isZero()) {
       return false;
     }
     try {
-      if (client.drain(service, leaving.instance().id(), timeout)) {
-        info.accept("Drained " + leaving);
+      if (state == Registration.State.REPLACED || awaitCallers(leaving, timeout)) {
         Thread.sleep(Math.min(IN_FLIGHT_MILLIS, timeout.toMillis()));
-      } else {
-        warn.accept("Not all callers confirmed the drain of " + leaving + " in time");
       }
       return true;
     } catch (MusterException e) {
@@ -125,6 +125,23 @@ public final class ManagedInstance {
       Thread.currentThread().interrupt();
     }
     return false;
+  }
+
+  /** Returns whether the callers no longer list this process. */
+  private boolean awaitCallers(Registration leaving, Duration timeout) {
+    try {
+      if (!client.drain(service, leaving.instance().id(), timeout)) {
+        warn.accept("Not all callers confirmed the drain of " + leaving + " in time");
+        return false;
+      }
+      info.accept("Drained " + leaving);
+    } catch (MusterException e) {
+      if (!e.code().equals(MusterException.INSTANCE_TAKEN_OVER)) {
+        throw e;
+      }
+      info.accept("Another process has taken over " + leaving);
+    }
+    return true;
   }
 
   /** Returns the state of the registration, or empty before the first attempt. */

@@ -1,0 +1,93 @@
+package dev.muster.discovery.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.discovery.simulation.SimulatedProcess.Kind;
+import dev.muster.discovery.simulation.World.Options;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Runs registrations, leases, protection and the readers of the catalog in a hostile {@link World}.
+ * {@code -Dmuster.seed} sets the first seed, and {@code -Dmuster.discovery.seeds} their number.
+ */
+class DiscoverySimulationTest {
+  private static final long FIRST_SEED = Long.getLong("muster.seed", 1);
+  private static final int SEEDS = Integer.getInteger("muster.discovery.seeds", 12);
+
+  private static final Options EVERY_CLIENT = Options.of(false, Kind.values());
+
+  private static LongStream seeds() {
+    return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
+  }
+
+  @Test
+  void everyCheckerHoldsWithEveryClient() {
+    assertHolds(EVERY_CLIENT);
+  }
+
+  @Test
+  void everyCheckerHoldsBehindASharedProxyForClientsThatSendTheirSession() {
+    assertHolds(Options.of(true, Kind.CURRENT, Kind.STREAM_WITH_SESSION));
+  }
+
+  @Test
+  void behindASharedProxyOtherClientsCauseTheSameWritesAsBefore() {
+    var options = Options.of(true, Kind.RELEASED, Kind.STREAM);
+    seeds()
+        .limit(SEEDS / 3)
+        .forEach(
+            seed ->
+                assertEquals(
+                    new World(seed, options.asReleased()).run().trace,
+                    new World(seed, options).run().trace,
+                    "seed " + seed));
+  }
+
+  @Test
+  void controlWithTheLeasesOfTheLastReleaseKeepsDeadAddressesAndDrainsSuccessors() {
+    assertViolates(EVERY_CLIENT.asReleased(), LeaseChecker.DEAD_ADDRESS);
+    assertViolates(EVERY_CLIENT.asReleased(), LeaseChecker.NO_EFFECT);
+  }
+
+  @Test
+  void controlWhoseDisplacedProcessesGiveUpDoesNotRecover() {
+    assertViolates(
+        new Options(List.of(Kind.CURRENT), false, true, true, false), LeaseChecker.RECOVERY);
+  }
+
+  @Test
+  void controlWithAReaderThatIgnoresWeightsDisagrees() {
+    assertViolates(
+        new Options(List.of(Kind.CURRENT), false, true, false, true), ReaderChecker.READERS);
+  }
+
+  private static void assertHolds(Options options) {
+    Map<String, Integer> counts = new TreeMap<>();
+    seeds()
+        .forEach(
+            seed -> {
+              World world = new World(seed, options).run();
+              assertEquals(Map.of(), world.violations, "seed " + seed);
+              world.counts.forEach((event, count) -> counts.merge(event, count, Integer::sum));
+            });
+    for (String event :
+        List.of("takeovers", "displaced heartbeats", "steps with a kept instance")) {
+      assertTrue(counts.getOrDefault(event, 0) >= SEEDS, () -> "too few " + event + ": " + counts);
+    }
+    assertTrue(
+        counts.get("ids that must recover")
+            > 2 * counts.getOrDefault("ids that a stranger has touched", 0),
+        () -> "too many ids are exempt: " + counts);
+  }
+
+  private static void assertViolates(Options options, String checker) {
+    assertTrue(
+        seeds().anyMatch(seed -> new World(seed, options).run().violations.containsKey(checker)),
+        () -> "no seed violates: " + checker);
+  }
+}
