@@ -19,7 +19,7 @@ spec:
               kind!~"zone-protected|rollout-halted|rollout-stalled|bake-failed",
               kind!~"config-rejected|source-failing|webhook-failing|webhook-dropping|bridge-failing",
               kind!~"bridge-incomplete|bridge-unsynced|region-lagging|clock-skew|backup-failing",
-              kind!~"backup-stale"
+              kind!~"backup-stale|service-degraded"
             }) > 0
           for: 20s
           annotations:
@@ -95,6 +95,12 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "{{ $labels.instance }} has no memory for more {{ $labels.use }}. Add heap or nodes."
+        - alert: MusterServiceDegraded
+          # The problem has already lasted for 20 s.
+          expr: max by (namespace, job) (muster_problems{kind="service-degraded"}) > 0
+          labels: {severity: warning}
+          annotations:
+            summary: "Fewer than half of a service's expected instances are serving. The overview names the service, and its history shows why."
         - alert: MusterMassFailure
           expr: max by (namespace, job) (muster_problems{kind=~"service-protected|zone-protected"}) > 0
           for: 20s

@@ -1,5 +1,6 @@
 import { Button, Card, CardBody, Label, Title } from "@patternfly/react-core";
 import TimesIcon from "@patternfly/react-icons/dist/esm/icons/times-icon";
+import { Link } from "react-router";
 import { Loaded } from "../ui/Loaded";
 import { useSidePanel } from "../ui/useSidePanel";
 import { useInstance, type InstanceDetail } from "./api";
@@ -48,7 +49,7 @@ export function InstancePanel({
           <Button variant="plain" aria-label="Close" icon={<TimesIcon />} onClick={onClose} />
         </div>
         {isMissing ? (
-          <p>Instance not found. It was deregistered or its lease expired.</p>
+          <p>Instance not found. <Link to={`?tab=history&about=${encodeURIComponent(id)}`}>The history</Link> shows when and why it went.</p>
         ) : (
           <Loaded query={instance}>
             {(detail) => <Detail name={name} instance={detail} onClose={onClose} />}

@@ -36,7 +36,8 @@ export function ServiceList({ namespace }: { namespace: string }) {
 
 /** Mirrors the API's `failing` filter. */
 function isFailing({ instances, serving, unhealthy = 0, ...service }: ServiceSummary): boolean {
-  return unhealthy > 0 || (serving === 0 && instances > 0) || service.protected !== undefined;
+  const isDown = serving === 0 && (instances > 0 || service.lostMillis !== undefined);
+return unhealthy > 0 || isDown || service.degraded === true || service.protected !== undefined;
 }
 
 function ServiceTable({ namespace, rows }: { namespace: string; rows: readonly ServiceSummary[] }) {
@@ -89,7 +90,13 @@ function columnsOf(namespace: string): readonly Column<ServiceSummary>[] {
       cell: (service) => (
         <>
           <Link to={serviceAddress(namespace, service.name)}>{service.name}</Link>{" "}
-          {service.protected && (
+          {service.lostMillis !== undefined && (
+<Label isCompact color="red">down</Label>
+)}
+{service.degraded && service.lostMillis === undefined && (
+<Label isCompact color="orange">degraded</Label>
+)}
+{service.protected && (
             <Label isCompact color="orange">
               protected
             </Label>

@@ -1,11 +1,12 @@
-import { Alert } from "@patternfly/react-core";
 import { useParams } from "react-router";
 import { Screen } from "../ui/Screen";
 import { UrlTabs } from "../ui/UrlTabs";
 import { useRouteName } from "../ui/useRouteName";
 import { useCanOnService, useSettings } from "./api";
 import { useInstances, type ServiceName } from "../api/instances";
+import { HistoryTab } from "./HistoryTab";
 import { Instances } from "./Instances";
+import { OutageAlert } from "./OutageAlert";
 import { ProtectedAlert } from "./Protected";
 import { RegisterInstance } from "./RegisterInstance";
 import { SettingsTab } from "./SettingsTab";
@@ -25,10 +26,6 @@ function ServiceTabs({ name }: { name: ServiceName }) {
   const settings = useSettings(name);
   const list = useInstances(name, "", "all").data;
   const protection = list?.protected;
-  const isDown =
-    list?.complete &&
-    list.instances.some(({ remote }) => !remote) &&
-    !list.instances.some(({ traffic, remote }) => traffic.result === "serving" && !remote);
   const canWrite = useCanOnService("write", name);
   const about = [settings.data?.description, settings.data?.owner].filter(Boolean).join(" · ");
   return (
@@ -38,21 +35,14 @@ function ServiceTabs({ name }: { name: ServiceName }) {
       labels={about !== "" && <span className="muster-subtle">{about}</span>}
       actions={<RegisterInstance {...name} />}
     >
-      {isDown && (
-        <Alert
-          isInline
-          component="p"
-          variant="warning"
-          className="services-down"
-          title={`No instance of ${service} is serving in this region`}
-        />
-      )}
-      {protection && <ProtectedAlert name={name} protection={protection} canEnd={canWrite} />}
+      <OutageAlert name={name} />
+{protection && <ProtectedAlert name={name} protection={protection} canEnd={canWrite} />}
       <UrlTabs
         label={`Service ${service}`}
         tabs={[
           { key: "instances", title: "Instances", content: () => <Instances name={name} /> },
-          { key: "weights", title: "Weights", content: () => <Weights name={name} /> },
+          { key: "history", title: "History", content: () => <HistoryTab name={name} /> },
+{ key: "weights", title: "Weights", content: () => <Weights name={name} /> },
           { key: "subscribers", title: "Subscribers", content: () => <Subscribers name={name} /> },
           { key: "settings", title: "Settings", content: () => <SettingsTab name={name} /> },
         ]}

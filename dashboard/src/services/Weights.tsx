@@ -1,4 +1,4 @@
-import { Button } from "@patternfly/react-core";
+import { Alert, Button } from "@patternfly/react-core";
 import BalanceIcon from "@patternfly/react-icons/dist/esm/icons/balance-scale-icon";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
@@ -98,8 +98,10 @@ function Editor({
       >
         Add selector
       </Button>
-      <SaveBar
-        draft={draft}
+      {draft.edited && traffic.takesAllOut && (
+<Alert isInline isPlain component="p" variant="warning" title="With these weights, no instance gets traffic" />
+)}
+<SaveBar draft={draft}
         saving={saving}
         disabled={weights.some(({ where }) => where === "") || traffic.problems.some(Boolean)}
         onSave={() =>
@@ -152,5 +154,6 @@ function useTraffic(
     shares: weights.map((_, index) => (isKnown ? parts[index] : undefined)),
     problems: weights.map(({ where }) => queries[selectors.indexOf(where)]?.error?.message),
     others: others.length,
+takesAllOut: isKnown && instances.some(isListed) && queries.every(({ data }) => data !== undefined) && parts.every((part) => part === 0),
   };
 }

@@ -11,6 +11,7 @@ export type InstanceDetail = Schemas["InstanceDetail"];
 export type Subscriber = Schemas["Subscriber"];
 export type Subscribers = Schemas["SubscriberList"];
 export type Drain = Schemas["DrainStatus"];
+export type History = Schemas["ServiceHistory"];
 export type Zone = Schemas["Zone"];
 export type Host = Schemas["Host"];
 
@@ -25,6 +26,16 @@ const DRAIN_POLL_MILLIS = 1_000;
 /** Whether the current user has this permission on the service. */
 export function useCanOnService(verb: Verb, { namespace, service }: ServiceName): boolean {
   return useCan(verb, resourceIn(namespace, "services", service));
+}
+
+/** Reads a service's history, or only the events of one instance. */
+export function useHistory(name: ServiceName, instance = "") {
+  const { namespace, service } = name;
+  return useQuery({
+    queryKey: serviceKey(name, "history", instance),
+    queryFn: ({ signal }) => get(`${SERVICE}/history`, { path: name, query: { instance }, signal }),
+    meta: { watches: [`/muster/service-history/${namespace}/${service}`] },
+  });
 }
 
 export function useServices(namespace: string) {

@@ -181,6 +181,9 @@ Service:
   revision: The revision that last modified the settings; 0 if they are the defaults
   warnings: Says so if the weight rules that were just written leave no instance serving; otherwise absent
 
+InstanceRemoved, DrainStatus:
+  warnings: Says so if no instance of the service is serving now; otherwise absent
+
 ServiceReset:
   revision: The revision that reset the settings
 
@@ -192,7 +195,40 @@ ServiceSummary, NamespacedService:
   instances: The number of registered instances
   serving: The number of healthy instances that get traffic. The service is down while this is 0
   passing: The number of instances that `health=passing` lists, which includes kept ones and those of weight 0
-  revision: The revision of the latest change to the service or its instances
+  degraded: True if fewer than half of its expected instances have been serving for 20 seconds; otherwise absent
+  lostMillis: When its last instance was removed after a crash, in Unix milliseconds; absent if it has instances, and after a day or a dismissal
+  revision: The revision of the latest change to the service or its instances; 0 if it has neither instances nor settings
+
+ServiceHistory, OutageDismissed:
+  service: The service's name
+
+OutageDismissed:
+  revision: A revision at which no crashed instance is expected
+
+ServiceHistory, ServiceSample:
+  serving: The number of serving instances
+  expected: The registered instances that have served and that nobody has taken out, and the crashed ones of the last hour that no new one has replaced
+
+ServiceHistory:
+  degraded: Whether fewer than half of at least three expected instances have been serving for 20 seconds
+  lostMillis: When the last instance was removed after a crash, in Unix milliseconds; absent once another has registered, and after a day or a dismissal
+  missing: Whether `expected` includes instances that have been removed
+  samples: The counts after each change, oldest first. Where a long history has merged two, it keeps the lower one
+  events: The events of the last week, newest first. The leader writes them about a second after they happen
+
+ServiceSample:
+  atMillis: When these counts began to hold, in Unix milliseconds
+
+ServiceEvent:
+  atMillis: When the first of the events happened, in Unix milliseconds
+  untilMillis: When the last one happened
+  type: "`arrived`, `left`, `serving` or `removed` for instances, and `degraded`, `restored` or `dismissed` for the service"
+  cause: Why the instances do not serve, or were removed; absent if they serve. See docs/reference/discovery.md#history
+  summary: What happened and why, for people
+  actor: The caller or bridge that caused it; absent if there is none, or if merged events had several
+  count: The number of events in this entry
+  instances: The address and port of each instance, by its id
+  complete: Whether `instances` names every instance of the events
 
 ServicePage, AllServicesPage:
   services: The services on this page, with their instance counts

@@ -115,6 +115,7 @@ listInstances:
           session: 7be1c04a9d52f368
           ttlSeconds: 15
           health: passing
+          traffic: {result: serving}
           address: 10.0.0.1
           port: 8080
           weight: 1

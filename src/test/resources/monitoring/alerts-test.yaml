@@ -31,6 +31,8 @@ tests:
         values: 0x10 1x60
       - series: 'muster_problems{job="muster", kind="data-near-limit", severity="warning"}'
         values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="service-degraded", severity="warning"}'
+        values: 0x10 1x60
       - series: 'muster_problems{job="muster", kind="service-protected", severity="warning"}'
         values: 0x10 1x60
       - series: 'muster_problems{job="muster", kind="zone-protected", severity="warning"}'
@@ -92,6 +94,7 @@ tests:
           - {labels: '{alertname="MusterLeaderTaskRejected"}', value: 1}
           - {labels: '{alertname="MusterRateLimited"}', value: 1}
           - {labels: '{alertname="MusterClientsRejected"}', value: 1}
+          - {labels: '{alertname="MusterServiceDegraded"}', value: 1}
           - {labels: '{alertname="MusterMassFailure"}', value: 1}
           - {labels: '{alertname="MusterRolloutHalted"}', value: 1}
           - {labels: '{alertname="MusterRolloutWaiting"}', value: 1}

@@ -37,6 +37,7 @@ import dev.muster.config.traffic.Traffic;
 import dev.muster.coordination.sync.HandoverTask;
 import dev.muster.discovery.health.CriticalReaper;
 import dev.muster.discovery.health.InstanceStatusWriter;
+import dev.muster.discovery.history.HistoryRecorder;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.protection.LeaseMonitor;
@@ -196,6 +197,7 @@ class StoreProducer {
                   new MasterKeyRotation(taskStore, masterKeys),
                   new ScheduledRequests(taskStore, new Secrets(masterKeys), clock),
                   new ServiceMonitor(taskStore, clock),
+                  new HistoryRecorder(taskStore, clock, leaseMonitor::hasExpired),
                   webhooks,
                   // Must come after the tasks that add audit events.
                   new AuditOutbox(

@@ -78,6 +78,7 @@ public enum Action {
   SERVICE_DELETE("service.delete", Verb.WRITE, Audit.ALWAYS),
   WEIGHTS_PUT("weights.put", Verb.WRITE, Audit.ALWAYS),
   PROTECTION_DELETE("protection.delete", Verb.WRITE, Audit.ALWAYS),
+  OUTAGE_DELETE("outage.delete", Verb.WRITE, Audit.ALWAYS),
   ZONE_PROTECTION_DELETE("protection.delete", Verb.ADMIN, Audit.ALWAYS),
   MAINTENANCE_PUT("maintenance.put", Verb.ADMIN, Audit.ALWAYS),
   MAINTENANCE_DELETE("maintenance.delete", Verb.ADMIN, Audit.ALWAYS),

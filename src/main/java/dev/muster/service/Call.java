@@ -412,6 +412,11 @@ public final class Call {
     return message;
   }
 
+  /** Returns the name for a service's history: the author, or else the caller's address. */
+  public String actor() {
+    return author().isEmpty() ? "a client at " + caller.address() : author();
+  }
+
   /** Returns the validated author and message for a release. */
   public Publication publication() {
     return new Publication(author(), message, skipsBake).validated();

@@ -6,10 +6,12 @@ import static dev.muster.LimitsPage.row;
 import dev.muster.LimitsPage;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.discovery.health.FlapDamping;
+import dev.muster.discovery.history.HistoryLimits;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Checks {@code docs/reference/limits.md} against the constants in the code. */
@@ -65,6 +67,22 @@ class DiscoveryLimitsPageTest {
                 + " s"),
         row("Service owner", bytes(DiscoveryLimits.OWNER_BYTES_MAX)),
         row("Service description", bytes(DiscoveryLimits.DESCRIPTION_BYTES_MAX)),
+        row(
+            "History per service",
+            "%d entries, %d samples and %s, for %d days; an entry names %s of ids and addresses"
+                .formatted(
+                    HistoryLimits.ENTRIES_MAX,
+                    HistoryLimits.SAMPLES_MAX,
+                    bytes(HistoryLimits.SERVICE_BYTES_MAX),
+                    TimeUnit.MILLISECONDS.toDays(HistoryLimits.RETENTION_MILLIS),
+                    characters(HistoryLimits.LISTED_CHARS_MAX))),
+        row(
+            "All services' histories",
+            "%s, and at most 1/%d of the data limit; each gets an equal share of at least %s"
+                .formatted(
+                    bytes(HistoryLimits.TOTAL_BYTES_MAX),
+                    HistoryLimits.CAPACITY_DIVISOR,
+                    bytes(HistoryLimits.SERVICE_BYTES_MIN))),
         row("Weight rules per service", number(DiscoveryLimits.WEIGHT_RULES_MAX) + " selectors"),
         row(
             "Service protection",

@@ -49,11 +49,11 @@ class ServiceMonitorTest {
   @Test
   void reportsEachChangeOnceAcrossLeaders() {
     set("1", Health.PASSING);
-    set("2", Health.WARNING);
+    set("2", Health.PASSING);
     assertEventsAfterTick();
     set("1", Health.CRITICAL);
     assertEventsAfterTick();
-    set("2", Health.CRITICAL);
+    set("2", Health.WARNING);
     changeLeader();
     assertEventsAfterTick("service.down");
     changeLeader();

@@ -132,7 +132,11 @@ public record ServiceSettings(
 
   /** Returns the settings of a service's node, or the defaults if it has none. */
   public static ServiceSettings of(@Nullable Node service) {
-    Node node = node(service);
+    return ofNode(node(service));
+  }
+
+  /** Returns the settings in a node named {@link #NODE}, or the defaults for null. */
+  public static ServiceSettings ofNode(@Nullable Node node) {
     return node == null ? DEFAULT : PARSED.get(node, stored -> decode(stored.data()));
   }
 

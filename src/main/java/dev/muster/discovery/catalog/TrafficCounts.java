@@ -3,6 +3,7 @@ package dev.muster.discovery.catalog;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.Node;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,17 @@ public record TrafficCounts(
   /** Counts the instances of a service's node, which is null if the service does not exist. */
   public static TrafficCounts of(@Nullable Node service) {
     return service == null ? NONE : COUNTED.get(service, TrafficCounts::count);
+  }
+
+  /** Returns the opposite of {@link #isDown}, without counting a large service after each write. */
+  public static boolean hasServing(@Nullable Node service) {
+    ServiceSettings settings = ServiceSettings.of(service);
+    return service != null
+        && InstanceKey.instances(service).entrySet().stream()
+            .anyMatch(
+                each ->
+                    Failover.OWN.includes(each.getValue())
+                        && TrafficStatus.of(settings, each.getKey(), each.getValue()).isServing());
   }
 
   private static TrafficCounts count(Node service) {

@@ -1,5 +1,6 @@
 package dev.muster.discovery.health;
 
+import dev.muster.discovery.instance.Actor;
 import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
@@ -35,6 +36,11 @@ public final class InstanceStatusWriter {
   public InstanceStatusWriter(ReplicatedStore store, LongSupplier clockMillis) {
     this.store = store;
     this.clockMillis = clockMillis;
+  }
+
+  /** Returns a writer whose writes name an {@link Actor}, unless that is null. */
+  public InstanceStatusWriter by(@Nullable String actor) {
+    return new InstanceStatusWriter(Actor.attributing(store, actor), clockMillis);
   }
 
   public enum UpdateOutcome {

@@ -35,6 +35,9 @@ public final class LeaseMonitor implements LeaderTask, SessionExpiryPolicy {
 
   static final long REVIEW_INTERVAL_MILLIS = 1_000;
 
+  /** Far more sessions than the leader can end between two batches of the history. */
+  private static final int ENDED_SESSIONS_MAX = 20_000;
+
   private final ReplicatedStore store;
   private final MassFailureProtector protector;
   private final LeaseStatusWriter statusWriter;
@@ -42,6 +45,10 @@ public final class LeaseMonitor implements LeaderTask, SessionExpiryPolicy {
   // Guarded by this, because heartbeats and write results arrive on other threads.
   private final Map<Long, ExpiredLease> expired = new HashMap<>();
   private final Set<ExpiredLease> pending = new LinkedHashSet<>();
+
+  /** The sessions that have ended while they were expired, the oldest first. */
+  private final Set<Long> endedBySilence = new LinkedHashSet<>();
+
   private long nowMillis;
   private long reviewedMillis;
   private LeaderTerm term = new LeaderTerm(0);
@@ -79,6 +86,7 @@ public final class LeaseMonitor implements LeaderTask, SessionExpiryPolicy {
   private void clear() {
     expired.clear();
     pending.clear();
+    endedBySilence.clear();
   }
 
   @Override
@@ -115,6 +123,10 @@ public final class LeaseMonitor implements LeaderTask, SessionExpiryPolicy {
     ExpiredLease lease = drop(session);
     if (lease != null) {
       protector.onClosed(lease);
+      endedBySilence.add(session);
+      if (endedBySilence.size() > ENDED_SESSIONS_MAX) {
+        endedBySilence.remove(endedBySilence.iterator().next());
+      }
     }
     statusWriter.onClosed(session);
   }
@@ -168,6 +180,13 @@ public final class LeaseMonitor implements LeaderTask, SessionExpiryPolicy {
         statusWriter.enqueue(lease); // Without a grace period, the instance is removed instead.
       }
     }
+  }
+
+  /**
+   * Returns whether a session of instances has expired in this term, also if it has ended since.
+   */
+  public synchronized boolean hasExpired(long session) {
+    return expired.containsKey(session) || endedBySilence.contains(session);
   }
 
   /** Returns the number of protected services, or 0 if this node is not the leader. */

@@ -57,6 +57,11 @@ public final class HostMaintenance {
     this.workers = workers;
   }
 
+  /** Returns a service whose updates of instances name their actor. */
+  public HostMaintenance by(String actor) {
+    return new HostMaintenance(store, statusWriter.by(actor), workers);
+  }
+
   /** The number of affected instances, and a revision at which all of them are updated. */
   public record MaintenanceChanged(String address, int instances, long revision) {}
 

@@ -94,6 +94,7 @@ public final class InstanceDrains {
     Drain current = require(state, key);
     requester.requireMayChange(key, Objects.requireNonNull(state.tree().find(key.path())));
     return statusWriter
+        .by(requester.actor())
         .update(key, current.createdRevision(), requester.guards(key), change)
         .thenCompose(
             outcome -> {

@@ -2,6 +2,7 @@ package dev.muster.discovery.registration;
 
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.discovery.instance.Actor;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.DiscoveryErrors;
@@ -137,15 +138,15 @@ public final class InstanceRegistry {
                       ? null
                       : Registration.readAgentRegistration(
                           node, InstanceLifetime.sessionOf(node, state)));
-          return tryRegister(key, updated, state);
+          return tryRegister(key, updated, Requester.ANYONE, state);
         });
   }
 
   /** Stores a leased or persistent registration derived from a state. Yields null on a conflict. */
   public CompletableFuture<@Nullable Registered> tryRegister(
-      InstanceKey key, Registration registration, State state) {
+      InstanceKey key, Registration registration, Requester requester, State state) {
     policy.checkRegistration(registration.instance().address(), registration.checks());
-    return writer.write(key, registration, Requester.ANYONE, null, state);
+    return writer.write(key, registration, requester, null, state);
   }
 
   /**
@@ -227,7 +228,10 @@ public final class InstanceRegistry {
     requester.requireMayChange(key, node);
     List<Guard> guards = new ArrayList<>(requester.guards(key));
     guards.add(new Guard.Created(key.path(), node.stat().createdRevision()));
-    return GuardedWrites.commit(store, guards, List.of(new Change.Delete(key.path())))
+    return GuardedWrites.commit(
+            Actor.attributing(store, requester.actor()),
+            guards,
+            List.of(new Change.Delete(key.path())))
         .thenApply(
             revision -> {
               if (revision == null) {

@@ -38,22 +38,27 @@ public final class InstanceUpdates {
    * again if the instance changed in between, and fails with a contention error after too many
    * attempts.
    */
-  public CompletableFuture<Long> apply(InstanceKey key, Function<State, Update> decide) {
+  public CompletableFuture<Long> apply(
+      InstanceKey key, Requester requester, Function<State, Update> decide) {
     return GuardedWrites.retry(
         key,
-        () -> store.linearizable().thenCompose(state -> attempt(key, decide.apply(state), state)));
+        () ->
+            store
+                .linearizable()
+                .thenCompose(state -> attempt(key, requester, decide.apply(state), state)));
   }
 
   /** Returns the revision of the change, or null after a conflict. */
-  private CompletableFuture<@Nullable Long> attempt(InstanceKey key, Update update, State state) {
+  private CompletableFuture<@Nullable Long> attempt(
+      InstanceKey key, Requester requester, Update update, State state) {
     if (update instanceof Update.Store put) {
       return registry
-          .tryRegister(key, put.registration.with(put.status), state)
+          .tryRegister(key, put.registration.with(put.status), requester, state)
           .thenApply(done -> done == null ? null : done.revision());
     }
     return (((Update.Drain) update).draining
-            ? drains.begin(key, Requester.ANYONE)
-            : drains.end(key, Requester.ANYONE))
+            ? drains.begin(key, requester)
+            : drains.end(key, requester))
         .thenApply(InstanceDrains.Drain::revision);
   }
 }

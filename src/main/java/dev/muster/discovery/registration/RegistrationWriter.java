@@ -1,6 +1,7 @@
 package dev.muster.discovery.registration;
 
 import dev.muster.discovery.Registrant;
+import dev.muster.discovery.instance.Actor;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.GuardedWrites;
@@ -194,7 +195,9 @@ final class RegistrationWriter {
             ? new Change.SetData(key.path(), data)
             : new Change.Put(key.path(), data, written));
     return (renewal == null ? CompletableFuture.completedFuture(state) : renewal)
-        .thenCompose(renewed -> GuardedWrites.commit(store, guards, changes))
+        .thenCompose(
+            renewed ->
+                GuardedWrites.commit(Actor.attributing(store, requester.actor()), guards, changes))
         .thenApply(
             revision ->
                 revision == null ? null : Registered.of(key, false, session, revision, revision));

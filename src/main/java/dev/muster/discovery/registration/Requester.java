@@ -21,27 +21,33 @@ import org.jspecify.annotations.Nullable;
  * @param sendsSession whether the sender sends its session with every request after registering
  * @param session the session that the sender believes to hold, or null if it names none
  * @param expectedRevision the revision that must have modified the instance last, or null for any
+ * @param actor the sender's name for the service's history, or null to record none
  */
 public record Requester(
     @Nullable String source,
     boolean sendsSession,
     @Nullable Long session,
-    @Nullable Long expectedRevision) {
+    @Nullable Long expectedRevision,
+    @Nullable String actor) {
   /** A client of another protocol. It identifies an instance by its id, as the original does. */
-  public static final Requester ANYONE = new Requester(null, false, null, null);
+  public static final Requester ANYONE = new Requester(null, false, null, null, null);
 
   /** Returns a sender that is known only by its address, which is empty if it has none. */
   public static Requester at(String source) {
-    return new Requester(source.isEmpty() ? null : source, false, null, null);
+    return new Requester(source.isEmpty() ? null : source, false, null, null, null);
   }
 
   /** Returns this sender with the session that it names, or null before it has registered. */
   public Requester withSession(@Nullable Long own) {
-    return new Requester(source, true, own, expectedRevision);
+    return new Requester(source, true, own, expectedRevision, actor);
   }
 
   public Requester expecting(@Nullable Long revision) {
-    return new Requester(source, sendsSession, session, revision);
+    return new Requester(source, sendsSession, session, revision, actor);
+  }
+
+  public Requester by(String name) {
+    return new Requester(source, sendsSession, session, expectedRevision, name);
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.muster.service.discovery;
 
 import dev.muster.access.permission.Verb;
+import dev.muster.discovery.instance.Actor;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.registration.InstanceEdits;
 import dev.muster.discovery.registration.Presence;
@@ -169,7 +170,8 @@ public class ConnectionLeases {
                   forAll(
                       obsolete,
                       key ->
-                          InstanceEdits.removeIfOwned(store, key, presence.session())
+                          InstanceEdits.removeIfOwned(
+                                  Actor.attributing(store, call.actor()), key, presence.session())
                               .thenRun(() -> keys.remove(key))))
           .whenComplete((done, failure) -> registered.remove(service, Set.of()));
     }

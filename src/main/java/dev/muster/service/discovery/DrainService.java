@@ -53,7 +53,8 @@ public class DrainService {
       boolean draining,
       @Nullable Long drainingSinceMillis,
       long revision,
-      @JsonUnwrapped @Nullable DrainProgress progress) {}
+      @JsonUnwrapped @Nullable DrainProgress progress,
+      @Nullable List<String> warnings) {}
 
   public record DrainProgress(
       boolean drained,
@@ -85,7 +86,7 @@ public class DrainService {
 
   public Uni<Versioned<DrainStatus>> cancel(Call call, InstanceKey key, Requester requester) {
     return call.perform(Action.DRAIN_DELETE, ServiceKey.addressOf(key))
-        .submit(() -> draining.end(key, requester), drain -> status(drain, null));
+        .submit(() -> draining.end(key, requester.by(call.actor())), drain -> status(drain, null));
   }
 
   private Uni<Versioned<DrainStatus>> drainAndWait(
@@ -93,7 +94,7 @@ public class DrainService {
     AtomicBoolean stopped = new AtomicBoolean();
     Uni<Versioned<DrainStatus>> result =
         Uni.createFrom()
-            .completionStage(() -> draining.begin(key, requester))
+            .completionStage(() -> draining.begin(key, requester.by(call.actor())))
             .flatMap(
                 drain ->
                     progress(drain, timeout, stopped::get)
@@ -154,6 +155,12 @@ public class DrainService {
     Long since = drain.sinceMillis();
     return Versioned.at(
         store.local().revision(),
-        new DrainStatus(drain.key().id(), since != null, since, drain.revision(), progress));
+        new DrainStatus(
+            drain.key().id(),
+            since != null,
+            since,
+            drain.revision(),
+            progress,
+            since == null ? null : DownWarning.of(store.local(), drain.key().servicePath())));
   }
 }

@@ -51,12 +51,12 @@ public class HostService {
   public Uni<Versioned<MaintenanceChanged>> beginMaintenance(
       Call call, String address, String reason) {
     return call.perform(Action.MAINTENANCE_PUT, HOSTS)
-        .submit(() -> hosts.begin(address, reason), HostService::changed);
+        .submit(() -> hosts.by(call.actor()).begin(address, reason), HostService::changed);
   }
 
   public Uni<Versioned<MaintenanceChanged>> endMaintenance(Call call, String address) {
     return call.perform(Action.MAINTENANCE_DELETE, HOSTS)
-        .submit(() -> hosts.end(address), HostService::changed);
+        .submit(() -> hosts.by(call.actor()).end(address), HostService::changed);
   }
 
   private static Host host(String address, Node node) {

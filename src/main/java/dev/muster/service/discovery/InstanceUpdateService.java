@@ -7,6 +7,7 @@ import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.InstanceUpdates;
 import dev.muster.discovery.registration.InstanceUpdates.Update;
 import dev.muster.discovery.registration.Registration;
+import dev.muster.discovery.registration.Requester;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
@@ -46,9 +47,12 @@ public class InstanceUpdateService {
    */
   public Uni<Versioned<InstanceKey>> update(
       Call call, Action action, InstanceKey key, Function<@Nullable InstanceView, Update> decide) {
+    // A routine registration is the instance's own act, and stays a single change.
+    var requester =
+        action == Action.INSTANCE_PUT ? Requester.ANYONE : Requester.ANYONE.by(call.actor());
     return call.perform(action, ServiceKey.addressOf(key))
         .submit(
-            () -> updates.apply(key, state -> decide.apply(find(state, key))),
+            () -> updates.apply(key, requester, state -> decide.apply(find(state, key))),
             revision -> Versioned.at(revision, key));
   }
 

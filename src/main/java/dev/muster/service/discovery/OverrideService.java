@@ -1,6 +1,7 @@
 package dev.muster.service.discovery;
 
 import dev.muster.discovery.catalog.StoredInstance;
+import dev.muster.discovery.instance.Actor;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.registration.InstanceOverrides;
@@ -49,7 +50,10 @@ public class OverrideService {
             () ->
                 CompletableFuture.allOf(
                     keys.stream()
-                        .map(key -> InstanceOverrides.edit(store, limits, key, edit))
+                        .map(
+                            key ->
+                                InstanceOverrides.edit(
+                                    Actor.attributing(store, call.actor()), limits, key, edit))
                         .toArray(CompletableFuture[]::new)),
             done -> Versioned.at(store.local().revision(), service));
   }

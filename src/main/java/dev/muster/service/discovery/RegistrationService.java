@@ -58,7 +58,7 @@ public class RegistrationService {
       @Nullable Long heldBackSeconds,
       @Nullable Boolean displaced) {}
 
-  public record InstanceRemoved(String id, long revision) {}
+  public record InstanceRemoved(String id, long revision, @Nullable List<String> warnings) {}
 
   public sealed interface BulkEntry {
     String service();
@@ -115,10 +115,14 @@ public class RegistrationService {
       Call call, InstanceKey key, Requester requester) {
     return call.perform(Action.INSTANCE_DELETE, ServiceKey.addressOf(key))
         .submit(
-            () -> registry.deregister(key, requester),
+            () -> registry.deregister(key, requester.by(call.actor())),
             removed ->
                 Versioned.at(
-                    removed.revision(), new InstanceRemoved(key.id(), removed.revision())));
+                    removed.revision(),
+                    new InstanceRemoved(
+                        key.id(),
+                        removed.revision(),
+                        DownWarning.of(store.local(), key.servicePath()))));
   }
 
   /** Runs entries concurrently. They fail independently, also if their supplier throws. */
@@ -159,7 +163,7 @@ public class RegistrationService {
               done -> new BulkOutcome(false, done.version(), done.get().session, done.get(), null));
     }
     return registry
-        .deregister(key, requester)
+        .deregister(key, requester.by(call.actor()))
         .thenApply(done -> new BulkOutcome(false, done.revision(), null, null, null));
   }
 

@@ -3,6 +3,7 @@ package dev.muster.service.discovery;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.config.ConfigLimits;
 import dev.muster.discovery.catalog.Weights;
+import dev.muster.discovery.history.ServiceRecord;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.MusterException;
@@ -92,13 +93,13 @@ public final class ServiceSet extends CatalogView {
       search = search == null ? null : search.toLowerCase(Locale.ROOT);
     }
 
-    private boolean matches(String name, Node service) {
-      return (search == null || name.toLowerCase(Locale.ROOT).contains(search))
-          && (!failing || ServiceSummary.isFailing(service));
+    private boolean matches(State state, Path service) {
+      return (search == null || service.name().toLowerCase(Locale.ROOT).contains(search))
+          && (!failing || ServiceSummary.isFailing(state, service));
     }
   }
 
-  @Schema(requiredProperties = {"namespace", "name", "instances", "passing", "revision"})
+  @Schema(requiredProperties = {"namespace", "name", "instances", "serving", "passing", "revision"})
   public record NamespacedService(String namespace, @JsonUnwrapped ServiceSummary summary) {}
 
   public record AllServicesPage(
@@ -145,26 +146,44 @@ public final class ServiceSet extends CatalogView {
     String afterName = last.substring(slash + 1);
 
     var namespaces = byNamespace();
+    namespaces.replaceAll(this::withLostServices);
     long total = namespaces.values().stream().mapToLong(Map::size).sum();
     List<NamespacedService> page = new ArrayList<>();
     int scanned = 0;
     for (var namespace : namespaces.tailMap(firstNamespace).entrySet()) {
       String after = namespace.getKey().equals(firstNamespace) ? afterName : "";
-      for (var service : namespace.getValue().tailMap(after, false).entrySet()) {
-        String name = service.getKey();
-        boolean matches = filter.matches(name, service.getValue());
+      for (String name : namespace.getValue().tailMap(after, false).keySet()) {
+        Path service = NamespaceNodes.services(namespace.getKey()).trustedChild(name);
+        boolean matches = filter.matches(state, service);
         if (scanned++ == ConfigLimits.PAGE_SCAN_MAX || (matches && page.size() == cursor.limit())) {
           return new AllServicesPage(page, total, cursor.next(last), visibility.flag());
         }
         if (matches) {
-          page.add(
-              new NamespacedService(
-                  namespace.getKey(), ServiceSummary.of(name, service.getValue())));
+          page.add(new NamespacedService(namespace.getKey(), ServiceSummary.of(state, service)));
         }
         last = qualified ? namespace.getKey() + "/" + name : name;
       }
     }
     return new AllServicesPage(page, total, null, visibility.flag());
+  }
+
+  /** Adds the services whose last instance has crashed. Only their names count, not their nodes. */
+  private NavigableMap<String, Node> withLostServices(
+      String namespace, NavigableMap<String, Node> services) {
+    NavigableMap<String, Node> lost = new TreeMap<>();
+    ServiceRecord.conditions(state, namespace)
+        .forEach(
+            (name, condition) -> {
+              if (condition.lostMillis() != null && !services.containsKey(name)) {
+                lost.put(name, state.tree().root());
+              }
+            });
+    if (lost.isEmpty()) {
+      return services;
+    }
+    NavigableMap<String, Node> all = new TreeMap<>(services);
+    all.putAll(visibility.retain(lost, name -> Addresses.service(namespace, name)));
+    return all;
   }
 
   private SortedMap<String, NavigableMap<String, Node>> byNamespace() {

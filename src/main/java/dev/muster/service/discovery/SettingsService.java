@@ -3,7 +3,7 @@ package dev.muster.service.discovery;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.ServiceSettings.WeightRule;
 import dev.muster.discovery.catalog.ServiceSettingsStore;
-import dev.muster.discovery.catalog.TrafficCounts;
+import dev.muster.discovery.instance.Actor;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -17,6 +17,7 @@ import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -40,7 +41,7 @@ public class SettingsService {
   }
 
   /** The settings after a write, with a warning if its weight rules leave no instance serving. */
-  public record SettingsChanged(ServiceSettings settings, List<String> warnings) {}
+  public record SettingsChanged(ServiceSettings settings, @Nullable List<String> warnings) {}
 
   public record ServiceReset(String name, long revision) {}
 
@@ -96,17 +97,17 @@ public class SettingsService {
   }
 
   private ServiceSettingsStore fenced(Call call) {
-    return call.fenced(settingsStore, settingsStore::withStore);
+    return settingsStore.withStore(
+        Actor.attributing(call.fenced(store, fenced -> fenced), call.actor()));
   }
 
   private Versioned<SettingsChanged> changed(
       ServiceKey key, ServiceSettingsStore.SettingsWritten result) {
-    TrafficCounts counts = TrafficCounts.of(store.local().tree().find(key.path()));
-    List<String> warnings =
-        counts.isDown() && counts.instances() > 0 && !result.settings().weights().isEmpty()
-            ? List.of(
-                "With these weight rules, no instance of '%s' is serving.".formatted(key.name()))
-            : List.of();
+    State state = store.local();
+    boolean appliesRules =
+        !result.settings().weights().isEmpty()
+            && ServiceView.at(state, key.namespace(), key.name()).size() > 0;
+    List<String> warnings = appliesRules ? DownWarning.of(state, key.path()) : null;
     return Versioned.at(result.revision(), new SettingsChanged(result.settings(), warnings))
         .withVersion(result.modifiedRevision());
   }

@@ -11,7 +11,9 @@ import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.run.Rejections;
+import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.TrafficCounts;
+import dev.muster.discovery.history.ServiceRecord;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.protection.Protection;
 import dev.muster.discovery.protection.Zones;
@@ -24,11 +26,14 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the problems of quotas, services and changes in one state. Single-use. */
 final class DataProblems {
@@ -95,6 +100,9 @@ final class DataProblems {
       found.add(ProblemKind.SUPERSEDED.at(name, name, ""));
     }
     services.forEach((service, own) -> addService(name, service, own));
+    ServiceRecord.conditions(state, name)
+        .forEach(
+            (service, condition) -> addCondition(name, service, services.get(service), condition));
     var requests = state.tree().children(ChangeRequest.path(name));
     requests.forEach((number, stored) -> addRequest(name, ChangeRequest.read(number, stored)));
     for (Bake bake :
@@ -129,6 +137,25 @@ final class DataProblems {
       found.add(kind.at(namespace, name, share));
     } else if (counts.unhealthy() > 0 && !isProtected) {
       found.add(ProblemKind.INSTANCES_UNHEALTHY.at(namespace, name, share));
+    }
+  }
+
+  private void addCondition(
+      String namespace, String name, @Nullable Node service, ServiceRecord.Condition condition) {
+    if (condition.degraded() != null) {
+      found.add(ProblemKind.SERVICE_DEGRADED.at(namespace, name, condition.degraded()));
+    }
+    if (condition.lostMillis() != null && TrafficCounts.of(service).instances() == 0) {
+      // Laptops and jobs end in the same way, and have no owner.
+      var kind =
+          ServiceSettings.of(service).owner().isEmpty()
+              ? ProblemKind.SERVICE_ENDED
+              : ProblemKind.SERVICE_LOST;
+      found.add(
+          kind.at(
+              namespace,
+              name,
+              Instant.ofEpochMilli(condition.lostMillis()).truncatedTo(ChronoUnit.SECONDS)));
     }
   }
 

@@ -52,7 +52,8 @@ public final class TreeAccess {
           new Permission(
               Verb.ADMIN,
               path.depth() < 3 ? Addresses.NAMESPACES : Addresses.namespace(path.segment(2)));
-      case "service-status" -> read(ofService(path));
+      case "service-actor" -> new Permission(Verb.ADMIN, Address.ALL);
+      case "service-status", "service-history" -> read(ofService(path));
       case "bridges" ->
           read(path.depth() < 3 ? Addresses.NAMESPACES : Addresses.services(path.segment(2)));
       case "change-requests", "sources" ->

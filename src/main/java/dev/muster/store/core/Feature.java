@@ -78,7 +78,10 @@ public enum Feature {
   ROLLING_RESTARTS(20),
 
   /** Gives a process that takes over an instance's id a lease of its own. */
-  LEASE_OWNERS(21);
+  LEASE_OWNERS(21),
+
+  /** Allows the history of services, and the writes that name their actor for it. */
+  SERVICE_HISTORY(22);
 
   private final int number;
 

@@ -183,7 +183,7 @@ class InstanceRegistryTest extends RegistryFixture {
     long applied = state().applied();
     InstanceRegistry.Renewed renewed = get(registry.renew(KEY));
 
-    assertEquals(registered.session(), renewed.session());
+    assertEquals(registered.session(), renewed.session().id());
     assertEquals(15_000, renewed.session().ttlMillis());
     assertEquals(List.of(registered.session()), heartbeats.renewed());
     assertEquals(applied, state().applied());
@@ -200,7 +200,7 @@ class InstanceRegistryTest extends RegistryFixture {
     store.lag();
     Registered registered = get(otherNode.register(KEY, REGISTRATION));
 
-    assertEquals(registered.session(), get(registry.renew(KEY)).session());
+    assertEquals(registered.session(), get(registry.renew(KEY)).session().id());
   }
 
   @Test

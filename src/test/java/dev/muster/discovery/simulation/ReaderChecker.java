@@ -99,7 +99,7 @@ final class ReaderChecker {
       callers.put(
           "a bridge", copies.keySet().stream().filter(id -> copies.get(id) != Health.CRITICAL));
       int serving = ids(state, name, TrafficStatus::isServing).size();
-      compare("the count of " + name, (long) serving, ServiceSummary.of(name, node).serving());
+      compare("the count of " + name, (long) serving, ServiceSummary.of(state, path).serving());
       compare(
           "the problem that " + name + " is down",
           serving == 0 && service.size() > 0,

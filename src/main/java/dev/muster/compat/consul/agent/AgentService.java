@@ -234,7 +234,7 @@ public class AgentService {
   public Uni<Versioned<InstanceKey>> remove(Call call, ServiceEntry entry) {
     return call.perform(Action.INSTANCE_DELETE, entry.accessAddress())
         .submit(
-            () -> registry.deregister(entry.key(), Requester.ANYONE),
+            () -> registry.deregister(entry.key(), Requester.ANYONE.by(call.actor())),
             done -> Versioned.at(done.revision(), done.key()));
   }
 

@@ -106,7 +106,7 @@ public class ServicesResource {
     }
 
     static Versioned<Service> of(
-        ServicePath path, Versioned<ServiceSettings> result, List<String> warnings) {
+        ServicePath path, Versioned<ServiceSettings> result, @Nullable List<String> warnings) {
       return result.map(
           value ->
               new Service(
@@ -119,7 +119,7 @@ public class ServicesResource {
                   value.protectionMaxMillis() / 1_000,
                   value.weights().stream().map(ServiceBody.Weight::of).toList(),
                   value.failoverBelow(),
-                  warnings.isEmpty() ? null : warnings));
+                  warnings));
     }
   }
 
@@ -163,7 +163,7 @@ public class ServicesResource {
   public Uni<Versioned<Service>> get(@BeanParam ServicePath path, @BeanParam PollParams poll) {
     return settings
         .get(call(), path.key(), poll.options())
-        .map(result -> Service.of(path, result, List.of()));
+        .map(result -> Service.of(path, result, null));
   }
 
   @PUT

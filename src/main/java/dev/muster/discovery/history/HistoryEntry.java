@@ -1,0 +1,98 @@
+package dev.muster.discovery.history;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * One event of a service, or several of one kind. The components are stored in this order. The type
+ * and the cause are text, so that a member can keep those of a later release.
+ *
+ * @param untilMillis the time of the last event
+ * @param detail such as a check's output; empty if there is none, or if the events differ in it
+ * @param actor who caused the events; empty if nobody did, or if the events differ in it
+ * @param instances the address and port by id. A large entry lists only some.
+ * @param isComplete whether it lists every instance that it counts
+ */
+public record HistoryEntry(
+    long atMillis,
+    long untilMillis,
+    String type,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String cause,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String detail,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String actor,
+    int count,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, String> instances,
+    boolean isComplete) {
+  /** An instance has registered. It has a cause if it does not serve yet. */
+  static final String ARRIVED = "arrived";
+
+  /** An instance has stopped serving, or is now out for another cause. */
+  static final String LEFT = "left";
+
+  /** An instance has begun to serve, for the first time or again. */
+  static final String SERVING = "serving";
+
+  static final String REMOVED = "removed";
+  static final String DEGRADED = "degraded";
+  static final String RESTORED = "restored";
+  static final String DISMISSED = "dismissed";
+
+  /** Returns an event of the service as a whole. */
+  static HistoryEntry ofService(long atMillis, String type, String detail, String actor) {
+    return new HistoryEntry(
+        atMillis, atMillis, type, "", detail, actor, 1, Collections.emptySortedMap(), true);
+  }
+
+  boolean hasKindOf(HistoryEntry other) {
+    return type.equals(other.type) && cause.equals(other.cause);
+  }
+
+  /** Returns whether a later event differs only in its instance, and follows soon. */
+  boolean isRepeatedBy(HistoryEntry later) {
+    return hasKindOf(later)
+        && detail.equals(later.detail)
+        && actor.equals(later.actor)
+        && later.untilMillis - atMillis <= HistoryLimits.AT_ONCE_MILLIS;
+  }
+
+  /** Returns one entry for this one and a later one of the same kind. */
+  HistoryEntry plus(HistoryEntry later, int listedCharsMax) {
+    SortedMap<String, String> both = new TreeMap<>();
+    boolean listsAll = isComplete && later.isComplete;
+    int chars = 0;
+    for (var listed : List.of(instances, later.instances)) {
+      for (var instance : listed.entrySet()) {
+        if (!both.containsKey(instance.getKey())) {
+          chars += instance.getKey().length() + instance.getValue().length();
+          if (chars > listedCharsMax) {
+            listsAll = false;
+            break;
+          }
+        }
+        both.put(instance.getKey(), instance.getValue());
+      }
+    }
+    return new HistoryEntry(
+        Math.min(atMillis, later.atMillis),
+        Math.max(untilMillis, later.untilMillis),
+        type,
+        cause,
+        detail.equals(later.detail) ? detail : "",
+        actor.equals(later.actor) ? actor : "",
+        count + later.count,
+        both,
+        listsAll);
+  }
+
+  /** Returns roughly the size of the stored JSON. */
+  int estimateBytes() {
+    int bytes = 150 + detail.length() + actor.length();
+    for (var instance : instances.entrySet()) {
+      bytes += instance.getKey().length() + instance.getValue().length() + 6;
+    }
+    return bytes;
+  }
+}
