@@ -139,8 +139,7 @@ public class RolloutWriter {
         precondition,
         (state, rollout) -> {
           rollout.itemNames().forEach(authorizer);
-          RolloutPlan plan = change.apply(rollout.plan()).inheritApprovals(rollout.plan());
-          plan.requireSupported(state);
+          RolloutPlan plan = change.apply(rollout.plan()).replacing(rollout.plan(), state);
           PlannedWrite write =
               PlannedWrite.put(
                       List.of(rollout.unchanged()),

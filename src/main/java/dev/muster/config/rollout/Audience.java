@@ -30,6 +30,7 @@ public record Audience(
     int percent, Selector where, SortedSet<String> clients, List<AddressRange> addresses) {
   private static final String PERCENT = "percent";
   private static final String WHERE = "where";
+  private static final String VERSION_SPELLINGS = "version-spellings";
   private static final String CLIENTS = "clients";
   private static final String ADDRESSES = "addresses";
 
@@ -56,6 +57,10 @@ public record Audience(
 
   public Audience withPercent(int newPercent) {
     return new Audience(newPercent, where, clients, addresses);
+  }
+
+  Audience withVersionSpellings(boolean enabled) {
+    return new Audience(percent, where.withVersionSpellings(enabled), clients, addresses);
   }
 
   /**
@@ -160,7 +165,8 @@ public record Audience(
   static Audience of(PSortedMap<String, String> attributes) {
     return new Audience(
         Integer.parseInt(attributes.getOrDefault(PERCENT, "0")),
-        Selector.parse(attributes.getOrDefault(WHERE, "")),
+        Selector.parse(attributes.getOrDefault(WHERE, ""))
+            .withVersionSpellings(attributes.containsKey(VERSION_SPELLINGS)),
         new TreeSet<>(split(attributes.getOrDefault(CLIENTS, ""))),
         split(attributes.getOrDefault(ADDRESSES, "")).stream().map(AddressRange::parse).toList());
   }
@@ -170,7 +176,9 @@ public record Audience(
   }
 
   PSortedMap<String, String> addTo(PSortedMap<String, String> attributes) {
-    return attributes
+    return (where.hasVersionSpellings()
+            ? attributes.plus(VERSION_SPELLINGS, "true")
+            : attributes.minus(VERSION_SPELLINGS))
         .plus(PERCENT, Integer.toString(percent))
         .plus(WHERE, where.toString())
         .plus(CLIENTS, String.join(",", clients))

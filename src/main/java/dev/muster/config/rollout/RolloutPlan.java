@@ -168,7 +168,24 @@ public record RolloutPlan(
    */
   public RolloutPlan startingIn(State state) {
     requireSupported(state);
-    return with(approvals, isForced, hasSteps() && state.settings().has(Feature.CANARY_EVIDENCE));
+    return with(approvals, isForced, hasSteps() && state.settings().has(Feature.CANARY_EVIDENCE))
+        .withAudience(
+            audience.withVersionSpellings(state.settings().has(Feature.VERSION_SPELLINGS)));
+  }
+
+  /**
+   * Returns the plan to store in place of a running rollout's. An unchanged selector keeps its
+   * meaning, as {@link #startingIn} has decided it.
+   */
+  public RolloutPlan replacing(RolloutPlan before, State state) {
+    requireSupported(state);
+    Selector previous = before.audience.where();
+    return inheritApprovals(before)
+        .withAudience(
+            audience.withVersionSpellings(
+                previous.equals(audience.where())
+                    ? previous.hasVersionSpellings()
+                    : state.settings().has(Feature.VERSION_SPELLINGS)));
   }
 
   /** Throws if a member of the cluster would ignore the plan's checks. */

@@ -102,6 +102,10 @@ public record ServiceSettings(
     public WeightRule {
       Limits.requireBetween("service.weight", weight, 0, DiscoveryLimits.WEIGHT_MAX, "");
     }
+
+    WeightRule withoutVersionSpellings() {
+      return new WeightRule(where.withVersionSpellings(false), weight);
+    }
   }
 
   /** The settings that service lists show. An unset value is empty. */
@@ -182,13 +186,20 @@ public record ServiceSettings(
       @Nullable Integer failoverBelow,
       @Nullable Boolean explicitThreshold) {}
 
-  record RuleDocument(String where, int weight) {}
+  record RuleDocument(String where, int weight, @Nullable Boolean versionSpellings) {
+    static RuleDocument of(WeightRule rule) {
+      return new RuleDocument(
+          rule.where.toString(), rule.weight, rule.where.hasVersionSpellings() ? true : null);
+    }
+
+    WeightRule toRule() {
+      return new WeightRule(
+          Selector.parse(where).withVersionSpellings(versionSpellings != null), weight);
+    }
+  }
 
   public Bytes encode() {
-    var rules =
-        weights.stream()
-            .map(rule -> new RuleDocument(rule.where().toString(), rule.weight()))
-            .toList();
+    var rules = weights.stream().map(RuleDocument::of).toList();
     return JSON.toBytes(
         new SettingsDocument(
             owner,
@@ -212,9 +223,7 @@ public record ServiceSettings(
           json.metadata,
           Objects.requireNonNullElse(json.protectionThreshold, DEFAULT.protectionThreshold),
           Objects.requireNonNullElse(json.protectionMaxMillis, DEFAULT.protectionMaxMillis),
-          json.weights.stream()
-              .map(rule -> new WeightRule(Selector.parse(rule.where), rule.weight))
-              .toList(),
+          json.weights.stream().map(RuleDocument::toRule).toList(),
           Objects.requireNonNullElse(json.failoverBelow, FAILOVER_BELOW_DEFAULT),
           Boolean.TRUE.equals(json.explicitThreshold));
     } catch (UncheckedIOException | SelectorException e) {

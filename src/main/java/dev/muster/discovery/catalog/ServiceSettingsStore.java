@@ -1,6 +1,7 @@
 package dev.muster.discovery.catalog;
 
 import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.catalog.ServiceSettings.WeightRule;
 import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.InstanceKey;
@@ -96,7 +97,12 @@ public final class ServiceSettingsStore {
       InstanceLimits.requireReadableByAllMembers(service.name(), state);
       DiscoveryLimits.checkServiceLimit(services);
     }
-    ServiceSettings updated = change.apply(ServiceSettings.of(node));
+    ServiceSettings requested = change.apply(ServiceSettings.of(node));
+    ServiceSettings updated =
+        state.settings().has(Feature.VERSION_SPELLINGS)
+            ? requested
+            : requested.withWeights(
+                requested.weights().stream().map(WeightRule::withoutVersionSpellings).toList());
     if (updated.failoverBelow() != ServiceSettings.FAILOVER_BELOW_DEFAULT
         && !state.settings().has(Feature.REGIONS)) {
       throw new MusterException(

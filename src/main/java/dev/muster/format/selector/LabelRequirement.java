@@ -10,12 +10,13 @@ sealed interface LabelRequirement {
   /** Matches text that needs no quotes. */
   Pattern WORD = Pattern.compile("[A-Za-z0-9_./@:+-]+");
 
-  boolean matches(Labels labels);
+  /** Tests the labels. See {@link Selector#withVersionSpellings} for the second argument. */
+  boolean matches(Labels labels, boolean versionSpellings);
 
   /** {@code name} requires the label to exist, and {@code !name} requires it to be absent. */
   record Presence(String label, boolean expected) implements LabelRequirement {
     @Override
-    public boolean matches(Labels labels) {
+    public boolean matches(Labels labels, boolean versionSpellings) {
       return (labels.get(label) != null) == expected;
     }
 
@@ -36,7 +37,7 @@ sealed interface LabelRequirement {
     }
 
     @Override
-    public boolean matches(Labels labels) {
+    public boolean matches(Labels labels, boolean versionSpellings) {
       String value = labels.get(label);
       return (value != null && values.contains(value)) == expected;
     }
@@ -58,14 +59,20 @@ sealed interface LabelRequirement {
    */
   record Comparison(String label, String operator, Quantity bound) implements LabelRequirement {
     @Override
-    public boolean matches(Labels labels) {
+    public boolean matches(Labels labels, boolean versionSpellings) {
       String value = labels.get(label);
-      Quantity actual = value == null ? null : Quantity.of(value);
+      if (value == null) {
+        return false;
+      }
+      boolean isVersion = label.equals("version");
+      Quantity actual = Quantity.of(value);
+      if (actual == null && versionSpellings) {
+        actual = Quantity.ofSpelledVersion(value, isVersion);
+      }
       if (actual == null) {
         return false;
       }
-      int order =
-          label.equals("version") ? actual.compareAsVersion(bound) : actual.compareTo(bound);
+      int order = isVersion ? actual.compareAsVersion(bound) : actual.compareTo(bound);
       return (order == 0 && operator.length() > 1)
           || (operator.charAt(0) == '>' ? order > 0 : order < 0);
     }

@@ -1,6 +1,7 @@
 package dev.muster.format.selector;
 
 import java.math.BigDecimal;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,8 @@ record Quantity(String text) implements Comparable<Quantity> {
 
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]+(\\.[0-9]+)?");
   private static final Pattern VERSION = Pattern.compile("[0-9]+(\\.[0-9]+){2,}");
+  private static final Pattern SPELLED_VERSION =
+      Pattern.compile("([vV]?)([0-9]++(?:\\.[0-9]++){0,7}+)[\\w.+~-]*+");
   private static final Pattern DOT = Pattern.compile("\\.");
 
   /** Returns null if the text is neither a number nor a version. */
@@ -23,6 +26,24 @@ record Quantity(String text) implements Comparable<Quantity> {
             && (NUMBER.matcher(text).matches() || VERSION.matcher(text).matches())
         ? new Quantity(text)
         : null;
+  }
+
+  /**
+   * Returns the numbers of a version such as {@code v2.1} or {@code 2.1.0-SNAPSHOT}, or null for
+   * any other text. Without the {@code v}, a version needs a dot, unlike the commit {@code 3f2a}.
+   *
+   * @param isVersion whether the label is known to hold versions. If not, two dots are needed, so
+   *     that {@code 2.5GB} is no version
+   */
+  static @Nullable Quantity ofSpelledVersion(String text, boolean isVersion) {
+    Matcher version = SPELLED_VERSION.matcher(text);
+    if (!version.matches()) {
+      return null;
+    }
+    String numbers = version.group(2);
+    long dots = numbers.chars().filter(c -> c == '.').count();
+    // The zeros make the result compare part by part.
+    return version.group(1).isEmpty() && dots < (isVersion ? 1 : 2) ? null : of(numbers + ".0.0");
   }
 
   /** Compares by value, so {@code 1.0} and {@code 1} are equal. */

@@ -16,9 +16,17 @@ public final class Selector {
   private static final Selector ALL = new Selector(List.of());
 
   private final List<LabelRequirement> requirements;
+  private final boolean versionSpellings;
 
   Selector(List<LabelRequirement> requirements) {
+    this(requirements, true);
+  }
+
+  private Selector(List<LabelRequirement> requirements, boolean versionSpellings) {
     this.requirements = List.copyOf(requirements);
+    this.versionSpellings =
+        versionSpellings
+            && requirements.stream().anyMatch(LabelRequirement.Comparison.class::isInstance);
   }
 
   public static Selector all() {
@@ -36,11 +44,27 @@ public final class Selector {
 
   public boolean matches(Labels labels) {
     for (LabelRequirement requirement : requirements) {
-      if (!requirement.matches(labels)) {
+      if (!requirement.matches(labels, versionSpellings)) {
         return false;
       }
     }
     return true;
+  }
+
+  /**
+   * Returns a copy whose comparisons do or do not match versions such as {@code v2.1} and {@code
+   * 2.1.0-SNAPSHOT}. Those of a parsed selector do, and those of release 0.8.0 do not.
+   *
+   * <p>Whoever stores a selector also stores this choice, so that all members decide alike and an
+   * upgrade moves no traffic. It is not part of the text or of {@link #equals}.
+   */
+  public Selector withVersionSpellings(boolean enabled) {
+    return new Selector(requirements, enabled);
+  }
+
+  /** Returns whether the selector has a comparison that matches such versions. */
+  public boolean hasVersionSpellings() {
+    return versionSpellings;
   }
 
   public boolean isAll() {

@@ -81,7 +81,10 @@ public enum Feature {
   LEASE_OWNERS(21),
 
   /** Allows the history of services, and the writes that name their actor for it. */
-  SERVICE_HISTORY(22);
+  SERVICE_HISTORY(22),
+
+  /** Allows weight rules and rollouts that compare versions with a prefix or a suffix. */
+  VERSION_SPELLINGS(23);
 
   private final int number;
 

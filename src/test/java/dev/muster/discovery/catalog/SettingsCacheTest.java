@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.muster.discovery.catalog.ServiceSettings.WeightRule;
+import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
@@ -61,6 +63,22 @@ class SettingsCacheTest {
 
   private Node service() {
     return store.local().tree().find(SERVICE);
+  }
+
+  @Test
+  void aRuleReadsVersionSpellingsOnlyIfItWasWrittenAfterTheUpgrade() {
+    var settings = new ServiceSettingsStore(store);
+    var rules = List.of(new WeightRule(Selector.parse("version < 2"), 0));
+    Instance old = Instance.of("10.0.0.1", 80).withMetadata("version", "v1.9");
+    settings.update("shop", "cart", null, before -> before.withWeights(rules)).join();
+    assertEquals(1, ServiceSettings.of(service()).weight("a", old));
+
+    store.submit(new Command.EnableFeature(Feature.VERSION_SPELLINGS)).join();
+    settings.update("shop", "cart", null, before -> before).join();
+    assertEquals(1, ServiceSettings.of(service()).weight("a", old));
+
+    settings.update("shop", "cart", null, before -> before.withWeights(rules)).join();
+    assertEquals(0, ServiceSettings.of(service()).weight("a", old));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.muster.config.change.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -23,6 +24,7 @@ import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
@@ -42,6 +44,7 @@ import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -56,6 +59,7 @@ class RequestedRolloutsTest {
 
   private long clockMillis = 1_000_000;
   private long termMillis;
+  private Selector where = Selector.all();
   private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
   private final ItemWriter configs = new ItemWriter(store);
   private final RolloutWriter rollouts = new RolloutWriter(store);
@@ -94,7 +98,7 @@ class RequestedRolloutsTest {
   }
 
   private WriteResult createRequest(String item, MetadataChange metadata) {
-    RolloutPlan plan = RolloutPlan.of(RolloutSteps.parse("5:10m,25:1h,100"), Selector.all(), 0);
+    RolloutPlan plan = RolloutPlan.of(RolloutSteps.parse("5:10m,25:1h,100"), where, 0);
     Content content = new Content("text/plain", Bytes.utf8("2"));
     Proposal proposal = new Proposal(item, content, metadata, null, plan);
     return requests.create("n", List.of(proposal), "ann", ANN).join();
@@ -237,6 +241,38 @@ class RequestedRolloutsTest {
     requireApprovals(1);
     advanceTime(10 * MINUTE);
     assertTrue(plan().isWaiting());
+  }
+
+  @Test
+  void anUpgradeDoesNotChangeWhichVersionsARunningRolloutSelects() {
+    Map<String, String> snapshot = Map.of("version", "2.1.0-SNAPSHOT");
+    where = Selector.parse("version >= 2");
+    startApprovedRollout();
+    requireApprovals(0);
+    assertFalse(plan().audience().admits(snapshot));
+    select("version >= 2.1");
+    assertFalse(plan().audience().admits(snapshot));
+
+    store.submit(new Command.EnableFeature(Feature.VERSION_SPELLINGS)).join();
+    select("version >= 2.1");
+    assertFalse(plan().audience().admits(snapshot));
+    select("version >= 2");
+    assertTrue(plan().audience().admits(snapshot));
+    setStatus(RolloutStatus.PAUSED);
+    assertTrue(plan().audience().admits(snapshot));
+  }
+
+  @Test
+  void aRolloutThatStartsAfterTheUpgradeReadsVersionSpellings() {
+    store.submit(new Command.EnableFeature(Feature.VERSION_SPELLINGS)).join();
+    where = Selector.parse("version >= 2").withVersionSpellings(false);
+    startApprovedRollout();
+    assertTrue(plan().audience().admits(Map.of("version", "v2.1.0")));
+  }
+
+  private void select(String selector) {
+    var audience = new Audience(5, Selector.parse(selector), new TreeSet<>(), List.of());
+    rollouts.updatePlan("n", "x", plan -> plan.withAudience(audience), NONE).join();
   }
 
   @Test
