@@ -6,6 +6,7 @@ import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.instance.Port;
 import dev.muster.service.discovery.InstanceView;
+import io.netty.util.NetUtil;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -164,7 +165,7 @@ public final class InstanceMapping {
         metadata.getOrDefault("zone", info.dataCenter().getOrDefault(AVAILABILITY_ZONE, ""));
     String version = metadata.getOrDefault("version", "");
     return new Instance(
-        Instance.usableAddress(info.text(EurekaField.IP_ADDRESS), info.text(EurekaField.HOST_NAME)),
+        address(info),
         port,
         ports,
         weight(metadata),
@@ -173,6 +174,19 @@ public final class InstanceMapping {
         Instance.isVersion(version) ? version : null,
         Collections.emptySortedSet(),
         metadata);
+  }
+
+  /**
+   * Returns the address for other protocols. Eureka's callers connect to {@code hostName}, so an IP
+   * address there wins: a container announces its host's in this way. A name is only the last
+   * resort, because by default it is the machine's own, which often resolves nowhere else.
+   */
+  private static String address(InstanceInfo info) {
+    String hostName = info.text(EurekaField.HOST_NAME).replaceFirst("^\\[(.*)]$", "$1");
+    String ipAddress = info.text(EurekaField.IP_ADDRESS);
+    return NetUtil.isValidIpV4Address(hostName) || NetUtil.isValidIpV6Address(hostName)
+        ? Instance.usableAddress(hostName, ipAddress)
+        : Instance.usableAddress(ipAddress, hostName);
   }
 
   /** Returns 0 for a number that is not a port, such as the -1 of a Spring app without a server. */

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
@@ -52,6 +53,21 @@ class EurekaTest {
     assertEquals(
         Map.of("zone", "eu-1a", "weight", "7"),
         eureka.get("v2/instances/a").getMap("instance.metadata"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "192.0.2.7, 192.0.2.7",
+    "2001:db8::7, 2001:db8::7",
+    "[2001:db8::7], 2001:db8::7",
+    "3f2a1bc9d0e1, 172.17.0.2",
+    "0.0.0.0, 172.17.0.2"
+  })
+  void anIpAddressInTheHostNameIsTheAddress(String hostName, String address) {
+    eureka.register("a", "'hostName':'%s','ipAddr':'172.17.0.2'".formatted(hostName));
+    assertEquals(address, stored().getString("address"));
+    assertEquals(
+        List.of(hostName, "172.17.0.2"), values(eureka.instance("a"), "hostName", "ipAddr"));
   }
 
   @Test
