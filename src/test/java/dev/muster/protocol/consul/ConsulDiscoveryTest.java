@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -72,6 +73,23 @@ class ConsulDiscoveryTest {
         List.of("127.0.0.2", "127.0.0.1"), json(HEALTH + "?near=127.0.0.2").getList("Node.Node"));
     putFromSecondHost("agent/service/deregister/w", "");
     assertEquals(List.of("127.0.0.1"), json(HEALTH).getList("Node.Address"));
+  }
+
+  @Test
+  void theServiceListWakesWhenARegistrationChanges() {
+    put(REGISTER, WEB);
+    put("catalog/register", "{'Node':'127.0.0.1','Address':'127.0.0.1','NodeMeta':{'a':'b'}}");
+    for (String query : List.of("catalog/services", "catalog/services?node-meta=a:b")) {
+      for (Runnable change :
+          List.<Runnable>of(
+              () -> put(REGISTER, "{'ID':'x','Name':'web','Port':81}"),
+              () -> put(REGISTER, "{'ID':'x','Name':'web','Port':82}"),
+              () -> put("agent/service/deregister/x", ""))) {
+        var list = startBlockingQuery(query);
+        change.run();
+        assertEquals("{\"web\":[]}", list.orTimeout(30, TimeUnit.SECONDS).join().body().strip());
+      }
+    }
   }
 
   @Test
@@ -296,14 +314,19 @@ class ConsulDiscoveryTest {
 
   private CompletableFuture<HttpResponse<String>> startBlockingQuery(String query) {
     Await.until("earlier queries have ended", () -> waiting.count() == 0);
-    var response = Http.getAsync(path(query + "?index=" + index(get(query))));
+    String separator = query.contains("?") ? "&" : "?";
+    var response = Http.getAsync(path(query + separator + "index=" + index(get(query))));
     Await.until("the query waits", () -> waiting.count() == 1);
     return response;
   }
 
   private void putFromSecondHost(String endpoint, String body) throws IOException {
+    putFrom("127.0.0.2", endpoint, body);
+  }
+
+  private void putFrom(String client, String endpoint, String body) throws IOException {
     try (Socket socket =
-        new Socket("127.0.0.1", RestAssured.port, InetAddress.getByName("127.0.0.2"), 0)) {
+        new Socket("127.0.0.1", RestAssured.port, InetAddress.getByName(client), 0)) {
       Http.write(
           socket,
           "PUT %s HTTP/1.1\r\nHost: localhost\r\nContent-Length: %d\r\n\r\n%s"

@@ -21,6 +21,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -132,14 +133,56 @@ class CatalogQueries {
       BiFunction<NamespaceView, CatalogCriteria, Object> render) {
     CatalogCriteria criteria = CatalogCriteria.of(exchange);
     String key = cacheKey(exchange, criteria) + variant;
+    return browse(exchange, view -> observeNamespace(view, key, criteria, render));
+  }
+
+  /**
+   * Like {@link #queryNamespace}, but the wait also ends at changes that the response does not
+   * show.
+   *
+   * @param hidden returns a value whose JSON differs after each such change
+   */
+  Uni<HttpResult> queryNamespace(
+      Exchange exchange,
+      BiFunction<NamespaceView, CatalogCriteria, Object> render,
+      Function<NamespaceView, Object> hidden) {
+    CatalogCriteria criteria = CatalogCriteria.of(exchange);
+    String key = cacheKey(exchange, criteria);
     Function<NamespaceView, Observation<byte[]>> observe =
-        view ->
-            observe(
-                view,
-                view.isCallerSpecific() ? null : key,
-                0,
-                criteria,
-                () -> GoJson.encode(render.apply(view, criteria)));
+        view -> {
+          Observation<byte[]> json = observeNamespace(view, key, criteria, render);
+          Observation<byte[]> digest =
+              observe(
+                  view,
+                  view.isCallerSpecific() ? null : key + "digest",
+                  0,
+                  criteria,
+                  () -> digest(json.value().get(), hidden.apply(view)));
+          return json.withFingerprint(digest.value()).slowIf(json.slow() || digest.slow());
+        };
+    return browse(exchange, observe);
+  }
+
+  private static byte[] digest(byte[] response, Object hidden) {
+    return GoJson.encode(
+        UUID.nameUUIDFromBytes(GoJson.encode(List.of(response, hidden))).toString());
+  }
+
+  private Observation<byte[]> observeNamespace(
+      NamespaceView view,
+      String key,
+      CatalogCriteria criteria,
+      BiFunction<NamespaceView, CatalogCriteria, Object> render) {
+    return observe(
+        view,
+        view.isCallerSpecific() ? null : key,
+        0,
+        criteria,
+        () -> GoJson.encode(render.apply(view, criteria)));
+  }
+
+  private Uni<HttpResult> browse(
+      Exchange exchange, Function<NamespaceView, Observation<byte[]>> observe) {
     return run(
         exchange,
         options -> agents.browse(exchange.call(), exchange.namespace(), options, observe));

@@ -1,5 +1,7 @@
 package dev.muster.protocol.consul.catalog;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -7,6 +9,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.discovery.ForeignNames;
+import dev.muster.discovery.catalog.Selection;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.consul.ConsulRoutes;
@@ -29,11 +32,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /** The read endpoints under {@code /v1/catalog}. */
 @Singleton
 class CatalogRoutes implements ConsulRoutes {
-  private static final int TAG_CACHE_BYTES_MAX = 4 << 20;
+  private static final int SUMMARY_BYTES_MAX = 4 << 20;
   private static final int OBJECT_OVERHEAD_BYTES = 64;
 
   private final CatalogQueries queries;
@@ -41,18 +45,26 @@ class CatalogRoutes implements ConsulRoutes {
   private final PeerService peers;
 
   /**
-   * Tags by service. Most clients watch the service list, so a change must not decode the unchanged
-   * services again.
+   * What the service list needs of a service.
+   *
+   * @param registrations a checksum that changes when an instance is added, redefined or removed,
+   *     but not with its health
    */
-  private final Cache<Object, List<String>> tagCache =
+  private record Summary(List<String> tags, long registrations) {}
+
+  /**
+   * Summaries by service. Most clients watch the service list, so a change must not decode the
+   * unchanged services again.
+   */
+  private final Cache<Object, Summary> summaries =
       Caffeine.newBuilder()
           .executor(Runnable::run)
           .weakKeys()
-          .maximumWeight(TAG_CACHE_BYTES_MAX)
+          .maximumWeight(SUMMARY_BYTES_MAX)
           .weigher(
-              (Object service, List<String> tags) ->
-                  OBJECT_OVERHEAD_BYTES * (1 + tags.size())
-                      + tags.stream().mapToInt(String::length).sum())
+              (Object service, Summary summary) ->
+                  OBJECT_OVERHEAD_BYTES * (2 + summary.tags.size())
+                      + summary.tags.stream().mapToInt(String::length).sum())
           .build();
 
   CatalogRoutes(CatalogQueries queries, ConsulDocuments documents, PeerService peers) {
@@ -68,7 +80,7 @@ class CatalogRoutes implements ConsulRoutes {
         .get(
             "catalog/services",
             Action.BROWSE,
-            exchange -> queries.queryNamespace(exchange, this::services))
+            exchange -> queries.queryNamespace(exchange, this::services, this::registrations))
         .get("catalog/service/{service}", Action.READ, this::service)
         .get("catalog/nodes", Action.BROWSE, this::nodes)
         .get("catalog/node/{node}", Action.BROWSE, exchange -> node(exchange, true))
@@ -86,8 +98,7 @@ class CatalogRoutes implements ConsulRoutes {
     for (ServiceView service : namespace.services().toList()) {
       String name = ForeignNames.unescape(service.name());
       if (criteria.selectsAll()) {
-        services.put(
-            name, tagCache.get(service.identity(), key -> tags(ServiceEntry.all(service))));
+        services.put(name, summary(service).tags);
       } else {
         var found =
             criteria
@@ -100,6 +111,30 @@ class CatalogRoutes implements ConsulRoutes {
       }
     }
     return services;
+  }
+
+  /**
+   * As in Consul, any change to a registration ends a wait for the service list. Spring Cloud and
+   * Traefik take that as the signal to read the instances again.
+   */
+  private List<Long> registrations(NamespaceView namespace) {
+    return namespace.services().map(service -> summary(service).registrations).toList();
+  }
+
+  private Summary summary(ServiceView service) {
+    return summaries.get(
+        service.identity(),
+        key -> {
+          var digest = new CRC32C();
+          service
+              .select(Selection.ALL)
+              .forEach(
+                  instance -> {
+                    digest.update(instance.id().getBytes(UTF_8));
+                    digest.update(instance.json().array());
+                  });
+          return new Summary(tags(ServiceEntry.all(service)), digest.getValue());
+        });
   }
 
   private static List<String> tags(Stream<ServiceEntry> entries) {
