@@ -21,6 +21,7 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.util.Arrays;
@@ -73,6 +74,38 @@ class ConsulDiscoveryTest {
         List.of("127.0.0.2", "127.0.0.1"), json(HEALTH + "?near=127.0.0.2").getList("Node.Node"));
     putFromSecondHost("agent/service/deregister/w", "");
     assertEquals(List.of("127.0.0.1"), json(HEALTH).getList("Node.Address"));
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.MAC, disabledReason = "127.0.0.2 is not a local address")
+  void aRestartAtANewClientAddressReplacesItsRegistration() throws IOException {
+    String service = "{'ID':'w','Name':'web','Address':'10.0.0.5','Port':80}";
+    for (String client : List.of("127.0.0.2", "127.0.0.3", "127.0.0.1")) {
+      putFrom(client, REGISTER, service);
+      assertEquals(List.of(client), json(HEALTH).getList("Node.Node"));
+    }
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.MAC, disabledReason = "127.0.0.2 is not a local address")
+  void aReplacementKeepsItsTrafficUntilItsFirstProbeEnds() throws IOException {
+    // The target answers only the first registration's probe.
+    try (var target = new ServerSocket(0, 8, InetAddress.getByName("127.0.0.1"))) {
+      target.setSoTimeout(30_000);
+      String service =
+          "{'ID':'w','Name':'web','Address':'127.0.0.1','Port':%d,'Check':{'HTTP':'/%s',"
+              + "'Interval':'60s','Timeout':'60s'}}";
+      putFromSecondHost(REGISTER, service.formatted(target.getLocalPort(), "first"));
+      try (Socket probe = target.accept()) {
+        Http.readUntil(probe, "\r\n\r\n");
+        Http.write(probe, "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
+        awaitStatuses("passing");
+      }
+
+      put(REGISTER, service.formatted(target.getLocalPort(), "second"));
+
+      assertEquals(List.of("127.0.0.1"), json(HEALTH + "?passing").getList("Node.Node"));
+    }
   }
 
   @Test

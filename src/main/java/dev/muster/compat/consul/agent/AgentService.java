@@ -5,15 +5,18 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.access.permission.Verb;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.health.HealthReports;
+import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.Registration;
 import dev.muster.discovery.registration.Requester;
+import dev.muster.error.ErrorCode;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
+import dev.muster.service.Errors;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.ReaderTracker;
 import dev.muster.service.Versioned;
@@ -27,6 +30,7 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.replicated.ReplicatedStore;
+import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -48,6 +52,8 @@ public class AgentService {
   private static final Duration OUTPUT_PERIOD = Duration.ofMinutes(5);
   private static final int COUNTED_CHECKS_MAX = 50_000;
   private static final Set<Verb> LOCATING_VERBS = Set.of(Verb.READ, Verb.REGISTER);
+  private static final Set<ErrorCode> CHANGED_MEANWHILE =
+      Set.of(ErrorCode.REVISION_CONFLICT, ErrorCode.UNKNOWN_INSTANCE);
 
   /**
    * Counts the changes of output alone. A fleet with a timestamp in its output would otherwise
@@ -63,18 +69,21 @@ public class AgentService {
   private final ReplicatedStore store;
   private final HealthReports reports;
   private final InstanceRegistry registry;
+  private final InstanceStatusWriter statuses;
   private final BlockingQueries queries;
   private final ReaderTracker readers;
 
   AgentService(
       ReplicatedStore store,
       InstanceRegistry registry,
+      InstanceStatusWriter statuses,
       HealthReports reports,
       BlockingQueries queries,
       ReaderTracker readers) {
     this.store = store;
     this.reports = reports;
     this.registry = registry;
+    this.statuses = statuses;
     this.queries = queries;
     this.readers = readers;
   }
@@ -235,6 +244,50 @@ public class AgentService {
     return call.perform(Action.INSTANCE_DELETE, entry.accessAddress())
         .submit(
             () -> registry.deregister(entry.key(), Requester.ANYONE.by(call.actor())),
+            done -> Versioned.at(done.revision(), done.key()));
+  }
+
+  /**
+   * Removes the {@link Predecessors} of an instance that has just registered through this server.
+   * The leader removes their standalone checks.
+   */
+  public Uni<Void> removePredecessors(Call call, InstanceKey key) {
+    return Uni.createFrom()
+        .deferred(
+            () -> {
+              ServiceView service = ServiceView.at(store.local(), key.namespace(), key.service());
+              return Workers.run(service.isLarge(), () -> Predecessors.of(service, key.id()))
+                  .onItem()
+                  .transformToMulti(Multi.createFrom()::iterable)
+                  .call(
+                      each ->
+                          replace(call, each, ServiceEntry.find(service, key.id()).orElseThrow()))
+                  .onItem()
+                  .ignoreAsUni();
+            })
+        .onFailure(failure -> CHANGED_MEANWHILE.contains(Errors.of(failure).code()))
+        .retry()
+        .atMost(DiscoveryLimits.ATTEMPTS_MAX);
+  }
+
+  /**
+   * Removes a predecessor unless it has changed. As in Consul, the successor keeps its health until
+   * the first probe, so the address does not leave traffic in between.
+   */
+  private Uni<?> replace(Call call, ServiceEntry predecessor, ServiceEntry successor) {
+    return call.perform(Action.INSTANCE_DELETE, predecessor.accessAddress())
+        .submit(
+            () ->
+                statuses
+                    .update(
+                        successor.key(),
+                        successor.stat().createdRevision(),
+                        status -> status.presuming(predecessor.status().health()))
+                    .thenCompose(
+                        updated ->
+                            registry.deregister(
+                                predecessor.key(),
+                                Requester.ANYONE.expecting(predecessor.stat().modifiedRevision()))),
             done -> Versioned.at(done.revision(), done.key()));
   }
 

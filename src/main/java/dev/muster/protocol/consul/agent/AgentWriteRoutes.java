@@ -112,6 +112,7 @@ class AgentWriteRoutes implements ConsulRoutes {
             NodeAgent.nodeOf(exchange),
             extras -> {},
             new CheckBatch(byId, false, replace))
+        .call(() -> agent.removePredecessors(service))
         .call(agent::propagateChecks);
   }
 

@@ -131,9 +131,7 @@ final class NodeAgent {
       CheckBatch checks) {
     requireLocal(service);
     String id = service.serviceId();
-    var key =
-        new InstanceKey(
-            namespace, ForeignNames.escape(service.serviceName()), InstanceIds.of(node, id));
+    InstanceKey key = key(service);
     Instance instance = service.toInstance(node, nodeAddress);
     Consumer<RegistrationEditor> edit =
         editor -> {
@@ -145,6 +143,20 @@ final class NodeAgent {
         view ->
             write(view, key, id, initial, edit, checks)
                 .chain(alone -> alone ? Uni.createFrom().voidItem() : reconcile(view, key, id)));
+  }
+
+  /** Removes the registrations that a service has left behind at earlier client addresses. */
+  Uni<Void> removePredecessors(ServiceDefinition service) {
+    return GoFields.isSet(service.address())
+        ? dependencies.agents.removePredecessors(call, key(service))
+        : Uni.createFrom().voidItem();
+  }
+
+  private InstanceKey key(ServiceDefinition service) {
+    return new InstanceKey(
+        namespace,
+        ForeignNames.escape(service.serviceName()),
+        InstanceIds.of(node, service.serviceId()));
   }
 
   /** Completes a registration on a node that has standalone checks, or the ID under two names. */
