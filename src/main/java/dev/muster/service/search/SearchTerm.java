@@ -1,12 +1,13 @@
 package dev.muster.service.search;
 
-import java.util.List;
+import dev.muster.format.Property;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A literal text to search for, ignoring case. */
 final class SearchTerm {
-  private static final Pattern KEY_SEPARATOR = Pattern.compile("\\.|\\[\\d*]?|]");
+  /** A list index is no word, because a file does not spell it out. */
+  private static final Pattern NON_WORD = Pattern.compile("\\[\\d*|[^\\p{L}\\p{N}]");
 
   private final String folded;
 
@@ -16,7 +17,19 @@ final class SearchTerm {
 
   /** Returns the first match in a line, or null if there is none. */
   @Nullable Excerpt find(String line) {
-    int start = fold(line).indexOf(folded);
+    return find(line, 0);
+  }
+
+  /** Returns the first match in a property's value, in the line {@code key=value}. */
+  @Nullable Excerpt findInValue(Property property) {
+    return isIn(property.value())
+        ? find(
+            property.key() + "=" + property.value().replace('\n', ' '), property.key().length() + 1)
+        : null;
+  }
+
+  private @Nullable Excerpt find(String line, int from) {
+    int start = fold(line).indexOf(folded, from);
     return start < 0 ? null : Excerpt.of(line, start, start + folded.length());
   }
 
@@ -24,18 +37,18 @@ final class SearchTerm {
     return fold(text).contains(folded);
   }
 
-  /**
-   * Returns the names in a nested key, such as {@code db} and {@code url} for {@code db[0].url}.
-   * Returns none if the term has no separator.
-   */
-  List<SearchTerm> keySegments() {
-    return KEY_SEPARATOR.matcher(folded).find()
-        ? KEY_SEPARATOR
-            .splitAsStream(folded)
-            .filter(segment -> !segment.isEmpty())
-            .map(SearchTerm::new)
-            .toList()
-        : List.of();
+  /** Returns whether the term has the separator of a nested key, as {@code db[0].url} does. */
+  boolean isNestedKey() {
+    return folded.chars().anyMatch(c -> ".[]".indexOf(c) >= 0);
+  }
+
+  boolean isOneWord() {
+    return !NON_WORD.matcher(folded).find();
+  }
+
+  /** Returns whether a text contains each run of letters and digits in the term. */
+  boolean hasWordsIn(String text) {
+    return NON_WORD.splitAsStream(folded).allMatch(fold(text)::contains);
   }
 
   /** Unlike {@link String#toLowerCase}, this keeps the length, so offsets stay valid. */
