@@ -39,12 +39,13 @@ final class HoconLeaves {
   record Leaf(String text, int line, List<Definition> definitions, List<Reference> references) {
     static Leaf of(String text, int line) {
       if (!text.contains("${")) {
-        Definition only = new Definition(List.of(), false, false, false);
+        Definition only = new Definition(text, List.of(), false, false, false);
         return new Leaf(text, line, List.of(only), List.of());
       }
       List<Definition> definitions = new ArrayList<>();
       List<Reference> references = new ArrayList<>();
       List<Reference> topLevel = new ArrayList<>();
+      int start = 0;
       int depth = 0;
       boolean object = false;
       boolean list = false;
@@ -62,7 +63,9 @@ final class HoconLeaves {
         }
         char c = text.charAt(token.start());
         if (depth == 0 && c == ',') {
-          definitions.add(new Definition(List.copyOf(topLevel), object, list, plain));
+          String own = text.substring(start, token.start());
+          definitions.add(new Definition(own, List.copyOf(topLevel), object, list, plain));
+          start = token.end();
           topLevel.clear();
           object = false;
           list = false;
@@ -74,7 +77,8 @@ final class HoconLeaves {
         list |= depth == 0 && c == '[';
         depth += c == '{' || c == '[' ? 1 : c == '}' || c == ']' ? -1 : 0;
       }
-      definitions.add(new Definition(List.copyOf(topLevel), object, list, plain));
+      definitions.add(
+          new Definition(text.substring(start), List.copyOf(topLevel), object, list, plain));
       return new Leaf(text, line, List.copyOf(definitions), List.copyOf(references));
     }
   }
@@ -85,12 +89,38 @@ final class HoconLeaves {
   /**
    * One definition of a key.
    *
+   * @param text the library's rendering
    * @param references the substitutions outside any list or object
    * @param object whether it contains an object
    * @param list whether it contains a list
    * @param plain whether it consists only of substitutions
    */
-  record Definition(List<Reference> references, boolean object, boolean list, boolean plain) {}
+  record Definition(
+      String text, List<Reference> references, boolean object, boolean list, boolean plain) {
+    /** Returns the text in which the substitutions of one path refer to another. */
+    String redirect(String path, String other) {
+      return TOKEN
+          .matcher(text)
+          .replaceAll(
+              token ->
+                  Matcher.quoteReplacement(
+                      token.group(2) != null && canonicalPath(token.group(2)).equals(path)
+                          ? "${" + token.group(1) + other + "}"
+                          : token.group()));
+    }
+  }
+
+  private static final String NUMBER = "-?\\d[\\d.]*+(?:[eE][-+]?\\d++)?+";
+
+  /**
+   * Matches a string, a comment, a substitution or a word, and captures a number that touches a
+   * substitution.
+   */
+  private static final Pattern SOURCE_TOKEN =
+      Pattern.compile(
+          "\"{3}(?s:.*?)\"{3,}|\"(?:[^\"\\\\]|\\\\.)*+\"|(?:#|//)[^\n]*+"
+              + "|\\$\\{(?:\"(?:[^\"\\\\]|\\\\.)*+\"|[^}\"])*+}"
+              + "|((?<=})%1$s|%1$s(?=\\$\\{))|[\\w.-]++".formatted(NUMBER));
 
   private final TreeMap<String, Leaf> leaves = new TreeMap<>();
 
@@ -105,6 +135,16 @@ final class HoconLeaves {
     HoconLeaves all = new HoconLeaves();
     all.collect(root, "", 0);
     return all.leaves;
+  }
+
+  /**
+   * Quotes the numbers in a valid text that are concatenated with a substitution. The library would
+   * otherwise render {@code ${host}01} as {@code ${host}1}.
+   */
+  static String quoteConcatenatedNumbers(String source) {
+    return SOURCE_TOKEN
+        .matcher(source)
+        .replaceAll(token -> token.group(1) == null ? "$0" : "\"$1\"");
   }
 
   private void collect(ConfigObject object, String prefix, int depth) {

@@ -57,7 +57,9 @@ final class HoconReader {
 
   static Value read(SourceText source) {
     try {
-      ConfigObject root = parse(source);
+      ConfigObject parsed = parse(source);
+      String quoted = HoconLeaves.quoteConcatenatedNumbers(source.text());
+      ConfigObject root = quoted.equals(source.text()) ? parsed : parse(quoted);
       HoconGrowth.requireBounded(root);
       HoconReferences references = new HoconReferences(root);
       return new HoconReader(references).value(references.resolve(), root, 0);
@@ -77,7 +79,12 @@ final class HoconReader {
 
   private static ConfigObject parse(SourceText source) {
     HoconScan.check(source);
-    return ConfigFactory.parseString(source.text(), PARSE).root();
+    return parse(source.text());
+  }
+
+  /** Parses a text that derives from one that {@link HoconScan} has accepted. */
+  static ConfigObject parse(String text) {
+    return ConfigFactory.parseString(text, PARSE).root();
   }
 
   /**
@@ -166,7 +173,7 @@ final class HoconReader {
       default -> {
         String text = value.unwrapped().toString();
         yield HoconReferences.isMarked(text)
-            ? new Scalar(ScalarType.REFERENCE, references.toReferences(text, span.line()), span)
+            ? new Scalar(ScalarType.REFERENCE, references.toReferences(value, span.line()), span)
             : new Scalar(ScalarType.STRING, text, span);
       }
     };

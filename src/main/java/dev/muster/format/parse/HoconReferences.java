@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,6 +35,11 @@ import org.jspecify.annotations.Nullable;
  * drops the optional ones. So this class resolves each to a marker string and later replaces the
  * marker with a reference. It rejects substitutions that would have to be objects or lists, and any
  * others that a reference cannot express.
+ *
+ * <p>A marker always exists, so it would hide the definitions that an optional substitution
+ * overrides. Each definition of such a key is therefore resolved on its own, as a step, and the key
+ * gets the marker of a {@link Choice} between steps. For example, {@code v = 1, v = ${?a}, v =
+ * ${?b}} has three steps and two choices, and becomes {@code ${b:${a:1}}}.
  */
 final class HoconReferences {
   /** Markers are delimited by Unicode noncharacters. A text that contains one is rejected. */
@@ -44,11 +50,19 @@ final class HoconReferences {
 
   private static final String CONCATENATION_ERROR =
       "A substitution from another item cannot be concatenated with an object or a list.";
-  private static final String MULTIPLE_OVERRIDES_ERROR =
-      "A value can be overridden by only one optional substitution from another item.";
 
-  /** The substitution behind a marker. A required substitution has no default. */
-  private record Substitution(String path, @Nullable String defaultValue) {}
+  /** The root member that holds the steps while the library resolves them. */
+  private static final String STEPS = OPEN + "steps";
+
+  /** The number of choices that a value may nest, which also ends a cycle of them. */
+  private static final int CHOICE_DEPTH_MAX = 64;
+
+  private sealed interface Marker {}
+
+  private record Substitution(String key, boolean optional) implements Marker {}
+
+  /** The step {@code upper} if its optional substitutions give a value, otherwise {@code lower}. */
+  private record Choice(String upper, String lower) implements Marker {}
 
   private final ConfigObject unresolved;
   private final NavigableMap<String, Leaf> leaves;
@@ -56,7 +70,12 @@ final class HoconReferences {
   private final Set<String> optional = new HashSet<>();
   private final Set<String> required = new HashSet<>();
   private final Set<String> undefined = new HashSet<>();
-  private final List<Substitution> substitutions = new ArrayList<>();
+  private final List<Marker> markers = new ArrayList<>();
+
+  /** The steps by name. {@link #resolve()} replaces each with its result, or removes it. */
+  private final Map<String, ConfigValue> steps = new HashMap<>();
+
+  private int stepCount;
 
   HoconReferences(ConfigObject unresolved) {
     this.unresolved = unresolved;
@@ -79,36 +98,84 @@ final class HoconReferences {
       return withoutOptional;
     }
     Config config = unresolved.toConfig();
-    List<Map.Entry<String, Leaf>> overridden = new ArrayList<>();
     for (Map.Entry<String, Leaf> entry : leaves.entrySet()) {
-      Reference last = findOverride(entry.getValue());
-      if (last != null) {
-        overridden.add(entry);
-        List<String> names = names(entry.getKey());
-        String lower = toDefault(valueAt(withoutOptional, names), entry.getValue().line());
-        config = config.withValue(ConfigUtil.joinPath(names), mark(last.path(), lower));
+      Leaf leaf = entry.getValue();
+      List<Definition> definitions = leaf.definitions();
+      if (definitions.stream().noneMatch(Definition::object)
+          && definitions.stream().skip(1).anyMatch(each -> mayBeAbsent(each, withoutOptional))) {
+        String path = ConfigUtil.joinPath(names(entry.getKey()));
+        config = config.withValue(path, toSteps(path, leaf, withoutOptional));
       }
     }
-    ConfigObject resolved = resolve(config, true);
-    for (Map.Entry<String, Leaf> entry : overridden) {
-      String ownPath = ConfigUtil.joinPath(names(entry.getKey()));
-      for (Reference reference : entry.getValue().references()) {
-        // The default was computed without optional substitutions, so it must not depend on any.
-        if (!reference.path().equals(ownPath) && isOptional(resolved, reference)) {
-          throw error(entry.getValue().line(), MULTIPLE_OVERRIDES_ERROR);
-        }
-      }
-    }
-    return resolved;
+    ConfigObject resolved =
+        resolve(config.withValue(STEPS, ConfigValueFactory.fromMap(steps)), true);
+    steps.clear();
+    steps.putAll(resolved.toConfig().getObject(STEPS));
+    ConfigObject defaults =
+        resolve(config.withValue(STEPS, ConfigValueFactory.fromMap(steps)), false);
+    return withInheritedDefaults(resolved.withoutKey(STEPS), defaults);
   }
 
-  private boolean isOptional(ConfigObject resolved, Reference reference) {
-    ConfigValue value = valueAt(resolved, ConfigUtil.splitPath(reference.path()));
-    return value != null
-        && value.valueType() == ConfigValueType.STRING
-        && MARK.matcher(value.unwrapped().toString())
-            .results()
-            .anyMatch(mark -> substitutionAt(mark.group(1)).defaultValue() != null);
+  /** Returns whether a definition has a value only if another item defines a substitution. */
+  private static boolean mayBeAbsent(Definition definition, ConfigObject withoutOptional) {
+    return definition.plain()
+        && definition.references().stream()
+            .allMatch(
+                reference ->
+                    reference.optional()
+                        && valueAt(withoutOptional, ConfigUtil.splitPath(reference.path()))
+                            == null);
+  }
+
+  /**
+   * Adds a step for each definition of a key, and returns the value that replaces them. A
+   * definition that refers to its own key gets the step before it, and the first one refers to
+   * other items.
+   */
+  private ConfigValue toSteps(String path, Leaf leaf, ConfigObject withoutOptional) {
+    String otherItems = addStep(mark(new Substitution(key(path), !required.contains(path))));
+    String previous = null;
+    for (Definition definition : leaf.definitions()) {
+      String before = previous == null ? otherItems : previous;
+      String text = "v=" + definition.redirect(path, STEPS + "." + before);
+      ConfigValue value = Objects.requireNonNull(HoconReader.parse(text).get("v"));
+      String step = addStep(value.withOrigin(value.origin().withLineNumber(leaf.line())));
+      previous =
+          previous != null && mayBeAbsent(definition, withoutOptional)
+              ? addStep(mark(new Choice(step, previous)))
+              : step;
+    }
+    return Objects.requireNonNull(steps.get(previous));
+  }
+
+  private String addStep(ConfigValue value) {
+    String name = "s" + stepCount++;
+    steps.put(name, value);
+    return name;
+  }
+
+  /**
+   * Adds the defaults that members inherit from a merged object, such as that of {@code host} in
+   * {@code prod = ${base} { host = ${?HOST} }}.
+   *
+   * @param defaults the same object without the optional substitutions that are in no step
+   */
+  private ConfigObject withInheritedDefaults(ConfigObject resolved, ConfigObject defaults) {
+    ConfigObject result = resolved;
+    for (Map.Entry<String, ConfigValue> member : resolved.entrySet()) {
+      ConfigValue value = member.getValue();
+      ConfigValue lower = valueAt(defaults, List.of(member.getKey()));
+      ConfigValue replacement = value;
+      if (value instanceof ConfigObject object && lower instanceof ConfigObject lowerObject) {
+        replacement = withInheritedDefaults(object, lowerObject);
+      } else if (lower != null && soleMarker(value) instanceof Substitution own && own.optional) {
+        replacement = mark(new Choice(addStep(value), addStep(lower)));
+      }
+      if (replacement != value) {
+        result = result.withValue(member.getKey(), replacement);
+      }
+    }
+    return result;
   }
 
   private ConfigObject resolve(Config config, boolean includeOptional) {
@@ -141,7 +208,9 @@ final class HoconReferences {
                   + path
                   + "} is optional here but required elsewhere. Use one form.");
         }
-        return isOptional && !includeOptional ? null : mark(path, isOptional ? "" : null);
+        return isOptional && !includeOptional
+            ? null
+            : mark(new Substitution(key(path), isOptional));
       }
 
       @Override
@@ -151,9 +220,22 @@ final class HoconReferences {
     };
   }
 
-  private ConfigValue mark(String path, @Nullable String defaultValue) {
-    substitutions.add(new Substitution(String.join(".", ConfigUtil.splitPath(path)), defaultValue));
-    return ConfigValueFactory.fromAnyRef(OPEN + "" + (substitutions.size() - 1) + CLOSE, "item");
+  /** Returns a path as the key of a reference. */
+  private static String key(String path) {
+    return String.join(".", ConfigUtil.splitPath(path)).replace(":", "\\:");
+  }
+
+  private ConfigValue mark(Marker marker) {
+    markers.add(marker);
+    return ConfigValueFactory.fromAnyRef(OPEN + "" + (markers.size() - 1) + CLOSE, "item");
+  }
+
+  /** Returns the marker that is the whole value, or null. */
+  private @Nullable Marker soleMarker(ConfigValue value) {
+    Matcher mark =
+        MARK.matcher(
+            value.valueType() == ConfigValueType.STRING ? value.unwrapped().toString() : "");
+    return mark.matches() ? markers.get(Integer.parseInt(mark.group(1))) : null;
   }
 
   private boolean isUndefined(Reference reference) {
@@ -172,52 +254,20 @@ final class HoconReferences {
     }
   }
 
-  /**
-   * Returns the single undefined optional substitution that overrides an earlier definition, or
-   * null.
-   */
-  private @Nullable Reference findOverride(Leaf leaf) {
-    List<Definition> definitions = leaf.definitions();
-    Definition last = definitions.get(definitions.size() - 1);
-    if (definitions.size() == 1
-        || !last.plain()
-        || !last.references().stream().allMatch(Reference::optional)
-        || last.references().stream().noneMatch(this::isUndefined)) {
+  /** Returns null if the value is absent, or requires one that is. */
+  private static @Nullable ConfigValue valueAt(ConfigObject root, List<String> names) {
+    try {
+      ConfigValue value = root;
+      for (String name : names) {
+        value = value instanceof ConfigObject object ? object.get(name) : null;
+      }
+      if (value != null) {
+        var unused = value.valueType(); // Throws if it is unresolved.
+      }
+      return value;
+    } catch (ConfigException.NotResolved e) {
       return null;
     }
-    boolean several =
-        last.references().size() > 1
-            || definitions.subList(0, definitions.size() - 1).stream()
-                .flatMap(definition -> definition.references().stream())
-                .anyMatch(reference -> reference.optional() && isUndefined(reference));
-    if (several) {
-      throw error(leaf.line(), MULTIPLE_OVERRIDES_ERROR);
-    }
-    return last.references().get(0);
-  }
-
-  /** Converts an overridden definition to the default value of a reference. */
-  private String toDefault(@Nullable ConfigValue lower, int line) {
-    if (lower == null || lower.valueType() == ConfigValueType.NULL) {
-      return "";
-    }
-    if (lower instanceof ConfigObject || lower instanceof ConfigList) {
-      throw error(line, CONCATENATION_ERROR);
-    }
-    String value = lower.unwrapped().toString();
-    String literal = MARK.matcher(value).replaceAll("");
-    if (literal.indexOf('{') >= 0 || literal.indexOf('}') >= 0) {
-      throw error(line, "A default value that a substitution overrides cannot contain braces.");
-    }
-    return isMarked(value) ? toReferences(value, line) : value;
-  }
-
-  private static @Nullable ConfigValue valueAt(ConfigObject root, List<String> names) {
-    ConfigValue value = root;
-    for (String name : names) {
-      value = value instanceof ConfigObject object ? object.get(name) : null;
-    }
-    return value;
   }
 
   private static List<String> names(String key) {
@@ -228,29 +278,55 @@ final class HoconReferences {
     return text.indexOf(OPEN) >= 0;
   }
 
-  /** Replaces the markers in a text with references. */
-  String toReferences(String marked, int line) {
-    StringBuilder out = new StringBuilder();
-    Matcher mark = MARK.matcher(marked);
-    int offset = 0;
-    while (mark.find()) {
-      out.append(marked.substring(offset, mark.start()));
-      if (out.length() > 0 && out.charAt(out.length() - 1) == '\\') {
-        throw error(line, "A backslash before a substitution would escape it.");
-      }
-      Substitution substitution = substitutionAt(mark.group(1));
-      out.append("${").append(substitution.path().replace(":", "\\:"));
-      if (substitution.defaultValue() != null) {
-        out.append(':').append(substitution.defaultValue());
-      }
-      out.append('}');
-      offset = mark.end();
-    }
-    return out.append(marked.substring(offset)).toString();
+  /** Replaces the markers in a value with references. */
+  String toReferences(ConfigValue marked, int line) {
+    return expand(marked, "", line, 0);
   }
 
-  private Substitution substitutionAt(String index) {
-    return substitutions.get(Integer.parseInt(index));
+  /**
+   * Returns a value or a step as text with references.
+   *
+   * @param fallback applies if the value is absent, or its optional substitutions are
+   * @param depth how many choices contain the value
+   */
+  private String expand(@Nullable ConfigValue value, String fallback, int line, int depth) {
+    if (value == null) {
+      return fallback;
+    }
+    if (value instanceof ConfigObject || value instanceof ConfigList) {
+      throw error(line, CONCATENATION_ERROR);
+    }
+    Marker sole = soleMarker(value);
+    if (sole != null) {
+      return expand(sole, fallback, line, depth);
+    }
+    String text = Objects.toString(value.unwrapped(), "");
+    if (!fallback.isEmpty() && isMarked(text) && MARK.matcher(text).replaceAll("").isEmpty()) {
+      throw error(line, "Concatenated optional substitutions cannot override a value. Use one.");
+    }
+    if (depth > 0 && (text.indexOf('{') >= 0 || text.indexOf('}') >= 0)) {
+      throw error(line, "A default value that a substitution overrides cannot contain braces.");
+    }
+    if (text.contains("\\" + OPEN)) {
+      throw error(line, "A backslash before a substitution would escape it.");
+    }
+    return MARK.matcher(text)
+        .replaceAll(
+            mark ->
+                Matcher.quoteReplacement(
+                    expand(markers.get(Integer.parseInt(mark.group(1))), "", line, depth)));
+  }
+
+  private String expand(Marker marker, String fallback, int line, int depth) {
+    if (marker instanceof Substitution substitution) {
+      return "${" + substitution.key + (substitution.optional ? ":" + fallback : "") + "}";
+    }
+    if (depth == CHOICE_DEPTH_MAX) {
+      throw error(line, "Optional substitutions form a cycle, or are nested too deeply.");
+    }
+    Choice choice = (Choice) marker;
+    String lower = expand(steps.get(choice.lower), fallback, line, depth + 1);
+    return expand(steps.get(choice.upper), lower, line, depth + 1);
   }
 
   private static FormatException error(int line, String message) {

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class JsonTrees {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-  /** Matches {@code ${key:default}} with a single-word default. */
+  /** Matches {@code ${key:default}} whose default is a single word, or such a reference. */
   private static final Pattern SINGLE_REFERENCE =
-      Pattern.compile("\\$\\{(?:[^:\\\\{}]|\\\\:)++:([\\w.+-]+)}");
+      Pattern.compile("(?:\\$\\{(?:[^:\\\\{}]|\\\\:)++:)++([\\w.+-]+)}++");
 
   /**
    * Converts a value to a Jackson tree.

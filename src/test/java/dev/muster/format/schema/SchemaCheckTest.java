@@ -74,6 +74,7 @@ class SchemaCheckTest {
     assertEquals("", check(Format.TOML, "hosts = ['ab']\n[server]\nport = 80\n"));
     assertEquals("", check(Format.HOCON, "server { port = 80, name = ab }"));
     assertEquals("", check(Format.HOCON, "server { port = 80, port = ${?PORT}, name = ab }"));
+    assertEquals("", check(Format.HOCON, "server { port = 80, port = ${?A}, port = ${?B} }"));
   }
 
   @Test

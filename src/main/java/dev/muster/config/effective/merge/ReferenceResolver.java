@@ -153,7 +153,7 @@ public final class ReferenceResolver {
 
   /**
    * Returns the type of a resolved value. A single reference has the type of its target. If a HOCON
-   * reference falls back to its default, it has the type of that literal.
+   * reference falls back to its default, it has the type of that literal or reference.
    */
   private ValueKind kind(Property written, Template template) {
     Template.Part.Reference single = template.singleReference();
@@ -165,10 +165,12 @@ public final class ReferenceResolver {
     if (target != null) {
       return target.kind();
     }
-    String defaultValue = single.defaultValue() == null ? null : single.defaultValue().asText();
-    return written.kind() == ValueKind.REFERENCE && defaultValue != null
-        ? ValueKind.ofLiteral(defaultValue)
-        : ValueKind.STRING;
+    Template defaultValue = single.defaultValue();
+    if (written.kind() != ValueKind.REFERENCE || defaultValue == null) {
+      return ValueKind.STRING;
+    }
+    String literal = defaultValue.asText();
+    return literal == null ? kind(written, defaultValue) : ValueKind.ofLiteral(literal);
   }
 
   private void expand(

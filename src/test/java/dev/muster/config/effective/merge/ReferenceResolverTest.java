@@ -4,11 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigResolveOptions;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueType;
 import dev.muster.config.effective.ShopNamespace;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.EffectiveException.ItemLine;
 import dev.muster.config.effective.merge.EffectiveConfig.Unresolved;
 import dev.muster.error.ErrorCode;
+import dev.muster.format.Property;
 import dev.muster.format.Property.ValueKind;
 import java.time.Duration;
 import java.util.List;
@@ -160,6 +165,7 @@ class ReferenceResolverTest {
         "v = ${?PORT}                               | 9000        | ``",
         "v = a${?PORT}b                             | a9000b      | ab",
         "v = ${?PORT}${?HOST}                       | 9000db      | ``",
+        "w = ${?PORT}\\nv = ${w}                     | 9000        | ``",
         "v = ${?NONE}                               | ``          | ``",
         "h = x\\nh = ${?HOST}\\nv = \"//\"${h}\":\"${PORT} | //db:9000 | //x:${PORT}",
         "v = ${HOST}\\nv = ${?PORT}                 | 9000        | ${HOST}",
@@ -178,6 +184,45 @@ class ReferenceResolverTest {
     assertEquals(defined, shop.effective("x").properties().get("v").property().value());
   }
 
+  /** Compares the value with Typesafe Config's, for each combination of defined references. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "v = 1, v = ${?a}, v = ${?b}",
+        "w = 1, w = ${?a}, v = ${w}, v = ${?b}",
+        "w = 1, w = ${?a}, v = 2, v = ${?b}, v = ${?w}",
+        "w = ${?a}, v = 1, v = ${?w}, v = ${?b}",
+        "w = ${?a}, w = ${?b}, v = true, v = ${?w}",
+        "v = 1, v = ${?a}, v = ${v}x, v = ${?b}",
+        "v = x${?a}, v = ${?b}",
+        "v = 1, v = ${?a}${?w}, w = x",
+        "w = x, v = ${w}01, v = ${?a}",
+        "w = x, v = 1.10${w}, v = ${?a}, v = ${?b}",
+        "w = \"# 1\" # \" ${w}01\nv = ${w}01, v = ${?a}",
+        "db { host = h, host = ${?a} }, v = \"//\"${db.host}\":1\", v = ${?b}",
+        "db { host = h, host = ${?a} }, copy = ${db}, v = ${copy.host}, v = ${?b}",
+        "base { v = 1, v = ${?a} }, x = ${base} { v = ${?b} }",
+        "base { v = 1 }, x = ${base}, x.v = ${?a}",
+      })
+  void optionalHoconOverridesGiveWhatTypesafeConfigGives(String content) {
+    String key = content.startsWith("base") ? "x.v" : "v";
+    shop.put("x/application.conf", content);
+    for (String defined : List.of("c: 9", "a: 7", "b: 8", "a: 7\nb: 8")) {
+      shop.put("application.yaml", defined);
+      ConfigValue expected =
+          ConfigFactory.parseString(content)
+              .withFallback(ConfigFactory.parseString(defined))
+              .resolve(ConfigResolveOptions.noSystem())
+              .getValue(key);
+      Property actual = shop.effective("x").properties().get(key).property();
+      assertEquals(expected.unwrapped().toString(), actual.value(), defined);
+      assertEquals(
+          expected.valueType() == ConfigValueType.STRING,
+          actual.kind() == ValueKind.STRING,
+          defined);
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -189,9 +234,7 @@ class ReferenceResolverTest {
         "v = [1] ${more}",
         "v = [1] ${?more}",
         "v = [1]\nv = ${?more}",
-        "v = 1\nv = ${?a}\nv = ${?b}",
         "v = 1\nv = ${?a}${?b}",
-        "w = 1\nw = ${?a}\nv = ${w}\nv = ${?b}",
         "v = \"{\"\nv = ${?a}",
         "v = ${a}\nw = ${?a}",
         "v = \"\\\\\"${a}",
