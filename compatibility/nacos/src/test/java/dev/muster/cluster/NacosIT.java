@@ -167,6 +167,11 @@ class NacosIT {
     provider.deregisterInstance("cart", "shop", first);
     awaitPush(pushes, 9);
 
+    for (int port = 4; port <= 6; port++) {
+      provider.registerInstance("cart", "shop", instance(port));
+    }
+    awaitPush(pushes, 6, 9); // Each registration replaces the one before.
+
     List<Instance> batch = List.of(instance(2), instance(3));
     provider.batchRegisterInstance("cart", "shop", batch);
     awaitPush(pushes, 2, 3, 9);
