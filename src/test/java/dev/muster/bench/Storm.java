@@ -222,7 +222,7 @@ final class Storm implements AutoCloseable {
    */
   private boolean isFinal(BitSet listed, BitSet expected) {
     return protocol == StormProtocol.DNS
-        ? listed.cardinality() == Math.min(size, DnsLimits.ANSWERS_MAX)
+        ? listed.cardinality() >= Math.min(size, DnsLimits.SAMPLE_MIN)
             && listed.stream().allMatch(expected::get)
         : listed.equals(expected);
   }

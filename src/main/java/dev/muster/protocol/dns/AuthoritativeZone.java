@@ -9,10 +9,14 @@ interface AuthoritativeZone {
   Name domain();
 
   /** Returns whether the lookup is too slow for an event loop (over about 2 ms). */
-  boolean isSlow(Snapshot snapshot, Name name);
+  boolean isSlow(Snapshot snapshot, Name name, int answersMax);
 
-  /** Looks up a name within the domain. Owner names preserve the question's case. */
-  MusterZone.LookupResult find(Snapshot snapshot, Name name, int type);
+  /**
+   * Looks up a name within the domain. Owner names preserve the question's case.
+   *
+   * @param answersMax the size of the random sample, if a service has more records
+   */
+  MusterZone.LookupResult find(Snapshot snapshot, Name name, int type, int answersMax);
 
   /** Returns the SOA record, which sets the negative-caching TTL (RFC 2308). */
   Record soaRecord(Snapshot snapshot);

@@ -106,17 +106,17 @@ final class ConsulZone implements AuthoritativeZone {
   }
 
   @Override
-  public boolean isSlow(Snapshot snapshot, Name name) {
+  public boolean isSlow(Snapshot snapshot, Name name, int answersMax) {
     ConsulName query = name.equals(domain()) ? null : parse(name);
     return query != null
         && (query.kind() == ConsulName.Kind.NODE
-            || services(snapshot, query).stream().anyMatch(targets::isSlow));
+            || services(snapshot, query).stream().anyMatch(service -> targets.isSlow(service, answersMax)));
   }
 
   @Override
-  public LookupResult find(Snapshot snapshot, Name name, int type) {
+  public LookupResult find(Snapshot snapshot, Name name, int type, int answersMax) {
     if (name.equals(domain()) || QueryName.labels(name, domain()).equals(List.of("ns"))) {
-      return musterZone.find(snapshot, name, type);
+      return musterZone.find(snapshot, name, type, answersMax);
     }
     ConsulName query = parse(name);
     if (query == null) {
@@ -135,7 +135,7 @@ final class ConsulZone implements AuthoritativeZone {
             ? LookupResult.NO_NAME
             : musterZone.addressResult(name, address, type);
       }
-      default -> service(snapshot, query, name, type);
+      default -> service(snapshot, query, name, type, answersMax);
     };
   }
 
@@ -147,7 +147,7 @@ final class ConsulZone implements AuthoritativeZone {
     return snapshot.servicesIgnoringCase(consul.namespace(), ForeignNames.escape(query.subject()));
   }
 
-  private LookupResult service(Snapshot snapshot, ConsulName query, Name name, int type) {
+  private LookupResult service(Snapshot snapshot, ConsulName query, Name name, int type, int answersMax) {
     List<ServiceView> services = services(snapshot, query);
     services.forEach(service -> snapshot.markAnswered(service, settings.ttlSeconds()));
     Function<List<Target>, Answer> prepare = all -> prepare(all, query.tag(), type);
@@ -155,26 +155,26 @@ final class ConsulZone implements AuthoritativeZone {
       ServiceView service = services.get(0);
       return targets
           .answer(service, () -> decodeTargets(service), List.of(query.tag(), type), prepare)
-          .draw(name);
+          .draw(name, answersMax);
     }
     List<Target> all = new ArrayList<>();
     services.forEach(
         service -> all.addAll(targets.endpoints(service, () -> decodeTargets(service))));
-    return prepare.apply(all).draw(name);
+    return prepare.apply(all).draw(name, answersMax);
   }
 
   private Answer prepare(List<Target> all, String tag, int type) {
     List<Target> matching =
         all.stream().map(target -> target.select(tag)).filter(Objects::nonNull).toList();
     if (matching.isEmpty()) {
-      return name -> LookupResult.NO_NAME;
+      return (name, max) -> LookupResult.NO_NAME;
     }
     if (type == Type.SRV) {
       WeightedSample<Target> sample = evenly(matching.stream());
-      return name -> srv(sample.draw(DnsLimits.ANSWERS_MAX, random), name);
+      return (name, max) -> srv(sample.draw(max, random), name);
     }
     if (type != Type.A && type != Type.AAAA && type != Type.ANY) {
-      return name -> LookupResult.NO_DATA;
+      return (name, max) -> LookupResult.NO_DATA;
     }
     WeightedSample<InetAddress> addresses =
         evenly(
@@ -183,11 +183,11 @@ final class ConsulZone implements AuthoritativeZone {
                 .filter(Objects::nonNull)
                 .filter(address -> type == Type.ANY || MusterZone.typeOf(address) == type));
     if (!addresses.isEmpty()) {
-      return name -> musterZone.addressSample(name, addresses);
+      return (name, max) -> musterZone.addressSample(name, addresses, max);
     }
     WeightedSample<Target> hosts =
         evenly(matching.stream().filter(target -> target.address == null));
-    return name ->
+    return (name, max) ->
         hosts.isEmpty()
             ? LookupResult.NO_DATA
             : musterZone.cnameResult(name, hosts.draw(1, random).get(0).host);
@@ -270,7 +270,6 @@ final class ConsulZone implements AuthoritativeZone {
               ? entry.nodeMeta().entrySet().stream()
                   .map(pair -> TxtStrings.of(pair.getKey(), pair.getValue()))
                   .filter(strings -> !strings.isEmpty())
-                  .limit(DnsLimits.ANSWERS_MAX)
                   .<Record>map(
                       strings -> new TXTRecord(name, DClass.IN, settings.ttlSeconds(), strings))
                   .toList()

@@ -2,8 +2,11 @@ package dev.muster.protocol.dns;
 
 /** The limits of the DNS server. */
 public final class DnsLimits {
-  /** Answer records per response. If there are more, a random sample is returned. */
-  public static final int ANSWERS_MAX = 64;
+  /**
+   * A sample of this many records is a complete response, even if there are more that do not fit. A
+   * smaller sample is marked as truncated.
+   */
+  public static final int SAMPLE_MIN = 64;
 
   /** The total size of a TXT record's strings. Strings that do not fit are omitted. */
   public static final int TXT_BYTES_MAX = 1_024;
@@ -35,6 +38,9 @@ public final class DnsLimits {
 
   /** Instances scanned on an event loop, which takes about two milliseconds. */
   static final int INLINE_INSTANCES_MAX = 5_000;
+
+  /** Records encoded on an event loop. No UDP response has more. */
+  static final int INLINE_RECORDS_MAX = 256;
 
   public static final int TTL_SECONDS_MAX = 3_600;
 

@@ -28,7 +28,7 @@ final class EndpointCache<T> {
   /** A prepared answer. It must not refer to a view or snapshot, which the cache would retain. */
   interface Answer {
     /** Returns a new random sample of the records, named as the query spells it. */
-    LookupResult draw(Name name);
+    LookupResult draw(Name name, int max);
   }
 
   private record Entry<T>(
@@ -70,7 +70,7 @@ final class EndpointCache<T> {
     Answer answer = entry.answers.get(question);
     if (answer == null) {
       answer = prepare.apply(entry.endpoints);
-      if (entry.endpoints.size() > DnsLimits.ANSWERS_MAX
+      if (entry.endpoints.size() > DnsLimits.SAMPLE_MIN
           && entry.answers.size() < ANSWERS_PER_SERVICE_MAX) {
         entry.answers.put(question, answer);
       }
@@ -93,8 +93,10 @@ final class EndpointCache<T> {
   }
 
   /** Returns whether a lookup is too slow for an event loop. */
-  boolean isSlow(ServiceView service) {
-    return service.size() > DnsLimits.INLINE_INSTANCES_MAX
+  boolean isSlow(ServiceView service, int answersMax) {
+    int size = service.size();
+    return size > DnsLimits.INLINE_INSTANCES_MAX
+        || Math.min(size, answersMax) > DnsLimits.INLINE_RECORDS_MAX
         || (service.isLarge() && find(service) == null);
   }
 

@@ -101,14 +101,14 @@ final class MusterZone implements AuthoritativeZone {
   }
 
   @Override
-  public boolean isSlow(Snapshot snapshot, Name name) {
+  public boolean isSlow(Snapshot snapshot, Name name, int answersMax) {
     Resolved resolved = name.equals(settings.domain()) ? null : resolve(snapshot, name);
     ServiceView service = resolved == null ? null : resolved.service;
-    return service != null && endpoints.isSlow(service);
+    return service != null && endpoints.isSlow(service, answersMax);
   }
 
   @Override
-  public LookupResult find(Snapshot snapshot, Name name, int type) {
+  public LookupResult find(Snapshot snapshot, Name name, int type, int answersMax) {
     if (name.equals(settings.domain())) {
       return apex(snapshot, name, type);
     }
@@ -127,7 +127,7 @@ final class MusterZone implements AuthoritativeZone {
       return type == Type.ANY ? minimalAny(name) : LookupResult.NO_DATA;
     }
     snapshot.markAnswered(service, settings.ttlSeconds());
-    return serviceRecords(resolved, service, name, type);
+    return serviceRecords(resolved, service, name, type, answersMax);
   }
 
   private SOARecord soaRecord(Snapshot snapshot, Name name) {
@@ -217,7 +217,7 @@ final class MusterZone implements AuthoritativeZone {
   private record Question(
       List<QueryName.Constraint> constraints, QueryName.@Nullable Port port, int type) {}
 
-  private LookupResult serviceRecords(Resolved resolved, ServiceView service, Name name, int type) {
+  private LookupResult serviceRecords(Resolved resolved, ServiceView service, Name name, int type, int answersMax) {
     QueryName query = resolved.query;
     Supplier<List<DnsEndpoint>> decode =
         () -> service.select(SERVING).map(view -> endpoint(view, resolved.name)).toList();
@@ -228,7 +228,7 @@ final class MusterZone implements AuthoritativeZone {
             ? prepare.apply(endpoints.endpoints(service, decode))
             : endpoints.answer(
                 service, decode, new Question(query.constraints(), query.port(), type), prepare);
-    return answer.draw(name);
+    return answer.draw(name, answersMax);
   }
 
   private DnsEndpoint endpoint(InstanceView view, Name service) {
@@ -247,23 +247,23 @@ final class MusterZone implements AuthoritativeZone {
             .filter(endpoint -> endpoint.port(query.port()) != null)
             .toList();
     if (matching.isEmpty() && !exists(query, service)) {
-      return name -> LookupResult.NO_NAME;
+      return (name, max) -> LookupResult.NO_NAME;
     }
     if (type == Type.ANY) {
-      return this::minimalAny;
+      return (name, max) -> minimalAny(name);
     }
     DnsEndpoint singleInstance =
         matching.size() == 1 && isSingleInstance(query) ? matching.get(0) : null;
     if (singleInstance != null
         && singleInstance.address() == null
         && singleInstance.target() != null) {
-      return name -> cnameResult(name, singleInstance.target());
+      return (name, max) -> cnameResult(name, singleInstance.target());
     }
     return switch (type) {
       case Type.A, Type.AAAA -> addressRecords(query, matching, type);
       case Type.SRV -> srvRecords(query, matching);
       case Type.TXT -> txtRecords(settings.txtRecords() ? matching : List.of());
-      default -> name -> LookupResult.NO_DATA;
+      default -> (name, max) -> LookupResult.NO_DATA;
     };
   }
 
@@ -295,12 +295,12 @@ final class MusterZone implements AuthoritativeZone {
       }
     }
     var sample = new WeightedSample<>(weights);
-    return name -> addressSample(name, sample);
+    return (name, max) -> addressSample(name, sample, max);
   }
 
-  LookupResult addressSample(Name name, WeightedSample<InetAddress> addresses) {
+  LookupResult addressSample(Name name, WeightedSample<InetAddress> addresses, int max) {
     List<Record> records = new ArrayList<>();
-    for (InetAddress address : addresses.draw(DnsLimits.ANSWERS_MAX, random)) {
+    for (InetAddress address : addresses.draw(max, random)) {
       records.addAll(addressRecord(name, address));
     }
     return LookupResult.of(records);
@@ -339,13 +339,13 @@ final class MusterZone implements AuthoritativeZone {
                     addresses.get(target.name)),
                 weight));
     var sample = new WeightedSample<>(entries);
-    return name -> srvSample(name, sample);
+    return (name, max) -> srvSample(name, sample, max);
   }
 
-  private LookupResult srvSample(Name name, WeightedSample<SrvEntry> entries) {
+  private LookupResult srvSample(Name name, WeightedSample<SrvEntry> entries, int max) {
     List<Record> records = new ArrayList<>();
     Set<Record> additional = new LinkedHashSet<>();
-    for (SrvEntry entry : entries.draw(DnsLimits.ANSWERS_MAX, random)) {
+    for (SrvEntry entry : entries.draw(max, random)) {
       records.add(
           new SRVRecord(
               name,
@@ -364,9 +364,9 @@ final class MusterZone implements AuthoritativeZone {
     Map<DnsEndpoint, Integer> weights = new LinkedHashMap<>();
     matching.forEach(endpoint -> weights.put(endpoint, endpoint.instance().weight()));
     var sample = new WeightedSample<>(weights);
-    return name -> {
+    return (name, max) -> {
       List<Record> records = new ArrayList<>();
-      for (DnsEndpoint endpoint : sample.draw(DnsLimits.ANSWERS_MAX, random)) {
+      for (DnsEndpoint endpoint : sample.draw(max, random)) {
         records.add(new TXTRecord(name, DClass.IN, settings.ttlSeconds(), TxtStrings.of(endpoint)));
       }
       return LookupResult.of(records);

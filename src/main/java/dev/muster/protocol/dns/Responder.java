@@ -34,6 +34,12 @@ final class Responder {
 
   private static final int EDNS_VERSION = 0;
 
+  /** The bytes of a header, a question without its name, and an OPT record. */
+  private static final int OVERHEAD_BYTES = 12 + 4 + 11;
+
+  /** The bytes of an A record, which is the smallest answer. */
+  private static final int ANSWER_BYTES_MIN = 16;
+
   private final DnsSettings settings;
 
   /** The longest domain comes first. Muster's own wins if both are the same. */
@@ -68,6 +74,13 @@ final class Responder {
         return "none";
       }
       return TAGGED_TYPES.contains(question.getType()) ? Type.string(question.getType()) : "other";
+    }
+
+    /** Returns how many records are worth drawing for the response. */
+    int answersMax() {
+      int nameBytes = question == null ? 0 : question.getName().length();
+      return Math.max(
+          DnsLimits.SAMPLE_MIN, (bytesMax - OVERHEAD_BYTES - nameBytes) / ANSWER_BYTES_MIN);
     }
   }
 
@@ -133,7 +146,7 @@ final class Responder {
     Record question = query.question;
     return question != null
         && query.rcode == Rcode.NOERROR
-        && zoneOf(question.getName()).orElseThrow().isSlow(snapshot, question.getName());
+        && zoneOf(question.getName()).orElseThrow().isSlow(snapshot, question.getName(), query.answersMax());
   }
 
   Reply respond(Query query, Snapshot snapshot) {
@@ -143,7 +156,7 @@ final class Responder {
     }
     Name name = question.getName();
     AuthoritativeZone zone = zoneOf(name).orElseThrow();
-    MusterZone.LookupResult found = zone.find(snapshot, name, question.getType());
+    MusterZone.LookupResult found = zone.find(snapshot, name, question.getType(), query.answersMax());
     List<Record> authority =
         found.answers().isEmpty() ? List.of(zone.soaRecord(snapshot)) : List.of();
     return encodeWithinLimit(query, found, authority);
@@ -157,7 +170,8 @@ final class Responder {
 
   /**
    * Fits a response into its size limit. Drops the additional records first, which the resolver can
-   * query separately. Then drops answer records and sets TC, so that it retries over TCP.
+   * query separately. Then drops answer records. If fewer than {@link DnsLimits#SAMPLE_MIN} are
+   * left, sets TC, so that the resolver retries over TCP.
    */
   private Reply encodeWithinLimit(
       Query query, MusterZone.LookupResult found, List<Record> authority) {
@@ -185,7 +199,7 @@ final class Responder {
 
   private byte[] truncated(Query query, MusterZone.LookupResult found, int count) {
     List<Record> prefix = found.answers().subList(0, count);
-    return encode(query, found.rcode(), prefix, List.of(), List.of(), true);
+    return encode(query, found.rcode(), prefix, List.of(), List.of(), count < DnsLimits.SAMPLE_MIN);
   }
 
   private byte[] encode(

@@ -13,6 +13,7 @@ import dev.muster.store.core.Feature;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,8 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
@@ -123,6 +126,36 @@ class ConsulZoneTest {
             null,
             Map.of("consul.node", "db1", "consul.node-address", "10.0.0.8")));
     assertEquals("NOERROR 10.0.0.8", resolve(responder, "db.service.consul", "A"));
+  }
+
+  /** A payload of 0 stands for TCP. Consul also returns 74 addresses in 1,232 bytes. */
+  @ParameterizedTest
+  @CsvSource({
+    "big.shop.muster,    A,   100,  0,    100,  false",
+    "big.shop.muster,    SRV, 100,  0,    100,  false",
+    "big.shop.muster,    TXT, 100,  0,    100,  false",
+    "big.service.consul, A,   100,  0,    100,  false",
+    "big.service.consul, SRV, 100,  0,    100,  false",
+    "big.service.consul, A,   100,  1232, 74,   false",
+    "big.service.consul, A,   100,  512,  29,   true",
+    "big.shop.muster,    TXT, 1200, 0,    1129, false"
+  })
+  void returnsAllRecordsThatFit(
+      String name, String type, int instances, int payload, int records, boolean truncated)
+      throws IOException {
+    for (int i = 0; i < instances; i++) {
+      fixture.put(
+          "big", "i" + (1_000 + i), at("10.1.%d.%d".formatted(i / 100 + 10, i % 100 + 100), 80));
+    }
+    Message query =
+        Message.newQuery(
+            Record.newRecord(Name.fromString(name, Name.root), Type.value(type), DClass.IN));
+    query.addRecord(new OPTRecord(payload, 0, 0), Section.ADDITIONAL);
+    var responder = new Responder(settings, new Random(1)::nextDouble);
+    Responder.Query read = responder.read(query.toWire(), payload > 0);
+    var response = new Message(responder.respond(read, fixture.catalog.snapshot()).bytes().array());
+    assertEquals(records, Set.copyOf(response.getSection(Section.ANSWER)).size());
+    assertEquals(truncated, response.getHeader().getFlag(Flags.TC));
   }
 
   @Test

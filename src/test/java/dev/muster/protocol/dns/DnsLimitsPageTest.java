@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class DnsLimitsPageTest {
   private static List<String> rows() {
     return List.of(
-        row("records per response", "%,d", DnsLimits.ANSWERS_MAX),
+        row("response size over TCP", "%,d bytes", DnsLimits.TCP_PAYLOAD_MAX),
         row("TXT record size", "%,d bytes", DnsLimits.TXT_BYTES_MAX),
         row("query size", "%,d bytes", DnsLimits.QUERY_BYTES_MAX),
         row("TCP connections", "%,d", DnsLimits.CONNECTIONS_MAX),

@@ -182,7 +182,7 @@ class DnsServerTest extends DnsServerTestBase {
     SimpleResolver resolver = resolver();
     resolver.setTCP(true);
     Message response = resolver.send(query("cart.shop.muster.", Type.A));
-    assertEquals(DnsLimits.ANSWERS_MAX, response.getSection(Section.ANSWER).size());
+    assertEquals(150, response.getSection(Section.ANSWER).size());
   }
 
   @Test

@@ -18,7 +18,7 @@ class EndpointCacheTest {
 
   @BeforeEach
   void register() {
-    for (int i = 0; i <= DnsLimits.ANSWERS_MAX; i++) {
+    for (int i = 0; i <= DnsLimits.SAMPLE_MIN; i++) {
       fixture.put("cart", "c" + i, DnsFixture.at("10.0.0." + i, 80));
     }
   }
@@ -39,7 +39,7 @@ class EndpointCacheTest {
         question,
         endpoints -> {
           preparations++;
-          return name -> MusterZone.LookupResult.NO_DATA;
+          return (name, max) -> MusterZone.LookupResult.NO_DATA;
         });
   }
 

@@ -57,7 +57,7 @@ class MusterZoneTest {
   }
 
   private MusterZone.LookupResult find(String name, int type) {
-    return zone.find(fixture.catalog.snapshot(), name(name), type);
+    return zone.find(fixture.catalog.snapshot(), name(name), type, DnsLimits.SAMPLE_MIN);
   }
 
   /** Returns the records' data, sorted because their order is random. */
@@ -219,18 +219,29 @@ class MusterZoneTest {
   }
 
   @Test
+  void aLongResponseIsSlow() {
+    for (int i = 0; i <= DnsLimits.INLINE_RECORDS_MAX; i++) {
+      fixture.put("cart", "c" + i, at("10.0.0.1", 1 + i));
+    }
+    find("cart.shop.muster.", Type.SRV);
+    Name cart = name("cart.shop.muster.");
+    assertFalse(zone.isSlow(fixture.catalog.snapshot(), cart, DnsLimits.SAMPLE_MIN));
+    assertTrue(zone.isSlow(fixture.catalog.snapshot(), cart, Integer.MAX_VALUE));
+  }
+
+  @Test
   void answersAreBounded() {
-    for (int i = 0; i < DnsLimits.ANSWERS_MAX + 6; i++) {
+    for (int i = 0; i < DnsLimits.SAMPLE_MIN + 6; i++) {
       fixture.put("cart", "c-" + i, at("10.0.1." + i, 80));
     }
     Set<String> all = new HashSet<>();
     for (int i = 0; i < 50; i++) {
       Set<String> sample = answers("cart.shop.muster.", Type.A);
-      assertEquals(DnsLimits.ANSWERS_MAX, sample.size());
+      assertEquals(DnsLimits.SAMPLE_MIN, sample.size());
       all.addAll(sample);
     }
-    assertEquals(DnsLimits.ANSWERS_MAX + 6, all.size(), "every instance is sampled eventually");
-    assertEquals(DnsLimits.ANSWERS_MAX, find("cart.shop.muster.", Type.SRV).answers().size());
+    assertEquals(DnsLimits.SAMPLE_MIN + 6, all.size(), "every instance is sampled eventually");
+    assertEquals(DnsLimits.SAMPLE_MIN, find("cart.shop.muster.", Type.SRV).answers().size());
   }
 
   // Record types
@@ -276,10 +287,7 @@ class MusterZoneTest {
     }
     assertEquals(Set.of("10.0.0.1"), answers("cart.shop.muster.", Type.A));
     assertEquals(Set.of(), answers("ip.id.cart.shop.muster.", Type.CNAME));
-    fixture.put("alone", "named", at("host.example", 8080));
-    assertEquals(
-        Set.of(), answers("alone.shop.muster.", Type.A), "a service name is never a CNAME");
-    assertEquals(Set.of("0 1 8080 host.example."), answers("alone.shop.muster.", Type.SRV));
+    assertEquals(Set.of(), answers("cart.shop.muster.", Type.AAAA), "a CNAME would hide the A");
   }
 
   @Test
@@ -353,7 +361,9 @@ class MusterZoneTest {
         new MusterZone(DnsSettings.of("0.0.0.0", 0, "muster.", 1, 1232), random::nextDouble);
     assertEquals(
         List.of(),
-        wildcardBoundZone.find(fixture.catalog.snapshot(), name("ns.muster."), Type.A).answers());
+        wildcardBoundZone
+            .find(fixture.catalog.snapshot(), name("ns.muster."), Type.A, 1)
+            .answers());
   }
 
   @Test
@@ -393,15 +403,19 @@ class MusterZoneTest {
   @Test
   void largeServiceIsSlowUntilCached() {
     fixture.put("cart", "a", at("10.0.0.1", 80));
-    assertFalse(zone.isSlow(fixture.catalog.snapshot(), name("cart.shop.muster.")));
+    assertFalse(
+        zone.isSlow(fixture.catalog.snapshot(), name("cart.shop.muster."), DnsLimits.SAMPLE_MIN));
     String padding = "x".repeat(1_000);
     for (int i = 0; i < 100; i++) {
       fixture.put("cart", "c-" + i, withMetadata(at("10.0.1." + i, 80), "1", Map.of("k", padding)));
     }
-    assertTrue(zone.isSlow(fixture.catalog.snapshot(), name("v.tag.cart.shop.muster.")));
+    assertTrue(
+        zone.isSlow(
+            fixture.catalog.snapshot(), name("v.tag.cart.shop.muster."), DnsLimits.SAMPLE_MIN));
     find("cart.shop.muster.", Type.A);
     assertFalse(
-        zone.isSlow(fixture.catalog.snapshot(), name("v.tag.cart.shop.muster.")),
+        zone.isSlow(
+            fixture.catalog.snapshot(), name("v.tag.cart.shop.muster."), DnsLimits.SAMPLE_MIN),
         "the endpoints are cached");
   }
 
