@@ -110,7 +110,8 @@ final class ConsulZone implements AuthoritativeZone {
     ConsulName query = name.equals(domain()) ? null : parse(name);
     return query != null
         && (query.kind() == ConsulName.Kind.NODE
-            || services(snapshot, query).stream().anyMatch(service -> targets.isSlow(service, answersMax)));
+            || services(snapshot, query).stream()
+                .anyMatch(service -> targets.isSlow(service, answersMax)));
   }
 
   @Override
@@ -147,7 +148,8 @@ final class ConsulZone implements AuthoritativeZone {
     return snapshot.servicesIgnoringCase(consul.namespace(), ForeignNames.escape(query.subject()));
   }
 
-  private LookupResult service(Snapshot snapshot, ConsulName query, Name name, int type, int answersMax) {
+  private LookupResult service(
+      Snapshot snapshot, ConsulName query, Name name, int type, int answersMax) {
     List<ServiceView> services = services(snapshot, query);
     services.forEach(service -> snapshot.markAnswered(service, settings.ttlSeconds()));
     Function<List<Target>, Answer> prepare = all -> prepare(all, query.tag(), type);
@@ -172,9 +174,6 @@ final class ConsulZone implements AuthoritativeZone {
     if (type == Type.SRV) {
       WeightedSample<Target> sample = evenly(matching.stream());
       return (name, max) -> srv(sample.draw(max, random), name);
-    }
-    if (type != Type.A && type != Type.AAAA && type != Type.ANY) {
-      return (name, max) -> LookupResult.NO_DATA;
     }
     WeightedSample<InetAddress> addresses =
         evenly(

@@ -217,7 +217,8 @@ final class MusterZone implements AuthoritativeZone {
   private record Question(
       List<QueryName.Constraint> constraints, QueryName.@Nullable Port port, int type) {}
 
-  private LookupResult serviceRecords(Resolved resolved, ServiceView service, Name name, int type, int answersMax) {
+  private LookupResult serviceRecords(
+      Resolved resolved, ServiceView service, Name name, int type, int answersMax) {
     QueryName query = resolved.query;
     Supplier<List<DnsEndpoint>> decode =
         () -> service.select(SERVING).map(view -> endpoint(view, resolved.name)).toList();
@@ -259,6 +260,10 @@ final class MusterZone implements AuthoritativeZone {
         && singleInstance.target() != null) {
       return (name, max) -> cnameResult(name, singleInstance.target());
     }
+    boolean asksForHost = type == Type.A || type == Type.AAAA || type == Type.CNAME;
+    if (asksForHost && query.port() == null && hasOnlyHostNames(matching)) {
+      return hostRecord(matching);
+    }
     return switch (type) {
       case Type.A, Type.AAAA -> addressRecords(query, matching, type);
       case Type.SRV -> srvRecords(query, matching);
@@ -283,6 +288,31 @@ final class MusterZone implements AuthoritativeZone {
     return query.port() == null
         && query.constraints().size() == 1
         && query.constraints().get(0).kind() == QueryName.Keyword.ID;
+  }
+
+  /** Returns whether no instance with an IP address can be drawn, and another one can. */
+  private static boolean hasOnlyHostNames(List<DnsEndpoint> matching) {
+    boolean allZero = matching.stream().allMatch(endpoint -> endpoint.instance().weight() == 0);
+    return !matching.isEmpty()
+        && matching.stream()
+            .filter(endpoint -> allZero || endpoint.instance().weight() > 0)
+            .allMatch(endpoint -> endpoint.address() == null && endpoint.target() != null);
+  }
+
+  /**
+   * Returns a CNAME for one of the hosts, by weight. Its TTL is 0, because a resolver that caches a
+   * CNAME also follows it for the service's SRV and TXT records.
+   */
+  private Answer hostRecord(List<DnsEndpoint> matching) {
+    Map<Name, Integer> weights = new LinkedHashMap<>();
+    for (DnsEndpoint endpoint : matching) {
+      if (endpoint.address() == null && endpoint.target() != null) {
+        weights.merge(endpoint.target(), endpoint.instance().weight(), Integer::sum);
+      }
+    }
+    var hosts = new WeightedSample<>(weights);
+    return (name, max) ->
+        LookupResult.of(List.of(new CNAMERecord(name, DClass.IN, 0, hosts.draw(1, random).get(0))));
   }
 
   /** Returns each address once, weighted by the total weight of its instances. */

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Header;
@@ -33,6 +35,9 @@ final class Responder {
           Type.A, Type.AAAA, Type.SRV, Type.TXT, Type.SOA, Type.NS, Type.CNAME, Type.ANY, Type.PTR);
 
   private static final int EDNS_VERSION = 0;
+
+  /** The length of a chain of CNAMEs that a response follows. */
+  private static final int CNAMES_MAX = 3;
 
   /** The bytes of a header, a question without its name, and an OPT record. */
   private static final int OVERHEAD_BYTES = 12 + 4 + 11;
@@ -146,7 +151,9 @@ final class Responder {
     Record question = query.question;
     return question != null
         && query.rcode == Rcode.NOERROR
-        && zoneOf(question.getName()).orElseThrow().isSlow(snapshot, question.getName(), query.answersMax());
+        && zoneOf(question.getName())
+            .orElseThrow()
+            .isSlow(snapshot, question.getName(), query.answersMax());
   }
 
   Reply respond(Query query, Snapshot snapshot) {
@@ -156,10 +163,42 @@ final class Responder {
     }
     Name name = question.getName();
     AuthoritativeZone zone = zoneOf(name).orElseThrow();
-    MusterZone.LookupResult found = zone.find(snapshot, name, question.getType(), query.answersMax());
+    MusterZone.LookupResult found =
+        zone.find(snapshot, name, question.getType(), query.answersMax());
     List<Record> authority =
         found.answers().isEmpty() ? List.of(zone.soaRecord(snapshot)) : List.of();
-    return encodeWithinLimit(query, found, authority);
+    return encodeWithinLimit(query, followCnames(query, question, snapshot, found), authority);
+  }
+
+  /**
+   * Appends the records of a CNAME's target if it is in one of this server's domains. A slow lookup
+   * is left to the resolver, because this one may run on an event loop.
+   */
+  private MusterZone.LookupResult followCnames(
+      Query query, Record question, Snapshot snapshot, MusterZone.LookupResult first) {
+    MusterZone.LookupResult found = first;
+    while (question.getType() != Type.CNAME
+        && !found.answers().isEmpty()
+        && found.answers().size() <= CNAMES_MAX
+        && found.answers().get(found.answers().size() - 1) instanceof CNAMERecord alias) {
+      Name target = alias.getTarget();
+      AuthoritativeZone zone = zoneOf(target).orElse(null);
+      if (zone == null
+          || found.answers().stream().anyMatch(record -> record.getName().equals(target))
+          || zone.isSlow(snapshot, target, query.answersMax())) {
+        break;
+      }
+      var next = zone.find(snapshot, target, question.getType(), query.answersMax());
+      if (next.answers().isEmpty()) {
+        break;
+      }
+      found =
+          new MusterZone.LookupResult(
+              Rcode.NOERROR,
+              Stream.concat(found.answers().stream(), next.answers().stream()).toList(),
+              next.additional());
+    }
+    return found;
   }
 
   /** Returns an error response without records. */

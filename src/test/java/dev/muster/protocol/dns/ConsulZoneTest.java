@@ -85,6 +85,10 @@ class ConsulZoneTest {
       db1.node.dc1.consul              | A    | NOERROR 10.0.0.9
       db1.node.consul                  | TXT  | NOERROR "rack=r1"
       saas.service.consul              | A    | NOERROR db.example.com.
+      saas.service.consul              | CNAME | NOERROR db.example.com.
+      saas.service.consul              | TXT  | NOERROR db.example.com.
+      web.service.consul               | TXT  | NOERROR
+      saas.shop.muster                 | A    | NOERROR db.example.com.
       service.consul                   | A    | NOERROR
       replica.web.service.consul       | A    | NXDOMAIN
       web.service.dc2.consul           | A    | NXDOMAIN
@@ -126,6 +130,16 @@ class ConsulZoneTest {
             null,
             Map.of("consul.node", "db1", "consul.node-address", "10.0.0.8")));
     assertEquals("NOERROR 10.0.0.8", resolve(responder, "db.service.consul", "A"));
+  }
+
+  @Test
+  void followsCnamesWithinItsOwnDomains() throws IOException {
+    fixture.put("alias", "a", at("db.service.consul", 5432));
+    fixture.put("loop", "a", at("loop.shop.muster", 5432));
+    assertEquals("NOERROR 10.0.0.9, db.service.consul.", resolve("alias.service.consul", "A"));
+    assertEquals("NOERROR 10.0.0.9, db.service.consul.", resolve("alias.shop.muster", "A"));
+    assertEquals("NOERROR db.service.consul.", resolve("alias.shop.muster", "CNAME"));
+    assertEquals("NOERROR loop.shop.muster.", resolve("loop.shop.muster", "A"));
   }
 
   /** A payload of 0 stands for TCP. Consul also returns 74 addresses in 1,232 bytes. */

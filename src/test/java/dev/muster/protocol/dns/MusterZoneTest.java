@@ -291,6 +291,22 @@ class MusterZoneTest {
   }
 
   @Test
+  void serviceWithOnlyHostNamesIsCname() {
+    fixture.put("db", "a", tagged(at("a.example", 5432), "primary"));
+    fixture.put("db", "b", at("b.example", 5432).withWeight(0));
+    fixture.put("db", "c", at("10.0.0.1", 5432).withWeight(0));
+    for (String name : List.of("db.shop.muster.", "primary.tag.db.shop.muster.")) {
+      for (int type : new int[] {Type.A, Type.AAAA, Type.CNAME}) {
+        assertEquals(Set.of("a.example."), answers(name, type));
+        assertEquals(0, find(name, type).answers().get(0).getTTL(), "it must not hide the SRV");
+      }
+      assertEquals(Set.of("0 1 5432 a.example."), answers(name, Type.SRV));
+    }
+    fixture.reportHealth("db", "a", Health.CRITICAL);
+    assertEquals(Set.of("10.0.0.1"), answers("db.shop.muster.", Type.A));
+  }
+
+  @Test
   void deduplicatesAddresses() {
     fixture.put("cart", "a", at("10.0.0.1", 80));
     fixture.put("cart", "b", at("10.0.0.1", 81));
