@@ -12,7 +12,7 @@ ItemMatch:
 
 LineMatch:
   line: The line number, starting at 1
-  text: The line. Its `match` is empty if only the `key` matches
+  text: The line, or `key=value` if the value matches only as an application reads it. Its `match` is empty if only the `key` matches
   key: The match in the line's nested key, such as `db.url`; absent if the line itself matches
 
 InstanceMatch:

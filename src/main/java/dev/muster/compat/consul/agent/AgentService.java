@@ -287,7 +287,9 @@ public class AgentService {
                         updated ->
                             registry.deregister(
                                 predecessor.key(),
-                                Requester.ANYONE.expecting(predecessor.stat().modifiedRevision()))),
+                                Requester.ANYONE
+                                    .by(call.actor())
+                                    .expecting(predecessor.stat().modifiedRevision()))),
             done -> Versioned.at(done.revision(), done.key()));
   }
 
