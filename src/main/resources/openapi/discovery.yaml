@@ -60,7 +60,7 @@ InstanceTraffic:
 ComponentHealth:
   health: The component's current health
   sinceMillis: When the component's health last changed, in Unix milliseconds
-  output: The probe's output or the reported reason at that change
+  output: The probe's output or the reported reason at that change. A probe's output starts with the nodes that saw it
 
 HealthChange:
   atMillis: When the health changed, in Unix milliseconds
@@ -140,14 +140,14 @@ HttpCheck, TcpCheck, GrpcCheck:
   healthyThreshold: The number of consecutive better results that improve the health; 1 by default
   unhealthyThreshold: The number of consecutive worse results that degrade the health; 3 by default
   initial: The health before the first result; `critical` by default
-  secondOpinion: Confirms a failure from another node before the check turns critical; false by default
+  secondOpinion: Also has another node confirm a failure that has a response, such as a 503; false by default. A failure without a response is always confirmed
 
 HttpCheck:
   scheme: The URL scheme; `http` by default
   path: The request path, which may include a query; `/` by default
   method: The request method; `GET` by default
-  body: The request body, up to 4 KiB
-  headers: The request headers; `host` overrides the address, and connection headers are rejected
+  body: The request body, up to 64 KiB
+  headers: The request headers; `host` overrides the address, `accept` is `text/plain, text/*, */*` by default, and connection headers are rejected
   expectedStatus: The status codes and ranges that pass, such as `200-299,304`; `200-299` by default
   bodyContains: Text that the first 64 KiB of the response body must contain
   tls: The TLS options, which require the `https` scheme

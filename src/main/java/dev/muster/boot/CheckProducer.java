@@ -9,6 +9,7 @@ import dev.muster.discovery.health.probe.VertxProber;
 import dev.muster.discovery.health.runner.CheckListener;
 import dev.muster.discovery.health.runner.CheckRunner;
 import dev.muster.discovery.health.runner.ClusterPeerProbes;
+import dev.muster.store.memory.SocketBudget;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.peer.Peers;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -20,14 +21,16 @@ import jakarta.inject.Singleton;
 import java.util.concurrent.ThreadLocalRandom;
 import org.eclipse.microprofile.config.Config;
 import org.jboss.logging.Logger;
-import org.jspecify.annotations.Nullable;
 
-/** Starts active health checks, if any addresses may be probed. */
+/**
+ * Starts active health checks. A node that may probe no address is assigned its share of them too,
+ * and has its peers probe them.
+ */
 class CheckProducer {
   private static final Logger LOG = Logger.getLogger("muster");
 
-  /** The components that run this node's probes. The runner is null if checks are disabled. */
-  record ActiveChecks(Prober prober, @Nullable CheckRunner runner) {}
+  /** The components that run this node's probes. */
+  record ActiveChecks(Prober prober, CheckRunner runner) {}
 
   @Produces
   @Singleton
@@ -48,38 +51,35 @@ class CheckProducer {
   ActiveChecks checks(
       ReplicatedStore store,
       Peers peers,
-      AddressPolicy policy,
       Prober prober,
       InstanceStatusWriter statusWriter,
       CheckListener listener,
       MeterRegistry registry) {
-    if (policy.isDisabled()) {
-      return new ActiveChecks(prober, null);
-    }
+    var peerProbes = new ClusterPeerProbes(peers);
     CheckRunner runner =
         new CheckRunner(
             store,
             prober,
             statusWriter,
-            new ClusterPeerProbes(peers, store, prober),
+            peerProbes,
             listener,
+            SocketBudget.INSTANCE,
             store.clock()::millis,
             () -> ThreadLocalRandom.current().nextDouble());
+    peerProbes.serve(runner::probeForPeer);
     CheckMetrics.registerGauges(registry, runner);
     return new ActiveChecks(prober, runner);
   }
 
-  void start(@Observes StartupEvent event, ActiveChecks checks) {
-    if (checks.runner != null) {
+  void start(@Observes StartupEvent event, ActiveChecks checks, AddressPolicy policy) {
+    if (!policy.isDisabled()) {
       LOG.info("Active health checks are enabled");
-      checks.runner.start();
     }
+    checks.runner.start();
   }
 
   void close(@Disposes ActiveChecks checks) {
-    if (checks.runner != null) {
-      checks.runner.close();
-    }
+    checks.runner.close();
     if (checks.prober instanceof VertxProber vertxProber) {
       vertxProber.close();
     }

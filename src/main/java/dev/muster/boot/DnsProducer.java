@@ -120,6 +120,8 @@ class DnsProducer {
 
     DnsMetrics(MeterRegistry registry) {
       this.registry = registry;
+      // An alert sees the first increase only of a series that existed before.
+      counter(new Key("udp", "none", "DROPPED"));
     }
 
     @Override

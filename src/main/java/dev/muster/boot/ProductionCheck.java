@@ -5,6 +5,7 @@ import dev.muster.certificate.Certificates;
 import dev.muster.certificate.Validity;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.SecretException;
+import dev.muster.discovery.health.runner.CheckRunner;
 import dev.muster.service.problem.ProblemKind;
 import dev.muster.store.leader.Heartbeats;
 import dev.muster.store.replicated.peer.ClusterNodes;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out what this node lacks of docs/operations/production.md, which of its certificates
- * expire, and whether it is overloaded.
+ * expire, and whether it is overloaded or has trouble with its health checks.
  */
 @Singleton
 class ProductionCheck {
@@ -41,6 +42,7 @@ class ProductionCheck {
   private final MasterKeys masterKeys;
   private final ScheduledBackups backups;
   private final Heartbeats heartbeats;
+  private final CheckRunner checks;
   private volatile @Nullable Long scrapedNanos;
 
   ProductionCheck(
@@ -50,7 +52,8 @@ class ProductionCheck {
       HttpsTls https,
       MasterKeys masterKeys,
       ScheduledBackups backups,
-      Heartbeats heartbeats) {
+      Heartbeats heartbeats,
+      CheckProducer.ActiveChecks checks) {
     this.config = config;
     this.muster = muster;
     this.authentication = authentication;
@@ -58,6 +61,7 @@ class ProductionCheck {
     this.masterKeys = masterKeys;
     this.backups = backups;
     this.heartbeats = heartbeats;
+    this.checks = checks.runner();
   }
 
   void recordScrapes(@Observes Router router) {
@@ -99,6 +103,14 @@ class ProductionCheck {
     }
     if (heartbeats.isOverloaded()) {
       found.put(ProblemKind.MEMBER_OVERLOADED.name(), "");
+    }
+    int disputed = checks.disputed();
+    if (disputed > 0) {
+      found.put(ProblemKind.CHECKS_DISPUTED.name(), Integer.toString(disputed));
+    }
+    long lateMillis = checks.lateMillis();
+    if (lateMillis > 0) {
+      found.put(ProblemKind.CHECKS_LATE.name(), Long.toString(lateMillis / 1_000));
     }
     return new ClusterNodes.OwnChecks(gaps, found);
   }

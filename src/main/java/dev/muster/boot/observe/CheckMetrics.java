@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,8 @@ public class CheckMetrics implements CheckListener {
         Counter.builder("muster.checks.disputed")
             .description("Health check results discarded because another node disagreed")
             .register(registry);
+    // An alert sees the first increase only of a series that existed before.
+    List.of("http", "tcp", "grpc").forEach(type -> timer(type, NOT_ASKED));
   }
 
   public static void registerGauges(MeterRegistry registry, CheckRunner runner) {
@@ -39,16 +42,18 @@ public class CheckMetrics implements CheckListener {
 
   @Override
   public void probed(String type, String outcome, long nanos) {
-    probes
-        .computeIfAbsent(
-            new Key(type, outcome),
-            key ->
-                Timer.builder("muster.checks.probes")
-                    .description("Probes run by this node, by check type and result")
-                    .tag("type", key.type)
-                    .tag("outcome", key.outcome)
-                    .register(registry))
-        .record(nanos, TimeUnit.NANOSECONDS);
+    timer(type, outcome).record(nanos, TimeUnit.NANOSECONDS);
+  }
+
+  private Timer timer(String type, String outcome) {
+    return probes.computeIfAbsent(
+        new Key(type, outcome),
+        key ->
+            Timer.builder("muster.checks.probes")
+                .description("Probes run by this node, by check type and result")
+                .tag("type", key.type)
+                .tag("outcome", key.outcome)
+                .register(registry));
   }
 
   @Override

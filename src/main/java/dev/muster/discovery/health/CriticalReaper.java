@@ -9,6 +9,7 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.ClusterClock;
@@ -18,6 +19,9 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongUnaryOperator;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +38,8 @@ public final class CriticalReaper implements LeaderTask {
   private static final int TICK_BUDGET = 10_000;
 
   private static final int CRITICAL_COST = 50;
+
+  private static final Logger LOG = Logger.getLogger(CriticalReaper.class);
 
   private final ReplicatedStore store;
   private final ClusterClock clock;
@@ -79,8 +85,8 @@ public final class CriticalReaper implements LeaderTask {
       } else if (AgentOptions.agentHost(node) != null
           && InstanceStatus.health(node) == Health.CRITICAL) {
         budget -= CRITICAL_COST;
-        if (isOverdue(node)) {
-          remove(level.path.child(child.getKey()), node);
+        if (!InstanceStatus.isProtected(node)) {
+          removeIfOverdue(level.path.child(child.getKey()), node);
         }
       }
     }
@@ -92,26 +98,51 @@ public final class CriticalReaper implements LeaderTask {
     }
   }
 
-  private boolean isOverdue(Node node) {
-    var components = InstanceStatus.of(node).components();
-    return !InstanceStatus.isProtected(node)
-        && AgentOptions.removeAfterMillisOf(node).entrySet().stream()
-            .anyMatch(
-                delay -> {
-                  var component = components.get(delay.getKey());
-                  return component != null
-                      && component.health() == Health.CRITICAL
-                      && clock.ageMillis(component.sinceMillis()) >= delay.getValue();
-                });
+  /**
+   * Returns whether a component has been critical for so long that its instance is removed.
+   *
+   * @param ageMillis returns the time that has passed since a timestamp
+   */
+  public static boolean isOverdue(Node node, String component, LongUnaryOperator ageMillis) {
+    Long delayMillis = AgentOptions.removeAfterMillisOf(node).get(component);
+    var status = InstanceStatus.of(node).components().get(component);
+    return delayMillis != null
+        && status != null
+        && status.health() == Health.CRITICAL
+        && ageMillis.applyAsLong(status.sinceMillis()) >= delayMillis;
+  }
+
+  private void removeIfOverdue(Path path, Node node) {
+    AgentOptions.removeAfterMillisOf(node).keySet().stream()
+        .filter(component -> isOverdue(node, component, clock::ageMillis))
+        .findFirst()
+        .ifPresent(component -> remove(path, node, component));
   }
 
   /** Deletes the instance. The next scan retries a failure. Any lease expires by itself. */
-  private void remove(Path path, Node node) {
+  private void remove(Path path, Node node, String component) {
+    var unchanged = new Guard.Modified(path, node.stat().modifiedRevision());
     var unused =
-        store.submit(
-            new Command.Transact(
-                List.of(
-                    leaderTerm.fence(), new Guard.Modified(path, node.stat().modifiedRevision())),
-                List.of(new Change.Delete(path))));
+        store
+            .submit(
+                new Command.Transact(
+                    List.of(leaderTerm.fence(), unchanged), List.of(new Change.Delete(path))))
+            .thenAccept(
+                reply -> {
+                  if (reply instanceof Reply.Done) {
+                    logRemoval(path, node, component);
+                  }
+                });
+  }
+
+  private void logRemoval(Path path, Node node, String component) {
+    var status = Objects.requireNonNull(InstanceStatus.of(node).components().get(component));
+    LOG.infof(
+        "Deregistered %s, because %s was critical for %d s, longer than its"
+            + " DeregisterCriticalServiceAfter: %s",
+        InstanceKey.of(path),
+        component,
+        clock.ageMillis(status.sinceMillis()) / 1_000,
+        status.output());
   }
 }

@@ -5,6 +5,7 @@ import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.Registrant;
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.health.probe.Prober.Target;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
@@ -145,6 +146,9 @@ public record Registration(
         withCheckComponents(
             InstanceStatus.of(agent == null || before == null ? base : before.attributes()),
             nowMillis);
+    if (agent == null && before != null && !checks.isEmpty()) {
+      status = restartMovedChecks(status, StoredInstance.of(before), nowMillis);
+    }
     if (declared != null) {
       status = declared.applyTo(status, nowMillis);
     } else if (agent == null) {
@@ -192,6 +196,11 @@ public record Registration(
           "checks",
           "a request body, PUT, PATCH, DELETE or a timeout above the interval needs all members of the cluster to be upgraded");
     }
+    if (!state.settings().has(Feature.LARGE_CHECKS)
+        && checks.stream().anyMatch(CheckSpec::requiresLargeChecks)) {
+      throw new InvalidInstanceException(
+          "checks", "a check of this size needs all members of the cluster to be upgraded");
+    }
     List<Guard> guards =
         new ArrayList<>(hosts().map(host -> HostMaintenance.unchangedGuard(state, host)).toList());
     guards.add(Copies.unchangedGuard(state, key));
@@ -238,6 +247,29 @@ public record Registration(
       }
     }
     return status.retainComponents(this::isConfiguredComponent, nowMillis);
+  }
+
+  /**
+   * Gives the checks whose address or port has changed their initial health. An agent's checks keep
+   * theirs, as in Consul.
+   */
+  private InstanceStatus restartMovedChecks(
+      InstanceStatus current, StoredInstance before, long nowMillis) {
+    InstanceStatus status = current;
+    for (CheckSpec old : before.checks()) {
+      for (CheckSpec check : checks) {
+        if (check.id().equals(old.id())
+            && !Target.of(instance, check).equals(Target.of(before.instance(), old))) {
+          String component = InstanceStatus.CHECK + check.id();
+          status =
+              status
+                  .withComponentHealth(
+                      component, check.settings().initial(), InstanceStatus.NOT_CHECKED, nowMillis)
+                  .withComponentOutput(component, InstanceStatus.NOT_CHECKED, nowMillis);
+        }
+      }
+    }
+    return status;
   }
 
   private boolean isConfiguredComponent(String component) {

@@ -12,6 +12,8 @@ public enum ProblemKind {
   VERSIONS_DIFFER("versions", Severity.ADVICE, Scope.MEMBER),
   MEMBER_LAGGING("replication", Severity.WARNING, Scope.MEMBER),
   MEMBER_OVERLOADED("members", Severity.WARNING, Scope.MEMBER),
+  CHECKS_DISPUTED("members", Severity.WARNING, Scope.MEMBER),
+  CHECKS_LATE("members", Severity.WARNING, Scope.MEMBER),
   CLOCK_SKEW("clocks", Severity.WARNING, Scope.MEMBER),
   DISK_FULL("disk", Severity.CRITICAL, Scope.MEMBER),
   DISK_LOW("disk", Severity.WARNING, Scope.MEMBER),

@@ -84,7 +84,10 @@ public enum Feature {
   SERVICE_HISTORY(22),
 
   /** Allows weight rules and rollouts that compare versions with a prefix or a suffix. */
-  VERSION_SPELLINGS(23);
+  VERSION_SPELLINGS(23),
+
+  /** Allows health checks with larger requests, longer intervals and higher thresholds. */
+  LARGE_CHECKS(24);
 
   private final int number;
 

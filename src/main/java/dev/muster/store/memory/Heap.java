@@ -47,6 +47,9 @@ public final class Heap {
   /** The buffered input or output at which a node stops reading from a connection. */
   public static final long CONNECTION_BUFFER_BYTES = BYTES / 512;
 
+  /** The probes of health checks that may be in flight on borrowed file descriptors. */
+  public static final int EXTRA_PROBES = (int) Math.min(BYTES / (256 << 10), 8_192);
+
   private static final long FULL_SIZE_BYTES = 2L << 30;
 
   private Heap() {}

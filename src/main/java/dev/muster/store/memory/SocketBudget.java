@@ -26,7 +26,9 @@ public final class SocketBudget {
 
   private final int limit;
   private final int acceptedMax;
+  private final int lastingMax;
   private final Semaphore lasting;
+  private final Semaphore loans = new Semaphore(Heap.EXTRA_PROBES);
   private final AtomicInteger accepted = new AtomicInteger();
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
@@ -34,7 +36,8 @@ public final class SocketBudget {
     this.limit = limit;
     acceptedMax = limit - Math.min(OWN_MAX, limit / 4);
     // The second reserve is for connections that were accepted, but not yet admitted.
-    lasting = new Semaphore(acceptedMax - 2 * reserveMax());
+    lastingMax = acceptedMax - 2 * reserveMax();
+    lasting = new Semaphore(lastingMax);
   }
 
   /** Reads the limit of open files. Only Linux has that file; elsewhere there is no budget. */
@@ -82,5 +85,27 @@ public final class SocketBudget {
 
   public void release() {
     lasting.release();
+  }
+
+  /**
+   * Lends a descriptor to a health check's probe, provided that half of those for clients stay
+   * free. If it returns true, call {@link #giveBack} once.
+   */
+  public boolean tryBorrow() {
+    if (lasting.availablePermits() <= lastingMax / 2 || !loans.tryAcquire()) {
+      return false;
+    }
+    if (!lasting.tryAcquire()) {
+      loans.release();
+      return false;
+    }
+    accepted.incrementAndGet();
+    return true;
+  }
+
+  public void giveBack() {
+    accepted.decrementAndGet();
+    lasting.release();
+    loans.release();
   }
 }

@@ -10,7 +10,7 @@ import dev.muster.config.secret.Secrets;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.health.probe.Prober;
 import dev.muster.discovery.health.runner.CheckRunner;
-import dev.muster.discovery.health.runner.PeerProbes;
+import dev.muster.discovery.health.runner.ClusterPeerProbes;
 import dev.muster.discovery.protection.LeaseMonitor;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -18,6 +18,7 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
+import dev.muster.store.memory.SocketBudget;
 import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.ClusterStatus.Member;
 import dev.muster.store.replicated.ForwardingStore;
@@ -163,7 +164,14 @@ class StoreMetricsTest {
     checks.probed("http", "passing", 1);
     try (CheckRunner runner =
         new CheckRunner(
-            store, Prober.NONE, statusWriter, PeerProbes.NONE, checks, () -> 0, () -> 0)) {
+            store,
+            Prober.NONE,
+            statusWriter,
+            new ClusterPeerProbes(new MemoryPeers("n1")),
+            checks,
+            new SocketBudget(0),
+            () -> 0,
+            () -> 0)) {
       CheckMetrics.registerGauges(target, runner);
     }
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.health.CriticalReaper;
@@ -19,8 +20,14 @@ import dev.muster.store.core.Node;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.leader.MemoryHeartbeats;
 import dev.muster.store.session.Sessions;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.Test;
 
 class AgentOptionsTest extends LeaseFixture {
@@ -126,6 +133,31 @@ class AgentOptionsTest extends LeaseFixture {
     wallClockMillis++;
     reaper.tick(CriticalReaper.INITIAL_DELAY_MILLIS + CriticalReaper.SCAN_INTERVAL_MILLIS);
     assertNull(node(1));
+  }
+
+  @Test
+  void aRemovalIsLoggedWithItsCause() {
+    put(LEASED);
+    wallClockMillis += REMOVE_AFTER_MILLIS;
+    List<String> logged = new ArrayList<>();
+    Logger logger = Logger.getLogger(CriticalReaper.class.getName());
+    Handler handler =
+        new StreamHandler() {
+          @Override
+          public synchronized void publish(LogRecord entry) {
+            logged.add(entry.getMessage() + Arrays.toString(entry.getParameters()));
+          }
+        };
+    logger.addHandler(handler);
+    try {
+      reaper().tick(CriticalReaper.INITIAL_DELAY_MILLIS);
+    } finally {
+      logger.removeHandler(handler);
+    }
+    assertEquals(1, logged.size());
+    for (String part : List.of(KEY.toString(), InstanceStatus.HEARTBEAT, "90")) {
+      assertTrue(logged.toString().contains(part), logged.toString());
+    }
   }
 
   @Test

@@ -4,9 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.health.check.CheckHeaders;
+import dev.muster.discovery.health.check.CheckJson;
 import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.check.StatusRanges;
@@ -21,7 +25,10 @@ import dev.muster.store.core.Feature;
 import dev.muster.store.core.Path;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ExtendedChecksTest extends LeaseFixture {
   private static final InstanceKey KEY = new InstanceKey("default", SERVICE, "i1");
@@ -45,6 +52,44 @@ class ExtendedChecksTest extends LeaseFixture {
 
     commit(new Command.EnableFeature(Feature.EXTENDED_CATALOG));
     assertFalse(registration.guards(KEY, null, store.local()).isEmpty());
+  }
+
+  /**
+   * Each value is the largest that a member of 0.8.0 can read, and one that Consul's users bring.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "token, 256, 700",
+    "token, 256, 16384",
+    "path, 512, 2000",
+    "body, 4096, 20000",
+    "headers, 16, 30",
+    "unhealthyThreshold, 10, 30",
+    "healthyThreshold, 10, 30",
+    "intervalSeconds, 3600, 86400"
+  })
+  void largeChecksRequireUpgradedMembers(String field, int released, int large) {
+    commit(new Command.EnableFeature(Feature.EXTENDED_CATALOG));
+    assertFalse(sized(field, released).guards(KEY, null, store.local()).isEmpty());
+    assertThrows(
+        InvalidInstanceException.class,
+        () -> sized(field, released + 1).guards(KEY, null, store.local()));
+
+    commit(new Command.EnableFeature(Feature.LARGE_CHECKS));
+    assertFalse(sized(field, large).guards(KEY, null, store.local()).isEmpty());
+  }
+
+  private static Registration sized(String field, int size) {
+    ArrayNode checks = JsonNodeFactory.instance.arrayNode();
+    ObjectNode check = checks.addObject().put("id", "c").put("type", "http");
+    ObjectNode headers = check.putObject("headers");
+    switch (field) {
+      case "token" -> headers.put("authorization", "t".repeat(size));
+      case "headers" -> IntStream.range(0, size).forEach(i -> headers.put("x-" + i, "1"));
+      case "path", "body" -> check.put(field, "/".repeat(size));
+      default -> check.put(field, size);
+    }
+    return Registration.of("127.0.0.1", 80).with(CheckJson.read(checks));
   }
 
   @Test

@@ -31,6 +31,14 @@ class SocketBudgetTest {
     assertTrue(new SocketBudget(Integer.MAX_VALUE).tryAcquire());
   }
 
+  @Test
+  void lendsProbesAtMostHalfOfTheDescriptorsForClients() {
+    SocketBudget budget = new SocketBudget(1_024);
+    assertEquals(360, Stream.generate(budget::tryBorrow).takeWhile(lent -> lent).count());
+    budget.giveBack();
+    assertEquals(361, Stream.generate(budget::tryAcquire).takeWhile(fits -> fits).count());
+  }
+
   private static long acceptedMax(int limit) {
     return Stream.generate(new SocketBudget(limit)::countAccepted).takeWhile(fits -> fits).count();
   }

@@ -14,6 +14,7 @@ import dev.muster.discovery.health.check.TargetPort;
 import dev.muster.discovery.instance.Health;
 import dev.muster.error.MusterException;
 import dev.muster.format.PercentEncoding;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -69,6 +70,11 @@ public record CheckDefinition(
       Pattern.compile(
           "(?:(?<scheme>https?)://)?(?:(?<user>[^/@]*)@)?(?:\\[(?<ipv6>[^]]+)]|(?<host>[^:/?#]*))(?::(?<port>\\d{1,5}))?(?<path>[/?][^#]*)?(?:#.*)?",
           Pattern.CASE_INSENSITIVE);
+
+  private static final Pattern UNESCAPED = Pattern.compile("[ \\P{ASCII}]+");
+
+  /** Services recognize Consul's checks by this, for example to keep them out of their logs. */
+  private static final String USER_AGENT = "Consul Health Check";
 
   /** Hosts that refer to the agent's machine in a check, not to the Muster server. */
   private static final Set<String> AGENT_HOSTS =
@@ -148,7 +154,7 @@ public record CheckDefinition(
     }
     return new CheckSpec.Http(
         settings,
-        path.startsWith("/") ? path : "/" + path,
+        escape(path.startsWith("/") ? path : "/" + path),
         or(method, "GET").toUpperCase(Locale.ROOT),
         headers(target.group("user")),
         StatusRanges.SUCCESS,
@@ -156,6 +162,14 @@ public record CheckDefinition(
         isHttps(target) ? tls() : null,
         GoFields.isSet(body) ? body : null,
         extended && !disableRedirects);
+  }
+
+  /** Percent-encodes spaces and non-ASCII characters, as Consul's HTTP client does in a path. */
+  private static String escape(String path) {
+    return UNESCAPED
+        .matcher(path)
+        .replaceAll(
+            text -> URLEncoder.encode(text.group(), StandardCharsets.UTF_8).replace("+", "%20"));
   }
 
   private static boolean isHttps(Matcher target) {
@@ -211,6 +225,9 @@ public record CheckDefinition(
       header.forEach(
           (field, values) -> headers.put(field, String.join(", ", GoFields.list(values))));
     }
+    headers.putIfAbsent("User-Agent", USER_AGENT);
+    // Consul accepts headers such as "Connection: close", and its HTTP client then sets its own.
+    CheckSpec.Http.RESERVED_HEADERS.forEach(headers::remove);
     return headers;
   }
 

@@ -1,6 +1,7 @@
 package dev.muster.discovery.health.check;
 
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.instance.TextRules;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +40,20 @@ public sealed interface CheckSpec {
   }
 
   /**
+   * Returns whether the check exceeds the limits of a member without {@link
+   * dev.muster.store.core.Feature#LARGE_CHECKS}, which then cannot read it.
+   */
+  default boolean requiresLargeChecks() {
+    return settings().intervalMillis() > 3_600_000
+        || Math.max(settings().healthyThreshold(), settings().unhealthyThreshold()) > 10
+        || (this instanceof Http http
+            && (http.path.length() > 512
+                || (http.body != null && TextRules.utf8Length(http.body) > 4 << 10)
+                || http.headers.size() > 16
+                || http.headers.values().stream().anyMatch(value -> value.length() > 256)));
+  }
+
+  /**
    * An HTTP check.
    *
    * @param path starts with a slash and may include a query
@@ -69,7 +84,7 @@ public sealed interface CheckSpec {
     private static final Pattern HEADER_VALUE = Pattern.compile("[ -~]*");
     private static final Pattern HEADER_NAME = Pattern.compile("[a-z0-9!$%&'*+.^_`|~-]+");
     // Only the prober sets connection and framing headers, to prevent request smuggling.
-    private static final Set<String> RESERVED_HEADERS =
+    public static final Set<String> RESERVED_HEADERS =
         Set.of(
             "connection",
             "content-length",

@@ -5,7 +5,6 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.check.CheckTlsSettings;
-import dev.muster.discovery.instance.StatusWording;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpVersion;
@@ -94,7 +93,7 @@ final class GrpcProbe {
 
   private void onMessage(Buffer message) {
     if (responseMessage != null) {
-      probe.finish(ProbeResult.critical(StatusWording.GRPC_EXTRA_MESSAGE));
+      probe.finish(ProbeResult.critical("the response has more than one message"));
     }
     responseMessage = message.getBytes();
   }

@@ -30,7 +30,11 @@ final class HttpProbe {
   /** How much of an unexpected response's body is quoted in the output. */
   private static final int EXCERPT_BYTES_MAX = 256;
 
-  private static final int HEADER_BYTES_MAX = 16 << 10;
+  private static final int HEADER_BYTES_MAX = 64 << 10;
+
+  /** Consul's checks send this. Some servers reject a request that accepts nothing. */
+  private static final String ACCEPT = "text/plain, text/*, */*";
+
   private static final int REDIRECTS_MAX = 10;
   private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
@@ -88,6 +92,7 @@ final class HttpProbe {
   private void send(HttpClientRequest request) {
     probe.setStage("waiting for the response");
     request.putHeader("user-agent", "muster-check");
+    request.putHeader("accept", ACCEPT);
     spec.headers().forEach(request::putHeader);
     request.exceptionHandler(probe::fail);
     String body = method.equals(spec.method()) ? spec.body() : null;

@@ -7,7 +7,6 @@ import io.vertx.core.Vertx;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +15,14 @@ import org.jspecify.annotations.Nullable;
  * its resources. Thread-safe.
  */
 final class RunningProbe {
+  /** A timer that is less late than this does not indicate a stall. */
+  private static final long LATE_MILLIS_MIN = 100;
+
   private final Prober.Target target;
   private final CheckSpec spec;
   private final Vertx vertx;
   private final CompletableFuture<ProbeResult> result = new CompletableFuture<>();
+  private final long startNanos = System.nanoTime();
   private final long timer;
   private volatile String stage = "waiting for its turn";
   private volatile @Nullable ProbeResult fallback;
@@ -34,6 +37,12 @@ final class RunningProbe {
     this.spec = spec;
     this.fallback = new ProbeResult.Skipped("the node was too busy to start the probe");
     this.timer = vertx.setTimer(spec.settings().timeoutMillis(), id -> onTimeout());
+    var unused =
+        result.exceptionally(
+            cancelled -> {
+              close();
+              return null;
+            });
   }
 
   Prober.Target target() {
@@ -56,7 +65,7 @@ final class RunningProbe {
     return (int) spec.settings().timeoutMillis();
   }
 
-  /** Marks the start of contact with the instance. From now on, a timeout is critical. */
+  /** Marks the start of contact with the instance. From now on, a timeout is a failure. */
   void markStarted(String newStage) {
     stage = newStage;
     fallback = null;
@@ -88,29 +97,45 @@ final class RunningProbe {
   }
 
   void finish(ProbeResult probeResult) {
+    if (close()) {
+      result.complete(probeResult);
+    }
+  }
+
+  /** Closes the probe's resources. Returns false if that has been done before. */
+  private boolean close() {
     List<Runnable> toClose;
     synchronized (this) {
       toClose = cleanups;
       cleanups = null;
     }
     if (toClose == null) {
-      return;
+      return false;
     }
     vertx.cancelTimer(timer);
     toClose.forEach(Runnable::run);
-    result.complete(probeResult);
+    return true;
   }
 
   /** Ends the probe after a network or protocol error. */
   void fail(Throwable failure) {
-    finish(
-        Objects.requireNonNullElse(
-            fallback, ProbeResult.critical(stage + ": " + describe(failure))));
+    finishWithFailure(stage + ": " + describe(failure));
   }
 
   private void onTimeout() {
-    String output = "no response within %d ms: %s".formatted(timeoutMillis(), stage);
-    finish(Objects.requireNonNullElse(fallback, ProbeResult.critical(output)));
+    finishWithFailure("no response within " + timeoutMillis() + " ms: " + stage);
+  }
+
+  private void finishWithFailure(String output) {
+    ProbeResult known = fallback;
+    long lateMillis = (System.nanoTime() - startNanos) / 1_000_000 - timeoutMillis();
+    if (known != null) {
+      finish(known);
+    } else if (lateMillis > Math.max(LATE_MILLIS_MIN, timeoutMillis() / 4)) {
+      finish(ProbeResult.STALLED); // The event loop may not have read a response in time either.
+    } else {
+      finish(new ProbeResult.Unanswered(output));
+    }
   }
 
   /** Returns an IP address that the policy allowed, under the server name for HTTP and TLS. */

@@ -6,6 +6,7 @@ import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.outbound.AddressRejectedException;
+import dev.muster.store.memory.Heap;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -29,7 +30,9 @@ public final class VertxProber implements Prober, AutoCloseable {
   private final Vertx vertx;
   private final ExecutorService lookups =
       Threads.boundedPool(
-          "muster-check-lookup", CONCURRENT_LOOKUPS_MAX, 2 * CheckLimits.PROBES_IN_FLIGHT_MAX);
+          "muster-check-lookup",
+          CONCURRENT_LOOKUPS_MAX,
+          CheckLimits.PROBES_IN_FLIGHT_MIN + Heap.EXTRA_PROBES);
 
   /** Creates a prober that checks each address against the policy just before it connects. */
   public VertxProber(AddressPolicy policy) {
@@ -76,9 +79,9 @@ public final class VertxProber implements Prober, AutoCloseable {
       probe.finish(
           isDnsServerFailure(name, unknown)
               ? new ProbeResult.Skipped("no DNS server responded for " + name)
-              : ProbeResult.critical("the host name " + name + " is not known"));
+              : new ProbeResult.Unanswered("the host name " + name + " is not known"));
     } catch (AddressRejectedException rejected) {
-      probe.finish(ProbeResult.critical(RunningProbe.describe(rejected)));
+      probe.finish(new ProbeResult.Refused(RunningProbe.describe(rejected)));
     } catch (RuntimeException unexpected) {
       probe.fail(unexpected);
     }

@@ -4,6 +4,7 @@ import dev.muster.discovery.RendezvousHash;
 import dev.muster.discovery.instance.InstanceKey;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,23 +20,20 @@ final class CheckPlacement {
 
   /** Returns the node that runs a check, or null if there are no nodes. */
   static @Nullable String owner(Collection<String> nodes, long checkHash) {
-    return highestScoring(nodes, checkHash, null);
+    return nodes.stream().min(ranking(checkHash)).orElse(null);
   }
 
-  /** Returns the node that would run the check if its owner were gone, if any. */
-  static @Nullable String backup(Collection<String> nodes, long checkHash) {
-    return highestScoring(nodes, checkHash, owner(nodes, checkHash));
+  /** Returns the other nodes, in the order in which they would take the check over. */
+  static List<String> backups(Collection<String> nodes, long checkHash) {
+    return nodes.stream().sorted(ranking(checkHash)).skip(1).toList();
   }
 
-  private static @Nullable String highestScoring(
-      Collection<String> nodes, long checkHash, @Nullable String excluded) {
+  /** Orders the nodes by their scores, highest first. */
+  private static Comparator<String> ranking(long checkHash) {
     Comparator<String> byScore =
         Comparator.comparing(
             node -> RendezvousHash.combine(checkHash, RendezvousHash.hash(node)),
             Long::compareUnsigned);
-    return nodes.stream()
-        .filter(node -> !node.equals(excluded))
-        .max(byScore.thenComparing(Comparator.naturalOrder()))
-        .orElse(null);
+    return byScore.thenComparing(Comparator.naturalOrder()).reversed();
   }
 }

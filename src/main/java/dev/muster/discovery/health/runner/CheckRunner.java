@@ -8,6 +8,7 @@ import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.probe.ProbeResult;
 import dev.muster.discovery.health.probe.Prober;
 import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.store.memory.SocketBudget;
 import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One thread does all the work, several times a second: it applies registration changes, starts
  * the probes that are due, and processes finished ones. An instance without checks costs one scan
- * of its bytes.
+ * of its bytes. {@link Confirmations} asks other nodes before a failure without a response counts.
  *
  * <p>A node probes only while it can reach a quorum and the leader. A partitioned node cannot
  * write, and its failures may be caused by its own network, so it discards its results.
@@ -41,17 +43,21 @@ import org.jspecify.annotations.Nullable;
 public final class CheckRunner implements AutoCloseable {
   static final long TICK_MILLIS = 50;
 
+  /** A check that waits this long for its turn is late. */
+  static final long LATE_MILLIS = 5_000;
+
   /** Each interval varies by up to this fraction, so that probes do not synchronize. */
   private static final double JITTER = 0.1;
 
   private static final Logger LOG = Logger.getLogger(CheckRunner.class);
 
   private final ReplicatedStore store;
-  private final Prober prober;
-  private final CheckListener listener;
   private final DoubleSupplier random;
   private final CheckStatusWriter statusWriter;
+  private final LocalProbes probes;
+  private final Confirmations confirmations;
   private final CheckedInstances instances;
+  private final RunnerClock clock = new RunnerClock();
 
   /** Tasks that other threads pass to the runner's thread. */
   private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
@@ -71,26 +77,34 @@ public final class CheckRunner implements AutoCloseable {
 
   private long nextSequence;
   private Set<String> reachableNodes = Set.of();
-  private long nowMillis;
+  private String self = "";
 
   private final AtomicInteger ownedCount = new AtomicInteger();
-  private final AtomicInteger inFlight = new AtomicInteger();
+  private volatile int inFlight;
+  private volatile int disputed;
+  private volatile long delayMillis;
 
-  /** Creates a runner. {@code random} returns values in [0, 1) that spread probes over time. */
+  /**
+   * Creates a runner.
+   *
+   * @param sockets lends descriptors for more than {@link CheckLimits#PROBES_IN_FLIGHT_MIN} probes
+   * @param random returns values in [0, 1) that spread probes over time
+   */
   public CheckRunner(
       ReplicatedStore store,
       Prober prober,
       InstanceStatusWriter statusWriter,
       PeerProbes peerProbes,
       CheckListener listener,
+      SocketBudget sockets,
       LongSupplier clockMillis,
       DoubleSupplier random) {
     this.store = store;
-    this.prober = prober;
-    this.listener = listener;
     this.random = random;
-    this.statusWriter =
-        new CheckStatusWriter(store, statusWriter, peerProbes, listener, clockMillis, inbox::add);
+    this.statusWriter = new CheckStatusWriter(store, statusWriter, clock, clockMillis, inbox::add);
+    this.probes = new LocalProbes(prober, listener, sockets, clock, inbox::add);
+    this.confirmations =
+        new Confirmations(peerProbes, this.statusWriter, listener, clock, inbox::add);
     this.instances = new CheckedInstances(store, inbox::add, this::onRemoved, this::onAdded);
   }
 
@@ -106,13 +120,50 @@ public final class CheckRunner implements AutoCloseable {
   }
 
   public int inFlight() {
-    return inFlight.get();
+    return inFlight;
   }
 
-  /** Runs one iteration, on the runner's thread or from a test. */
-  void tick(long monotonicMillis) {
-    nowMillis = monotonicMillis;
-    statusWriter.tick(monotonicMillis);
+  /** Returns the number of this node's checks that keep failing here, but not on other nodes. */
+  public int disputed() {
+    return disputed;
+  }
+
+  /** Returns how long checks have been waiting for their turn, or 0 if none is late. */
+  public long lateMillis() {
+    long millis = delayMillis;
+    return millis >= LATE_MILLIS ? millis : 0;
+  }
+
+  /**
+   * Probes for another node, at the next tick. Only the target in this node's own state is probed,
+   * under this node's allow list, so a request cannot make it probe anything else. Thread-safe.
+   */
+  public CompletableFuture<ProbeResult> probeForPeer(PeerProbes.ProbeRequest request) {
+    CompletableFuture<ProbeResult> response = new CompletableFuture<>();
+    inbox.add(() -> probeForPeer(request, response));
+    return response;
+  }
+
+  private void probeForPeer(
+      PeerProbes.ProbeRequest request, CompletableFuture<ProbeResult> response) {
+    CheckedInstance instance = instances.find(request.key());
+    CheckSpec spec = instance == null ? null : instance.check(request.check());
+    if (instance == null
+        || spec == null
+        || instance.createdRevision() != request.createdRevision()
+        || (request.target() != null && !request.target().equals(instance.target(spec)))) {
+      response.complete(new ProbeResult.Skipped("this node has a different registration"));
+    } else {
+      probes.probeForPeer(instance.target(spec), spec, response);
+    }
+  }
+
+  /**
+   * Runs one iteration. A test calls this instead of {@link #start}, at least twice a second of its
+   * clock, because a longer gap counts as a stall of the node.
+   */
+  public void tick(long monotonicMillis) {
+    clock.tick(monotonicMillis);
     instances.ensureWatching(monotonicMillis);
     for (Runnable task = inbox.poll(); task != null; task = inbox.poll()) {
       task.run();
@@ -122,6 +173,11 @@ public final class CheckRunner implements AutoCloseable {
       startDue();
       statusWriter.retry();
     }
+    probes.startWaiting();
+    confirmations.startWaiting();
+    inFlight = probes.inFlight();
+    disputed = confirmations.disputed();
+    delayMillis = Math.max(probes.delayMillis(), confirmations.delayMillis());
   }
 
   /**
@@ -144,9 +200,13 @@ public final class CheckRunner implements AutoCloseable {
     }
     boolean wasPartitioned = reachableNodes.isEmpty();
     reachableNodes = reachable;
-    statusWriter.setReachableNodes(reachable);
+    self = status.node();
+    statusWriter.setConnected(!reachable.isEmpty());
     if (reachableNodes.isEmpty()) {
-      LOG.info("No quorum: pausing active checks on this node");
+      if (!owned.isEmpty()) {
+        LOG.info("No quorum: pausing active checks on this node");
+      }
+      owned.values().forEach(checks -> checks.forEach(confirmations::forget));
       return;
     }
     if (wasPartitioned) {
@@ -168,23 +228,34 @@ public final class CheckRunner implements AutoCloseable {
     for (List<OwnedCheck> checks : owned.values()) {
       for (OwnedCheck check : checks) {
         check.reset(statusWriter.storedHealth(check));
-        if (schedule.remove(check)) {
-          check.dueMillis = firstDueMillis(check.spec);
-          schedule.add(check);
-        }
+        reschedule(check, firstDueMillis(check.spec));
       }
     }
   }
 
-  private void onAdded(CheckedInstance instance) {
-    if (!reachableNodes.isEmpty()) {
-      tryAssign(instance);
+  private void onAdded(CheckedInstance instance, @Nullable CheckedInstance before) {
+    if (reachableNodes.isEmpty()) {
+      return;
+    }
+    tryAssign(instance);
+    for (OwnedCheck check : owned.getOrDefault(instance.key(), List.of())) {
+      Prober.Target previous = before == null ? null : before.target(check.spec.id());
+      if (previous != null && !previous.equals(check.target)) {
+        reschedule(check, clock.nowMillis());
+      }
+    }
+  }
+
+  /** Sets the time of the next probe, unless one is in flight. */
+  private void reschedule(OwnedCheck check, long dueMillis) {
+    if (schedule.remove(check)) {
+      check.dueMillis = dueMillis;
+      schedule.add(check);
     }
   }
 
   /** Starts the instance's checks that belong to this node, and stops those that no longer do. */
   private void assign(CheckedInstance instance) {
-    String self = store.status().node();
     List<OwnedCheck> before = owned.getOrDefault(instance.key(), List.of());
     List<OwnedCheck> after = new ArrayList<>();
     List<CheckSpec> checks = null;
@@ -211,6 +282,7 @@ public final class CheckRunner implements AutoCloseable {
 
   private void release(OwnedCheck check) {
     check.released = true;
+    confirmations.forget(check);
     schedule.remove(check);
   }
 
@@ -239,62 +311,33 @@ public final class CheckRunner implements AutoCloseable {
   private long firstDueMillis(CheckSpec spec) {
     long within =
         Math.min(spec.settings().intervalMillis(), CheckLimits.FIRST_PROBE_WITHIN_MILLIS_MAX);
-    return nowMillis + (long) (random.getAsDouble() * within);
+    return clock.nowMillis() + (long) (random.getAsDouble() * within);
   }
 
   private long nextDueMillis(CheckSpec spec) {
     double factor = 1 + JITTER * (2 * random.getAsDouble() - 1);
-    return nowMillis + (long) (spec.settings().intervalMillis() * factor);
+    return clock.nowMillis() + (long) (spec.settings().intervalMillis() * factor);
   }
 
   private void startDue() {
-    while (inFlight.get() < CheckLimits.PROBES_IN_FLIGHT_MAX) {
-      OwnedCheck check = schedule.isEmpty() ? null : schedule.first();
-      if (check == null || check.dueMillis > nowMillis) {
-        return;
-      }
+    while (!schedule.isEmpty() && schedule.first().dueMillis <= clock.nowMillis()) {
+      OwnedCheck check = schedule.first();
       schedule.remove(check);
-      start(check);
+      probes.probe(check, (result, elapsedMillis) -> onProbeEnded(check, result, elapsedMillis));
     }
   }
 
-  private void start(OwnedCheck check) {
-    inFlight.incrementAndGet();
-    // The interval counts from the start, so slow probes do not lower the rate. The check is
-    // rescheduled only when this probe ends, so its probes never overlap.
-    long nextDueMillis = nextDueMillis(check.spec);
-    long startNanos = System.nanoTime();
-    var unused =
-        prober
-            .probe(check.target, check.spec)
-            .whenComplete(
-                (result, failed) -> {
-                  ProbeResult probeResult =
-                      result != null ? result : new ProbeResult.Skipped(String.valueOf(failed));
-                  listener.probed(
-                      check.spec.type(), outcomeLabel(probeResult), System.nanoTime() - startNanos);
-                  inbox.add(() -> onProbeEnded(check, probeResult, nextDueMillis));
-                });
-  }
-
-  private static String outcomeLabel(ProbeResult result) {
-    return result instanceof ProbeResult.Completed completed
-        ? completed.health().text()
-        : "not_asked";
-  }
-
-  private void onProbeEnded(OwnedCheck check, ProbeResult result, long nextDueMillis) {
-    inFlight.decrementAndGet();
+  private void onProbeEnded(OwnedCheck check, ProbeResult result, long elapsedMillis) {
     if (check.released) {
       return;
     }
-    check.dueMillis = nextDueMillis;
+    // The interval counts from the start, so slow probes do not lower the rate. The check is
+    // rescheduled only now, so its probes never overlap.
+    check.dueMillis = nextDueMillis(check.spec) - elapsedMillis;
+    check.elapsedMillis = elapsedMillis;
     schedule.add(check);
-    if (result instanceof ProbeResult.Completed completed && !reachableNodes.isEmpty()) {
-      check.output = completed.output();
-      check.lastResult = completed.health();
-      check.thresholds.observe(completed.health());
-      statusWriter.writeIfChanged(check);
+    if (!reachableNodes.isEmpty()) {
+      confirmations.onProbed(check, result, self, reachableNodes);
     }
   }
 

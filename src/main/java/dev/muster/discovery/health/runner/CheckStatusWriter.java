@@ -1,14 +1,16 @@
 package dev.muster.discovery.health.runner;
 
+import dev.muster.discovery.health.CriticalReaper;
 import dev.muster.discovery.health.FlapDamping;
 import dev.muster.discovery.health.InstanceStatusWriter;
-import dev.muster.discovery.health.probe.ProbeResult;
+import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.Safeguards;
+import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.replicated.ReplicatedStore;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,8 +21,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a check's health when it differs from the stored one. Flap damping can delay a recovery,
- * and a critical result can require confirmation by another node. Confined to the runner's thread.
+ * Writes a check's health when it differs from the stored one. Flap damping can delay a recovery.
+ * Confined to the runner's thread.
  */
 final class CheckStatusWriter {
   static final long RETRY_MILLIS = 1_000;
@@ -29,39 +31,31 @@ final class CheckStatusWriter {
 
   private final ReplicatedStore store;
   private final InstanceStatusWriter statusWriter;
-  private final PeerProbes peerProbes;
-  private final CheckListener listener;
+  private final RunnerClock clock;
   private final LongSupplier clockMillis;
   private final Consumer<Runnable> runnerThread;
   private final List<OwnedCheck> failedWrites = new ArrayList<>();
   private final Set<OwnedCheck> damped = new LinkedHashSet<>();
-  private Set<String> reachableNodes = Set.of();
-  private long nowMillis;
+  private boolean isConnected;
   private long nextRetryMillis;
 
   /** Creates a writer. {@code runnerThread} accepts tasks from any thread. */
   CheckStatusWriter(
       ReplicatedStore store,
       InstanceStatusWriter statusWriter,
-      PeerProbes peerProbes,
-      CheckListener listener,
+      RunnerClock clock,
       LongSupplier clockMillis,
       Consumer<Runnable> runnerThread) {
     this.store = store;
     this.statusWriter = statusWriter;
-    this.peerProbes = peerProbes;
-    this.listener = listener;
+    this.clock = clock;
     this.clockMillis = clockMillis;
     this.runnerThread = runnerThread;
   }
 
-  void tick(long monotonicMillis) {
-    nowMillis = monotonicMillis;
-  }
-
-  /** Sets the reachable nodes. The set is empty while this node has no quorum. */
-  void setReachableNodes(Set<String> nodes) {
-    reachableNodes = nodes;
+  /** Sets whether this node has a quorum and a leader. */
+  void setConnected(boolean connected) {
+    isConnected = connected;
   }
 
   private static String component(OwnedCheck check) {
@@ -91,10 +85,20 @@ final class CheckStatusWriter {
     return component == null ? null : component.health();
   }
 
+  /** Returns whether the instance may be deleted within this time if the check stays critical. */
+  boolean removesInstanceWithin(OwnedCheck check, long millis) {
+    Node node = node(check);
+    // A check of an agent's node can delete other instances, which store the delay.
+    return check.instance.key().service().equals(AgentOptions.NODES_SERVICE)
+        || (node != null
+            && CriticalReaper.isOverdue(
+                node, component(check), since -> clockMillis.getAsLong() + millis - since));
+  }
+
   /** Writes the check's health if it differs from the stored one. */
   void writeIfChanged(OwnedCheck check) {
     Node node = node(check);
-    if (check.reporting || node == null) {
+    if (check.reporting || node == null || !node.data().equals(check.instance.stored())) {
       return;
     }
     Health stored = findStoredHealth(check, node);
@@ -112,17 +116,7 @@ final class CheckStatusWriter {
       return;
     }
     check.reporting = true;
-    String peer = CheckPlacement.backup(reachableNodes, check.hash);
-    boolean initial = stored == null && check.output.isEmpty();
-    if (health == Health.CRITICAL
-        && health != storedHealth
-        && check.spec.settings().secondOpinion()
-        && peer != null
-        && !initial) {
-      requestConfirmation(check, peer);
-    } else {
-      write(check, health);
-    }
+    write(check, node, health);
   }
 
   /**
@@ -141,60 +135,26 @@ final class CheckStatusWriter {
       return false;
     }
     if (check.betterSinceMillis < 0) {
-      check.betterSinceMillis = nowMillis;
+      check.betterSinceMillis = clock.nowMillis();
     }
     long hold = FlapDamping.holdMillis(InstanceStatus.of(node).history(), clockMillis.getAsLong());
-    return nowMillis - check.betterSinceMillis < hold
+    return clock.nowMillis() - check.betterSinceMillis < hold
         && FlapDamping.hasSubstitute(check.instance.key(), store.local());
   }
 
-  /** Asks another node to probe, because the fault may be in this node's route to the instance. */
-  private void requestConfirmation(OwnedCheck check, String peer) {
-    var request =
-        new PeerProbes.ProbeRequest(
-            check.instance.key(), check.instance.createdRevision(), check.spec.id());
-    var unused =
-        peerProbes
-            .probeFrom(peer, request, Duration.ofMillis(check.spec.settings().timeoutMillis()))
-            .whenComplete(
-                (peerResult, failed) ->
-                    runnerThread.accept(() -> onPeerResult(check, peer, peerResult)));
-  }
-
-  private void onPeerResult(OwnedCheck check, String peer, @Nullable ProbeResult peerResult) {
-    check.reporting = false;
-    if (check.released || reachableNodes.isEmpty()) {
-      return;
-    }
-    if (check.thresholds.health() != Health.CRITICAL) {
-      writeIfChanged(check); // The health may have changed meanwhile.
-      return;
-    }
-    if (peerResult instanceof ProbeResult.Completed completed
-        && completed.health() != Health.CRITICAL) {
-      LOG.infof(
-          "%s reports check %s of %s as %s but this node reports critical (%s); keeping"
-              + " the current status",
-          peer, check.spec.id(), check.instance.key(), completed.health().text(), check.output);
-      listener.disputed();
-      check.reset(storedHealth(check));
-      return;
-    }
-    check.reporting = true;
-    write(check, Health.CRITICAL);
-  }
-
-  private void write(OwnedCheck check, Health health) {
-    var result =
-        new InstanceStatusWriter.HealthResult(
-            check.instance.key(),
-            check.instance.createdRevision(),
-            component(check),
-            health,
-            check.output.isEmpty() ? InstanceStatus.NOT_CHECKED : check.output);
+  /** Writes a result, unless the registration changes first and may then have another target. */
+  private void write(OwnedCheck check, Node node, Health health) {
+    InstanceKey key = check.instance.key();
+    String component = component(check);
+    String output = check.output.isEmpty() ? InstanceStatus.NOT_CHECKED : check.output;
     var unused =
         statusWriter
-            .report(result)
+            .update(
+                key,
+                check.instance.createdRevision(),
+                List.of(new Guard.Version(key.path(), node.stat().version())),
+                status ->
+                    status.withComponentHealth(component, health, output, clockMillis.getAsLong()))
             .whenComplete(
                 (outcome, failed) ->
                     runnerThread.accept(
@@ -203,7 +163,7 @@ final class CheckStatusWriter {
                           if (failed != null) {
                             LOG.debugf("Could not store a check result: %s", failed.getMessage());
                             failedWrites.add(check);
-                          } else if (!check.released && !reachableNodes.isEmpty()) {
+                          } else if (!check.released && isConnected) {
                             writeIfChanged(check); // The health may have changed meanwhile.
                           }
                         }));
@@ -211,10 +171,10 @@ final class CheckStatusWriter {
 
   /** Retries failed writes and delayed recoveries. */
   void retry() {
-    if (nowMillis < nextRetryMillis || (failedWrites.isEmpty() && damped.isEmpty())) {
+    if (clock.nowMillis() < nextRetryMillis || (failedWrites.isEmpty() && damped.isEmpty())) {
       return;
     }
-    nextRetryMillis = nowMillis + RETRY_MILLIS;
+    nextRetryMillis = clock.nowMillis() + RETRY_MILLIS;
     List<OwnedCheck> checks = new ArrayList<>(failedWrites);
     checks.addAll(damped);
     failedWrites.clear();

@@ -2,14 +2,11 @@ package dev.muster.discovery.health.runner;
 
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.health.check.CheckSpec;
-import dev.muster.discovery.health.check.TargetPort;
 import dev.muster.discovery.health.probe.Prober;
-import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.Port;
 import dev.muster.store.core.Bytes;
 import java.util.List;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An instance with active checks, on any node. It holds only what is needed to assign the checks,
@@ -30,9 +27,16 @@ record CheckedInstance(InstanceKey key, long createdRevision, Bytes stored, List
   }
 
   Prober.Target target(CheckSpec check) {
-    Instance instance = StoredInstance.of(stored).instance();
-    var named = instance.ports().stream().collect(Collectors.toMap(Port::name, Port::number));
-    TargetPort port = check.settings().port();
-    return new Prober.Target(port.hostOr(instance.address()), port.resolve(instance.port(), named));
+    return Prober.Target.of(StoredInstance.of(stored).instance(), check);
+  }
+
+  /** Returns the target of the check with this id, or null if there is no such check. */
+  Prober.@Nullable Target target(String id) {
+    CheckSpec check = check(id);
+    return check == null ? null : target(check);
+  }
+
+  @Nullable CheckSpec check(String id) {
+    return checks().stream().filter(check -> check.id().equals(id)).findFirst().orElse(null);
   }
 }

@@ -5,6 +5,7 @@ import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.watch.Changes;
@@ -13,9 +14,11 @@ import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +34,7 @@ final class CheckedInstances implements AutoCloseable {
   private final ReplicatedStore store;
   private final Consumer<Runnable> executor;
   private final Consumer<CheckedInstance> onRemoved;
-  private final Consumer<CheckedInstance> onAdded;
+  private final BiConsumer<CheckedInstance, @Nullable CheckedInstance> onAdded;
   private final Map<InstanceKey, CheckedInstance> byKey = new HashMap<>();
 
   private @Nullable CompletableFuture<Changes> watch;
@@ -43,12 +46,13 @@ final class CheckedInstances implements AutoCloseable {
    * Creates a tracker. A changed instance is reported as removed and then as added.
    *
    * @param executor the executor that owns this object
+   * @param onAdded also gets the instance that the added one replaces, if any
    */
   CheckedInstances(
       ReplicatedStore store,
       Consumer<Runnable> executor,
       Consumer<CheckedInstance> onRemoved,
-      Consumer<CheckedInstance> onAdded) {
+      BiConsumer<CheckedInstance, @Nullable CheckedInstance> onAdded) {
     this.store = store;
     this.executor = executor;
     this.onRemoved = onRemoved;
@@ -57,6 +61,10 @@ final class CheckedInstances implements AutoCloseable {
 
   Collection<CheckedInstance> all() {
     return byKey.values();
+  }
+
+  @Nullable CheckedInstance find(InstanceKey key) {
+    return byKey.get(key);
   }
 
   void ensureWatching(long nowMillis) {
@@ -75,9 +83,10 @@ final class CheckedInstances implements AutoCloseable {
   private void onChanges(@Nullable Changes changes) {
     watch = null;
     if (changes instanceof Changes.Batch batch) {
-      for (Event event : batch.events()) {
-        apply(event);
-      }
+      // An instance that is deleted and created again has only changed.
+      Map<Path, Event> latest = new LinkedHashMap<>();
+      batch.events().forEach(event -> latest.put(event.path(), event));
+      latest.values().forEach(this::apply);
       revision = batch.upTo();
       notBeforeMillis = Long.MIN_VALUE;
     } else if (changes instanceof Changes.Compacted) {
@@ -124,7 +133,7 @@ final class CheckedInstances implements AutoCloseable {
     }
     if (after != null) {
       byKey.put(key, after);
-      onAdded.accept(after);
+      onAdded.accept(after, before);
     }
   }
 

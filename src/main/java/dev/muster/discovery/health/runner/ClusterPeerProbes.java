@@ -1,40 +1,45 @@
 package dev.muster.discovery.health.runner;
 
-import dev.muster.discovery.InvalidInstanceException;
-import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.probe.ProbeResult;
 import dev.muster.discovery.health.probe.Prober;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.store.core.Node;
-import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.peer.PeerCodec;
 import dev.muster.store.replicated.peer.Peers;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
- * Asks other nodes to probe a check, outside the Raft log. A request names a registration and a
- * check, never an address. The peer probes what its own state contains, under its own address
- * policy, so a request cannot make it probe anything else.
+ * Carries probe requests and their results between nodes, outside the Raft log.
+ *
+ * <p>Releases up to 0.8.0 neither send nor read the last field of each message: the expected target
+ * of a request, and the kind of a result.
  */
 public final class ClusterPeerProbes implements PeerProbes {
   private static final int VERSION = 1;
-  private static final String SKIPPED = "";
+  private static final String NO_HEALTH = "";
+
+  // The kinds of results. The numbers are permanent.
+  private static final int COMPLETED = 0;
+  private static final int UNANSWERED = 1;
+  private static final int REFUSED = 2;
+  private static final int SKIPPED = 3;
 
   /** Added to the probe's timeout for the network round trip. */
   private static final Duration ROUND_TRIP = Duration.ofSeconds(1);
 
   private final Peers peers;
-  private final ReplicatedStore store;
-  private final Prober prober;
 
-  public ClusterPeerProbes(Peers peers, ReplicatedStore store, Prober prober) {
+  public ClusterPeerProbes(Peers peers) {
     this.peers = peers;
-    this.store = store;
-    this.prober = prober;
-    peers.onRequest(Peers.Topic.CHECKS, this::handleRequest);
+  }
+
+  /** Responds to the requests of other nodes, as {@link CheckRunner#probeForPeer} does. */
+  public void serve(Function<ProbeRequest, CompletableFuture<ProbeResult>> handler) {
+    peers.onRequest(
+        Peers.Topic.CHECKS,
+        request -> handler.apply(decodeRequest(request)).thenApply(ClusterPeerProbes::encode));
   }
 
   @Override
@@ -47,35 +52,7 @@ public final class ClusterPeerProbes implements PeerProbes {
             failure -> new ProbeResult.Skipped(node + " did not respond: " + failure.getMessage()));
   }
 
-  private CompletableFuture<byte[]> handleRequest(byte[] bytes) {
-    ProbeRequest request = decodeRequest(bytes);
-    Node node = store.local().tree().find(request.key().path());
-    if (node == null || node.stat().createdRevision() != request.createdRevision()) {
-      return skipped("this node has a different registration");
-    }
-    CheckedInstance instance;
-    Optional<CheckSpec> check;
-    try {
-      instance = CheckedInstance.of(request.key(), request.createdRevision(), node.data());
-      check =
-          instance.checks().stream()
-              .filter(each -> each.settings().id().equals(request.check()))
-              .findFirst();
-    } catch (InvalidInstanceException e) {
-      return skipped("the checks were written by an incompatible version");
-    }
-    return check.isEmpty()
-        ? skipped("this node does not know the check")
-        : prober
-            .probe(instance.target(check.get()), check.get())
-            .thenApply(ClusterPeerProbes::encode);
-  }
-
-  private static CompletableFuture<byte[]> skipped(String reason) {
-    return CompletableFuture.completedFuture(encode(new ProbeResult.Skipped(reason)));
-  }
-
-  static byte[] encode(ProbeRequest request) {
+  private static byte[] encode(ProbeRequest request) {
     return PeerCodec.write(
         VERSION,
         out -> {
@@ -84,6 +61,11 @@ public final class ClusterPeerProbes implements PeerProbes {
           out.writeUTF(request.key().id());
           out.writeLong(request.createdRevision());
           out.writeUTF(request.check());
+          Prober.Target target = request.target();
+          if (target != null) {
+            out.writeUTF(target.address());
+            out.writeInt(target.port());
+          }
         });
   }
 
@@ -91,23 +73,31 @@ public final class ClusterPeerProbes implements PeerProbes {
     return PeerCodec.read(
         VERSION,
         bytes,
-        in -> {
-          InstanceKey key = new InstanceKey(in.readUTF(), in.readUTF(), in.readUTF());
-          return new ProbeRequest(key, in.readLong(), in.readUTF());
-        });
+        in ->
+            new ProbeRequest(
+                new InstanceKey(in.readUTF(), in.readUTF(), in.readUTF()),
+                in.readLong(),
+                in.readUTF(),
+                in.available() > 0 ? new Prober.Target(in.readUTF(), in.readInt()) : null));
   }
 
   private static byte[] encode(ProbeResult result) {
+    if (result instanceof ProbeResult.Completed completed) {
+      return encode(completed.health().text(), result, COMPLETED);
+    }
+    if (result instanceof ProbeResult.Unanswered) {
+      return encode(Health.CRITICAL.text(), result, UNANSWERED);
+    }
+    return encode(NO_HEALTH, result, result instanceof ProbeResult.Refused ? REFUSED : SKIPPED);
+  }
+
+  private static byte[] encode(String health, ProbeResult result, int kind) {
     return PeerCodec.write(
         VERSION,
         out -> {
-          if (result instanceof ProbeResult.Completed completed) {
-            out.writeUTF(completed.health().text());
-            out.writeUTF(completed.output());
-          } else if (result instanceof ProbeResult.Skipped skipped) {
-            out.writeUTF(SKIPPED);
-            out.writeUTF(skipped.reason());
-          }
+          out.writeUTF(health);
+          out.writeUTF(result.output());
+          out.writeByte(kind);
         });
   }
 
@@ -117,10 +107,17 @@ public final class ClusterPeerProbes implements PeerProbes {
         bytes,
         in -> {
           Health health = Health.find(in.readUTF());
-          String text = in.readUTF();
-          return health == null
-              ? new ProbeResult.Skipped(text)
-              : new ProbeResult.Completed(health, text);
+          String output = in.readUTF();
+          int kind = in.read();
+          if (health == null) {
+            return kind == REFUSED
+                ? new ProbeResult.Refused(output)
+                : new ProbeResult.Skipped(output);
+          }
+          // An older node does not say whether its failure had a response.
+          return health == Health.CRITICAL && kind != COMPLETED
+              ? new ProbeResult.Unanswered(output)
+              : new ProbeResult.Completed(health, output);
         });
   }
 }

@@ -31,8 +31,20 @@ final class OwnedCheck {
   /** Whether the check has moved to another node or its instance was removed. */
   boolean released;
 
-  /** Whether a write or a confirmation by another node is in flight. */
+  /** Whether a write is in flight. */
   boolean reporting;
+
+  /** How long this node's last probe took. */
+  long elapsedMillis;
+
+  /** The request for other nodes' results that is in flight, if any. */
+  Confirmations.@Nullable Confirmation confirmation;
+
+  /** When another node last confirmed a failure, or null if a better result has followed. */
+  @Nullable Long confirmedMillis;
+
+  /** The number of consecutive probes after which another node had a better result. */
+  int disputes;
 
   OwnedCheck(
       CheckedInstance instance,
@@ -48,6 +60,10 @@ final class OwnedCheck {
     this.sequence = sequence;
     this.thresholds = new HealthThresholds(spec.settings(), spec.settings().initial());
     this.dueMillis = dueMillis;
+  }
+
+  boolean isCritical() {
+    return thresholds.health() == Health.CRITICAL;
   }
 
   /** Discards the results so far and starts from the given health. */

@@ -1,17 +1,14 @@
 package dev.muster.discovery.health.runner;
 
 import dev.muster.discovery.health.probe.ProbeResult;
+import dev.muster.discovery.health.probe.Prober;
 import dev.muster.discovery.instance.InstanceKey;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Asks other nodes to run a probe, to confirm a failure. */
 public interface PeerProbes {
-  /** Skips every request, for a node without peers. */
-  PeerProbes NONE =
-      (node, request, timeout) ->
-          CompletableFuture.completedFuture(new ProbeResult.Skipped("no other node is available"));
-
   /**
    * Asks a node to probe. The future completes in bounded time and never exceptionally. If the node
    * does not respond, the probe counts as skipped.
@@ -20,6 +17,11 @@ public interface PeerProbes {
    */
   CompletableFuture<ProbeResult> probeFrom(String node, ProbeRequest request, Duration timeout);
 
-  /** Identifies one check of one registration. */
-  record ProbeRequest(InstanceKey key, long createdRevision, String check) {}
+  /**
+   * Identifies one check of one registration.
+   *
+   * @param target where the sender expects the probe to go, or null if an older release sent it
+   */
+  record ProbeRequest(
+      InstanceKey key, long createdRevision, String check, Prober.@Nullable Target target) {}
 }

@@ -112,7 +112,7 @@ class CheckJsonTest {
         "[{'id':'a','type':'tcp','port':65536}] | checks[0].port",
         "[{'id':'a','type':'tcp','port':1.5}] | checks[0].port",
         "[{'id':'a','type':'tcp','intervalSeconds':0}] | checks[0].intervalSeconds",
-        "[{'id':'a','type':'tcp','intervalSeconds':3601}] | checks[0].intervalSeconds",
+        "[{'id':'a','type':'tcp','intervalSeconds':86401}] | checks[0].intervalSeconds",
         "[{'id':'a','type':'tcp','intervalSeconds':9223372036854775807}] | checks[0].intervalSeconds",
         "[{'id':'a','type':'tcp','intervalSeconds':2,'timeoutMillis':60001}] | checks[0].timeoutMillis",
         "[{'id':'a','type':'tcp','timeoutMillis':99}] | checks[0].timeoutMillis",

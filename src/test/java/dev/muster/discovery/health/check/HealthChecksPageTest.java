@@ -24,13 +24,14 @@ class HealthChecksPageTest {
             CheckLimits.TIMEOUT_MILLIS_MIN,
             CheckLimits.TIMEOUT_MILLIS_MAX),
         row("Thresholds", "1 to %,d", CheckLimits.THRESHOLD_MAX),
-        row("Path", "%,d bytes", CheckLimits.PATH_BYTES_MAX),
+        row("Path", "%,d KiB", CheckLimits.PATH_BYTES_MAX >> 10),
+        row("Request body", "%,d KiB", CheckLimits.REQUEST_BODY_BYTES_MAX >> 10),
         row(
             "Headers",
-            "%,d, names of %,d characters, values of %,d bytes",
+            "%,d, names of %,d characters, values of %,d KiB",
             CheckLimits.HEADERS_MAX,
             CheckLimits.HEADER_NAME_LENGTH_MAX,
-            CheckLimits.HEADER_VALUE_BYTES_MAX),
+            CheckLimits.HEADER_VALUE_BYTES_MAX >> 10),
         row("Expected statuses", "%,d ranges", CheckLimits.STATUS_RANGES_MAX),
         row(
             "Expected body text",
@@ -40,7 +41,11 @@ class HealthChecksPageTest {
         row("CA certificates", "%,d KiB", CheckLimits.CA_BYTES_MAX >> 10),
         row("gRPC service name", "%,d bytes", CheckLimits.GRPC_SERVICE_BYTES_MAX),
         row("Probe output", "%,d bytes", CheckLimits.OUTPUT_BYTES_MAX),
-        row("Concurrent probes per node", "%,d", CheckLimits.PROBES_IN_FLIGHT_MAX),
+        row(
+            "Concurrent probes per node",
+            "%,d, and [more if it has room](discovery.md#hanging-checks)",
+            CheckLimits.PROBES_IN_FLIGHT_MIN),
+        row("Concurrent confirmations per node", "%,d", CheckLimits.CONFIRMATIONS_IN_FLIGHT_MAX),
         row("Allowed ranges", "%,d", AllowList.RANGES_MAX),
         row("Addresses per host name", "%,d", AllowList.RESOLVED_ADDRESSES_MAX));
   }

@@ -1,6 +1,7 @@
 package dev.muster.discovery.health.probe;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.health.check.AddressPolicy;
@@ -9,7 +10,6 @@ import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.check.CheckTlsSettings;
 import dev.muster.discovery.health.check.TestChecks;
 import dev.muster.discovery.health.probe.Prober.Target;
-import dev.muster.discovery.instance.Health;
 import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -45,17 +45,16 @@ class GrpcProbeTest {
     return builder().addService(service).build().start();
   }
 
-  private static ProbeResult.Completed probe(int port, String service, CheckTlsSettings tls)
+  private static ProbeResult probe(int port, String service, CheckTlsSettings tls)
       throws Exception {
     CheckSettings settings = TestChecks.withTiming(CheckSettings.of("rpc"), 60_000, 20_000);
-    return (ProbeResult.Completed)
-        PROBER
-            .probe(new Target("127.0.0.1", port), new CheckSpec.Grpc(settings, service, tls))
-            .get(30, TimeUnit.SECONDS);
+    return PROBER
+        .probe(new Target("127.0.0.1", port), new CheckSpec.Grpc(settings, service, tls))
+        .get(30, TimeUnit.SECONDS);
   }
 
-  private static void assertCritical(String output, ProbeResult.Completed result) {
-    assertEquals(Health.CRITICAL, result.health(), result.output());
+  private static void assertCritical(String output, ProbeResult result) {
+    assertEquals(ProbeResult.critical(result.output()), result);
     assertTrue(result.output().contains(output), result.output());
   }
 
@@ -91,18 +90,18 @@ class GrpcProbeTest {
   }
 
   @Test
-  void nonGrpcServerIsCritical() throws Exception {
+  void nonGrpcServerIsUnanswered() throws Exception {
     try (TestServer http =
         TestServer.tcp(TestServer.responding("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"))) {
-      assertCritical("", probe(http.port(), "", null));
+      assertInstanceOf(ProbeResult.Unanswered.class, probe(http.port(), "", null));
     }
     try (TestServer closing = TestServer.tcp(socket -> {})) {
-      assertCritical("", probe(closing.port(), "", null));
+      assertInstanceOf(ProbeResult.Unanswered.class, probe(closing.port(), "", null));
     }
   }
 
   @Test
-  void http2WithoutGrpcIsCritical() throws Exception {
+  void http2WithoutGrpcIsUnanswered() throws Exception {
     io.vertx.core.Vertx vertx = io.vertx.core.Vertx.vertx();
     try {
       var server =
@@ -113,7 +112,7 @@ class GrpcProbeTest {
               .toCompletionStage()
               .toCompletableFuture()
               .get(20, TimeUnit.SECONDS);
-      assertCritical("", probe(server.actualPort(), "", null));
+      assertInstanceOf(ProbeResult.Unanswered.class, probe(server.actualPort(), "", null));
     } finally {
       vertx.close();
     }
@@ -137,14 +136,14 @@ class GrpcProbeTest {
               port, "", new CheckTlsSettings(true, "rpc.example.org", certificate.certificate())));
       assertEquals(
           ProbeResult.passing("SERVING"), probe(port, "", new CheckTlsSettings(false, null, null)));
-      assertCritical(
-          "",
+      assertInstanceOf(
+          ProbeResult.Unanswered.class,
           probe(
               port,
               "",
               new CheckTlsSettings(true, "other.example.org", certificate.certificate())));
-      assertCritical("", probe(port, "", CheckTlsSettings.DEFAULT));
-      assertCritical("", probe(port, "", null));
+      assertInstanceOf(ProbeResult.Unanswered.class, probe(port, "", CheckTlsSettings.DEFAULT));
+      assertInstanceOf(ProbeResult.Unanswered.class, probe(port, "", null));
     } finally {
       server.shutdownNow().awaitTermination(10, TimeUnit.SECONDS);
     }

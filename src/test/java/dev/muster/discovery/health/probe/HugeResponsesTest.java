@@ -8,7 +8,6 @@ import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.check.TestChecks;
 import dev.muster.discovery.health.probe.Prober.Target;
-import dev.muster.discovery.instance.Health;
 import dev.muster.outbound.FloodingServer;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -37,8 +36,11 @@ class HugeResponsesTest {
   }
 
   private static String criticalOutput(int port, CheckSpec spec) {
-    var result = (ProbeResult.Completed) PROBER.probe(new Target("127.0.0.1", port), spec).join();
-    assertEquals(Health.CRITICAL, result.health(), result.output());
+    var result = PROBER.probe(new Target("127.0.0.1", port), spec).join();
+    assertTrue(
+        result instanceof ProbeResult.Unanswered
+            || result.equals(ProbeResult.critical(result.output())),
+        result.toString());
     return result.output();
   }
 

@@ -63,14 +63,14 @@ class ProbeLookupTest {
       assertEquals(ProbeResult.passing("connected"), get(prober.probe(target, spec)));
       assertEquals(1, lookups.get());
       assertEquals(
-          ProbeResult.critical("127.9.9.9 is not allowed by muster.checks.allow"),
+          new ProbeResult.Refused("127.9.9.9 is not allowed by muster.checks.allow"),
           get(prober.probe(target, spec)));
       assertEquals(1, server.connections());
       assertEquals(
-          ProbeResult.critical("127.9.9.9 is not allowed by muster.checks.allow"),
+          new ProbeResult.Refused("127.9.9.9 is not allowed by muster.checks.allow"),
           get(prober.probe(new Target("127.9.9.9", server.port()), spec)));
       assertEquals(
-          ProbeResult.critical("the host name unknown.example.org is not known"),
+          new ProbeResult.Unanswered("the host name unknown.example.org is not known"),
           get(prober.probe(new Target("unknown.example.org", 1), spec)));
     }
   }
@@ -134,7 +134,7 @@ class ProbeLookupTest {
       long timedOut = 0;
       for (CompletableFuture<ProbeResult> probe : probes) {
         ProbeResult.Skipped skipped = assertInstanceOf(ProbeResult.Skipped.class, get(probe));
-        timedOut += skipped.reason().contains("timed out") ? 1 : 0;
+        timedOut += skipped.output().contains("timed out") ? 1 : 0;
       }
       return timedOut;
     }

@@ -72,16 +72,15 @@ class ProbeTest {
         settings, "/health", "GET", new TreeMap<>(headers), expected, bodyContains, tls);
   }
 
-  private static ProbeResult.Completed probe(String address, int port, CheckSpec spec) {
+  private static ProbeResult probe(String address, int port, CheckSpec spec) {
     try {
-      ProbeResult result = PROBER.probe(new Target(address, port), spec).get(30, TimeUnit.SECONDS);
-      return (ProbeResult.Completed) result;
+      return get(PROBER.probe(new Target(address, port), spec));
     } catch (Exception e) {
       throw new AssertionError(e);
     }
   }
 
-  private static ProbeResult.Completed probe(TestServer server, CheckSpec spec) {
+  private static ProbeResult probe(TestServer server, CheckSpec spec) {
     return probe("127.0.0.1", server.port(), spec);
   }
 
@@ -89,18 +88,24 @@ class ProbeTest {
     return "HTTP/1.1 " + status + "\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
   }
 
-  private static void assertResult(Health health, String output, ProbeResult.Completed result) {
-    assertEquals(health, result.health(), result.output());
+  private static void assertResult(Health health, String output, ProbeResult result) {
+    assertEquals(
+        health, assertInstanceOf(ProbeResult.Completed.class, result).health(), result.output());
+    assertTrue(result.output().contains(output), result.output());
+  }
+
+  private static void assertUnanswered(String output, ProbeResult result) {
+    assertInstanceOf(ProbeResult.Unanswered.class, result);
     assertTrue(result.output().contains(output), result.output());
   }
 
   /**
-   * Asserts a critical result at the timeout. Retries with a longer timeout if the machine was too
-   * slow to reach the expected stage.
+   * Returns the result at the timeout. Retries with a longer timeout if the machine was too slow to
+   * reach the expected stage.
    *
    * @param output a format that may contain the timeout
    */
-  private static void assertTimesOut(
+  private static ProbeResult assertTimesOut(
       String output, TestServer server, LongFunction<CheckSpec> withTimeout) throws Exception {
     long millis = SHORT_MILLIS;
     Target target = new Target("127.0.0.1", server.port());
@@ -109,10 +114,8 @@ class ProbeTest {
       millis *= 4;
       result = get(PROBER.probe(target, withTimeout.apply(millis)));
     }
-    assertResult(
-        Health.CRITICAL,
-        output.formatted(millis),
-        assertInstanceOf(ProbeResult.Completed.class, result));
+    assertTrue(result.output().contains(output.formatted(millis)), result.output());
+    return result;
   }
 
   /** Reserves a port without listening on it. */
@@ -152,13 +155,47 @@ class ProbeTest {
               StatusRanges.SUCCESS,
               null,
               null);
-      assertEquals(Health.PASSING, probe(server, spec).health());
+      assertResult(Health.PASSING, "200", probe(server, spec));
       String lower = head.get().toLowerCase(java.util.Locale.ROOT);
       assertTrue(head.get().startsWith("OPTIONS /health?deep=1&x=%20 HTTP/1.1\r\n"), head.get());
       assertTrue(lower.contains("\r\nhost: web.example.org\r\n"), head.get());
       assertEquals(lower.indexOf("host:"), lower.lastIndexOf("host:"), head.get());
       assertTrue(lower.contains("\r\nx-probe: yes\r\n"), head.get());
       assertTrue(lower.contains("\r\nuser-agent: muster-check\r\n"), head.get());
+      assertTrue(lower.contains("\r\naccept: text/plain, text/*, */*\r\n"), head.get());
+    }
+  }
+
+  @Test
+  void acceptsTheResponsesThatConsulAccepts() throws Exception {
+    for (String head :
+        List.of(
+            "200 OK\r\nSet-Cookie: " + "c".repeat(60_000),
+            "103 Early Hints\r\n\r\nHTTP/1.1 200 OK")) {
+      try (TestServer server = TestServer.tcp(TestServer.responding(response(head, "")))) {
+        assertResult(Health.PASSING, "200", probe(server, get()));
+      }
+    }
+  }
+
+  @Test
+  void cancellingAProbeClosesItsConnection() throws Exception {
+    CountDownLatch asked = new CountDownLatch(1);
+    CountDownLatch closed = new CountDownLatch(1);
+    try (TestServer server =
+        TestServer.tcp(
+            socket -> {
+              TestServer.readHead(socket);
+              asked.countDown();
+              while (socket.getInputStream().read() >= 0) {}
+              closed.countDown();
+            })) {
+      var probe =
+          PROBER.probe(
+              new Target("127.0.0.1", server.port()), TestChecks.httpGet(settings(60_000), "/"));
+      assertTrue(asked.await(20, TimeUnit.SECONDS));
+      probe.cancel(false);
+      assertTrue(closed.await(20, TimeUnit.SECONDS), "the connection was not closed");
     }
   }
 
@@ -288,13 +325,19 @@ class ProbeTest {
           }
         };
     try (TestServer server = TestServer.tcp(slowBody)) {
-      assertTimesOut(
-          "no response within %d ms",
-          server, millis -> get(settings(millis), StatusRanges.SUCCESS, "never", null, Map.of()));
-      assertTimesOut(
-          "HTTP 200",
-          server,
-          millis -> get(settings(millis), StatusRanges.parse("204"), null, null, Map.of()));
+      assertUnanswered(
+          "",
+          assertTimesOut(
+              "no response within %d ms",
+              server,
+              millis -> get(settings(millis), StatusRanges.SUCCESS, "never", null, Map.of())));
+      assertResult(
+          Health.CRITICAL,
+          "",
+          assertTimesOut(
+              "HTTP 200",
+              server,
+              millis -> get(settings(millis), StatusRanges.parse("204"), null, null, Map.of())));
     }
   }
 
@@ -307,48 +350,54 @@ class ProbeTest {
               while (socket.getInputStream().read() >= 0) {}
               closed.incrementAndGet();
             })) {
-      assertTimesOut(
-          "no response within %d ms: waiting for the response",
-          server, millis -> TestChecks.httpGet(settings(millis), "/"));
-      assertTimesOut(
-          "no response within %d ms: connecting",
-          server,
-          millis ->
-              get(
-                  settings(millis),
-                  StatusRanges.SUCCESS,
-                  null,
-                  CheckTlsSettings.DEFAULT,
-                  Map.of()));
-      assertTimesOut(
-          "no response within %d ms",
-          server, millis -> new CheckSpec.Grpc(settings(millis), "", null));
+      assertUnanswered(
+          "",
+          assertTimesOut(
+              "no response within %d ms: waiting for the response",
+              server, millis -> TestChecks.httpGet(settings(millis), "/")));
+      assertUnanswered(
+          "",
+          assertTimesOut(
+              "no response within %d ms: connecting",
+              server,
+              millis ->
+                  get(
+                      settings(millis),
+                      StatusRanges.SUCCESS,
+                      null,
+                      CheckTlsSettings.DEFAULT,
+                      Map.of())));
+      assertUnanswered(
+          "",
+          assertTimesOut(
+              "no response within %d ms",
+              server, millis -> new CheckSpec.Grpc(settings(millis), "", null)));
       int all = server.connections() + 1; // Includes the extra connection that connections() opens.
       Await.until("all connections are closed", () -> closed.get() == all);
     }
   }
 
   @Test
-  void connectionFailureIsCritical() throws Exception {
-    assertResult(Health.CRITICAL, "refused", probe("127.0.0.1", refusedPort(), get()));
+  void connectionFailureIsUnanswered() throws Exception {
+    assertUnanswered("refused", probe("127.0.0.1", refusedPort(), get()));
     try (TestServer server = TestServer.tcp(socket -> socket.setSoLinger(true, 0))) {
-      assertResult(Health.CRITICAL, "", probe(server, get()));
+      assertUnanswered("", probe(server, get()));
     }
     try (TestServer server = TestServer.tcp(TestServer::readHead)) {
-      assertResult(Health.CRITICAL, "waiting for the response", probe(server, get()));
+      assertUnanswered("waiting for the response", probe(server, get()));
     }
     try (TestServer server = TestServer.tcp(TestServer.responding("SSH-2.0-OpenSSH_9.2\r\n\r\n"))) {
-      assertResult(Health.CRITICAL, "waiting for the response", probe(server, get()));
+      assertUnanswered("waiting for the response", probe(server, get()));
     }
     try (TestServer server =
         TestServer.tcp(
             TestServer.responding("HTTP/1.1 200 OK\r\nContent-Length: 90\r\n\r\ncut off"))) {
-      assertResult(Health.CRITICAL, "200", probe(server, get(StatusRanges.SUCCESS, "never")));
+      assertUnanswered("200", probe(server, get(StatusRanges.SUCCESS, "never")));
     }
   }
 
   @Test
-  void endlessHeadersAreCritical() throws Exception {
+  void endlessHeadersFail() throws Exception {
     try (TestServer server =
         TestServer.tcp(
             socket -> {
@@ -358,7 +407,7 @@ class ProbeTest {
                 TestServer.write(socket, "x-more: " + "x".repeat(1_000) + "\r\n");
               }
             })) {
-      assertResult(Health.CRITICAL, "", probe(server, get()));
+      assertUnanswered("", probe(server, get()));
     }
   }
 
@@ -391,19 +440,15 @@ class ProbeTest {
           "200",
           tls(server, new CheckTlsSettings(true, "web.example.org", own.certificate())));
       assertResult(Health.PASSING, "200", tls(server, new CheckTlsSettings(false, null, null)));
-      assertResult(
-          Health.CRITICAL,
+      assertUnanswered(
           "connecting",
           tls(server, new CheckTlsSettings(true, "web.example.org", other.certificate())));
-      assertResult(
-          Health.CRITICAL,
+      assertUnanswered(
           "connecting",
           tls(server, new CheckTlsSettings(true, "web2.example.org", own.certificate())));
-      assertResult(
-          Health.CRITICAL,
-          "connecting",
-          tls(server, new CheckTlsSettings(true, null, own.certificate())));
-      assertResult(Health.CRITICAL, "connecting", tls(server, CheckTlsSettings.DEFAULT));
+      assertUnanswered(
+          "connecting", tls(server, new CheckTlsSettings(true, null, own.certificate())));
+      assertUnanswered("connecting", tls(server, CheckTlsSettings.DEFAULT));
     }
     Certificates byAddress = Certificates.of(directory, "ip:127.0.0.1");
     try (TestServer server = TestServer.tls(byAddress.keys(), healthy)) {
@@ -414,11 +459,11 @@ class ProbeTest {
     }
     try (TestServer server =
         TestServer.tcp(socket -> TestServer.write(socket, response("200 OK", "")))) {
-      assertResult(Health.CRITICAL, "", tls(server, new CheckTlsSettings(false, null, null)));
+      assertUnanswered("", tls(server, new CheckTlsSettings(false, null, null)));
     }
   }
 
-  private static ProbeResult.Completed tls(TestServer server, CheckTlsSettings tls) {
+  private static ProbeResult tls(TestServer server, CheckTlsSettings tls) {
     return probe(server, get(settings(20_000), StatusRanges.SUCCESS, null, tls, Map.of()));
   }
 
@@ -437,7 +482,7 @@ class ProbeTest {
       assertEquals(ProbeResult.passing("connected"), probe(server, spec));
       assertTrue(closed.await(20, TimeUnit.SECONDS), "the connection was not closed");
     }
-    assertResult(Health.CRITICAL, "refused", probe("127.0.0.1", refusedPort(), spec));
+    assertUnanswered("refused", probe("127.0.0.1", refusedPort(), spec));
   }
 
   private static ProbeResult get(CompletableFuture<ProbeResult> probe) throws Exception {

@@ -1,6 +1,7 @@
 package dev.muster.discovery.health.runner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -44,7 +45,7 @@ class CheckPlacementTest {
       String first = CheckPlacement.owner(NODES, check);
       String without3 = CheckPlacement.owner(List.of("n2", "n1"), check);
       if ("n3".equals(first)) {
-        assertEquals(CheckPlacement.backup(NODES, check), without3);
+        assertEquals(CheckPlacement.backups(NODES, check).get(0), without3);
       } else {
         assertEquals(first, without3);
       }
@@ -57,7 +58,8 @@ class CheckPlacementTest {
       assertEquals(
           CheckPlacement.owner(NODES, check),
           CheckPlacement.owner(List.of("n3", "n1", "n2"), check));
-      assertNotEquals(CheckPlacement.owner(NODES, check), CheckPlacement.backup(NODES, check));
+      assertFalse(
+          CheckPlacement.backups(NODES, check).contains(CheckPlacement.owner(NODES, check)));
     }
   }
 
@@ -65,7 +67,7 @@ class CheckPlacementTest {
   void returnsNullWithoutEnoughNodes() {
     assertNull(CheckPlacement.owner(Set.of(), 7));
     assertEquals("n1", CheckPlacement.owner(Set.of("n1"), 7));
-    assertNull(CheckPlacement.backup(Set.of("n1"), 7));
+    assertEquals(List.of(), CheckPlacement.backups(Set.of("n1"), 7));
   }
 
   @Test

@@ -1,14 +1,17 @@
 package dev.muster.discovery.health.runner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.health.probe.ProbeResult;
+import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.registration.Presence;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
@@ -49,7 +52,7 @@ class CheckRunnerTest extends CheckRunnerFixture {
     assertEquals(Health.PASSING, health("a", "port"));
     advance(INTERVAL);
     assertEquals(Health.CRITICAL, health("a", "port"));
-    assertEquals("refused", status("a").components().get("check:port").output());
+    assertEquals("n1: refused", output("a"));
     results.clear();
     advance(INTERVAL);
     assertEquals(Health.PASSING, health("a", "port"));
@@ -158,20 +161,55 @@ class CheckRunnerTest extends CheckRunnerFixture {
   }
 
   @Test
-  void probesDoNotOverlapOrExceedLimit() {
+  void aMovedInstanceIsProbedAtOnceAndGetsNoTrafficBeforeItPasses() {
+    NodeUnderTest node = new NodeUnderTest("n1");
+    register("a", persistent("10.0.0.1", null, tcp("port")));
+    millisUntil(Health.PASSING, "a");
+    results.put("10.0.0.2", ProbeResult.critical("HTTP 503"));
+    register("a", persistent("10.0.0.2", null, tcp("port")));
+    assertEquals(Health.CRITICAL, status("a").health());
+    advance(300);
+    assertEquals(List.of("10.0.0.1:80", "10.0.0.2:80"), node.probed);
+    assertEquals("n1: HTTP 503", output("a"));
+
+    // A new lease replaces the instance's node.
+    register("a", persistent("10.0.0.3", null, tcp("port")).with(Presence.Lease.DEFAULT));
+    assertTrue(millisUntil(Health.PASSING, "a") <= 300);
+  }
+
+  @Test
+  void aCheckKeepsItsHealthIfItsTargetStaysOrAConsulAgentRegistersIt() {
+    new NodeUnderTest("n1");
+    var agent = new AgentOptions("10.0.0.9", Health.PASSING, Map.of());
+    register("a", persistent("10.0.0.1", agent, tcp("port")));
+    register("b", persistent("10.0.0.1", null, tcp("port")));
+    advance(INTERVAL);
+    register("a", persistent("10.0.0.2", agent, tcp("port")));
+    register("b", persistent("10.0.0.1", null, tcp(5_000, 1_000, 2)));
+    assertEquals(Health.PASSING, status("a").health());
+    assertEquals(Health.PASSING, status("b").health());
+  }
+
+  @Test
+  void aLateWriteForTheOldTargetDoesNotCountForTheNewOne() {
+    NodeUnderTest node = new NodeUnderTest("n1");
+    register("a", persistent("10.0.0.1", null, tcp("port")));
+    Queue<Runnable> delayedWrites = new ArrayDeque<>();
+    node.delayedWrites = delayedWrites;
+    advance(INTERVAL);
+    node.delayedWrites = null;
+    register("a", persistent("10.0.0.2", null, tcp("port")));
+    delayedWrites.remove().run();
+    assertEquals(Health.CRITICAL, status("a").health());
+  }
+
+  @Test
+  void probesOfOneCheckDoNotOverlap() {
     NodeUnderTest node = new NodeUnderTest("n1");
     holdProbes = true;
-    for (int i = 0; i < CheckLimits.PROBES_IN_FLIGHT_MAX + 10; i++) {
-      register("i" + i, "10.0.0.1", tcp("port"));
-    }
+    register("a", "10.0.0.1", tcp("port"));
     advance(5 * INTERVAL);
-    assertEquals(CheckLimits.PROBES_IN_FLIGHT_MAX, node.runner.inFlight());
-    assertEquals(CheckLimits.PROBES_IN_FLIGHT_MAX, node.probed.size());
-    for (int i = 0; i < 10; i++) {
-      node.completeProbe(ProbeResult.passing("fine"));
-    }
-    advance(100);
-    assertEquals(CheckLimits.PROBES_IN_FLIGHT_MAX + 10, node.probed.size());
+    assertEquals(1, node.probed.size());
   }
 
   @Test
@@ -219,7 +257,7 @@ class CheckRunnerTest extends CheckRunnerFixture {
     results.put("10.0.0.1", ProbeResult.critical("refused"));
     register("a", "10.0.0.1", tcp("port"));
     advance(INTERVAL);
-    assertEquals("refused", status("a").components().get("check:port").output());
+    assertEquals("n1: refused", output("a"));
     assertEquals(Health.CRITICAL, health("a", "port"));
     long revision = sharedStore.local().revision();
     advance(4 * INTERVAL);

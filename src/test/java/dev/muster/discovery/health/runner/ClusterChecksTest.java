@@ -4,10 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.discovery.health.check.CheckLimits;
-import dev.muster.discovery.health.check.CheckSettings;
-import dev.muster.discovery.health.check.CheckSpec;
-import dev.muster.discovery.health.check.TargetPort;
 import dev.muster.discovery.health.probe.ProbeResult;
 import dev.muster.discovery.instance.Health;
 import java.util.List;
@@ -15,24 +11,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Tests how several nodes share checks and confirm failures. */
+/** Tests how several nodes share checks. */
 class ClusterChecksTest extends CheckRunnerFixture {
-
-  private void startThreeNodes() {
-    members.clear();
-    members.addAll(List.of("n1", "n2", "n3"));
-    reachable.addAll(members);
-    members.forEach(NodeUnderTest::new);
-  }
-
-  private NodeUnderTest owner(String id, String check) {
-    String name = CheckPlacement.owner(reachable, CheckPlacement.hash(key(id), check));
-    return nodes.stream().filter(node -> node.name.equals(name)).findFirst().orElseThrow();
-  }
 
   @Test
   void runsEachCheckOnOneNodeAndFailsOver() {
-    startThreeNodes();
+    startNodes(3);
     for (int i = 0; i < 60; i++) {
       register("i" + i, "10.0.0." + i, tcp("port"));
     }
@@ -59,7 +43,7 @@ class ClusterChecksTest extends CheckRunnerFixture {
 
   @Test
   void partitionedNodeStopsProbingAndDiscardsResults() {
-    startThreeNodes();
+    startNodes(3);
     register("a", "10.0.0.1", tcp("port"));
     advance(INTERVAL);
     NodeUnderTest owner = owner("a", "port");
@@ -77,48 +61,5 @@ class ClusterChecksTest extends CheckRunnerFixture {
     assertEquals(Health.PASSING, health("a", "port"), "two failures before, two after");
     advance(2 * INTERVAL);
     assertEquals(Health.CRITICAL, health("a", "port"));
-  }
-
-  // Confirmation by another node
-
-  @Test
-  void confirmsFailureWithAnotherNode() {
-    startThreeNodes();
-    CheckSettings settings =
-        new CheckSettings(
-            "port",
-            new TargetPort.Main(),
-            CheckLimits.INTERVAL_MILLIS_DEFAULT,
-            CheckLimits.TIMEOUT_MILLIS_DEFAULT,
-            CheckLimits.HEALTHY_THRESHOLD_DEFAULT,
-            CheckLimits.UNHEALTHY_THRESHOLD_DEFAULT,
-            Health.CRITICAL,
-            /* secondOpinion= */ true);
-    CheckSpec spec = new CheckSpec.Tcp(settings);
-    register("a", "10.0.0.1", spec);
-    advance(INTERVAL);
-    assertEquals(Health.PASSING, health("a", "port"));
-    NodeUnderTest owner = owner("a", "port");
-    String second = CheckPlacement.backup(reachable, CheckPlacement.hash(key("a"), "port"));
-    assertEquals(List.of(), owner.peerRequests, "the initial health needs no confirmation");
-
-    results.put("10.0.0.1", ProbeResult.critical("no route"));
-    owner.peerResult = ProbeResult.passing("fine here");
-    advance(3 * INTERVAL);
-    assertEquals(List.of(second + " a port"), owner.peerRequests);
-    assertEquals(Health.PASSING, health("a", "port"));
-    assertEquals(1, owner.disputed);
-
-    owner.peerResult = ProbeResult.critical("not here either");
-    advance(3 * INTERVAL);
-    assertEquals(2, owner.peerRequests.size());
-    assertEquals(Health.CRITICAL, health("a", "port"));
-
-    results.clear();
-    advance(INTERVAL);
-    results.put("10.0.0.1", ProbeResult.critical("no route"));
-    owner.peerResult = new ProbeResult.Skipped("busy");
-    advance(3 * INTERVAL);
-    assertEquals(Health.CRITICAL, health("a", "port"), "a skipped probe does not dispute");
   }
 }

@@ -1,122 +1,118 @@
 package dev.muster.discovery.health.runner;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.discovery.health.check.AddressPolicy;
-import dev.muster.discovery.health.check.CheckSettings;
-import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.probe.ProbeResult;
 import dev.muster.discovery.health.probe.Prober;
 import dev.muster.discovery.health.runner.PeerProbes.ProbeRequest;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.registration.InstanceRegistry;
-import dev.muster.discovery.registration.Registration;
-import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.NodeLifetime;
-import dev.muster.store.leader.MemoryHeartbeats;
-import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.peer.MemoryPeers;
-import dev.muster.store.session.Sessions;
+import dev.muster.store.replicated.peer.PeerCodec;
+import dev.muster.store.replicated.peer.Peers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
+/** Tests the messages between nodes, also with those of release 0.8.0. */
 class ClusterPeerProbesTest {
   private static final InstanceKey KEY = new InstanceKey("shop", "cart", "cart-1");
+  private static final ProbeRequest REQUEST =
+      new ProbeRequest(KEY, 7, "tcp", new Prober.Target("10.0.0.1", 80));
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  private final LocalStore store = new LocalStore();
-  private final MemoryPeers localPeers = new MemoryPeers("n1");
-  private final MemoryPeers remotePeers = localPeers.join("n2");
-  private final ClusterPeerProbes peerProbes =
-      new ClusterPeerProbes(localPeers, store, Prober.NONE);
-  private ProbeResult result = ProbeResult.critical("refused");
-  private Prober.Target probed;
+  private final MemoryPeers local = new MemoryPeers("n1");
+  private final MemoryPeers remote = local.join("n2");
+  private final List<ProbeRequest> received = new ArrayList<>();
 
-  ClusterPeerProbesTest() {
-    var unused =
-        new ClusterPeerProbes(
-            remotePeers,
-            store,
-            (target, spec) -> {
-              probed = target;
-              return CompletableFuture.completedFuture(result);
+  static List<ProbeResult> results() {
+    return List.of(
+        new ProbeResult.Completed(Health.WARNING, "HTTP 429"),
+        ProbeResult.critical("HTTP 503"),
+        new ProbeResult.Unanswered("no route"),
+        new ProbeResult.Refused("not allowed"),
+        new ProbeResult.Skipped("too busy"));
+  }
+
+  private void respondWith(ProbeResult result) {
+    new ClusterPeerProbes(remote)
+        .serve(
+            request -> {
+              received.add(request);
+              return completedFuture(result);
             });
   }
 
-  @BeforeEach
-  void register() {
-    List<Change> changes =
-        List.of(
-            new Change.Ensure(NamespaceNodes.path("shop"), NodeLifetime.persistent()),
-            new Change.Ensure(NamespaceNodes.services("shop"), NodeLifetime.persistent()));
-    store.submit(new Command.Transact(List.of(), changes)).join();
-    MemoryHeartbeats heartbeats = new MemoryHeartbeats();
-    new InstanceRegistry(
-            store,
-            new Sessions(store, heartbeats),
-            heartbeats,
-            AddressPolicy.of(List.of("10.0.0.0/8")),
-            () -> 0)
-        .register(
-            KEY,
-            Registration.of("10.0.0.1", 80)
-                .with(List.of(new CheckSpec.Tcp(CheckSettings.of("tcp")))))
-        .join();
+  private ProbeResult ask() {
+    return new ClusterPeerProbes(local).probeFrom("n2", REQUEST, TIMEOUT).join();
   }
 
-  @AfterEach
-  void close() {
-    store.close();
-  }
-
-  private ProbeRequest request() {
-    return new ProbeRequest(
-        KEY, store.local().tree().find(KEY.path()).stat().createdRevision(), "tcp");
-  }
-
-  private ProbeResult probeFromPeer(ProbeRequest request) throws Exception {
-    return peerProbes.probeFrom("n2", request, TIMEOUT).get(30, TimeUnit.SECONDS);
+  @ParameterizedTest
+  @MethodSource("results")
+  void carriesEachKindOfResult(ProbeResult result) {
+    respondWith(result);
+    assertEquals(result, ask());
+    assertEquals(List.of(REQUEST), received);
   }
 
   @Test
-  void peerProbesTargetFromItsOwnState() throws Exception {
-    assertEquals(ProbeResult.critical("refused"), probeFromPeer(request()));
-    assertEquals(new Prober.Target("10.0.0.1", 80), probed);
-    result = new ProbeResult.Completed(Health.WARNING, "slow");
-    assertEquals(result, probeFromPeer(request()));
-    result = new ProbeResult.Skipped("too busy");
-    assertEquals(result, probeFromPeer(request()));
+  void aNodeThatCannotBeAskedHasNoResult() {
+    assertInstanceOf(ProbeResult.Skipped.class, ask());
+    remote.leave();
+    assertInstanceOf(ProbeResult.Skipped.class, ask());
   }
 
   @Test
-  void peerSkipsUnknownRegistrationOrCheck() throws Exception {
-    ProbeRequest valid = request();
-    for (ProbeRequest other :
-        List.of(
-            new ProbeRequest(KEY, valid.createdRevision() + 1, "tcp"),
-            new ProbeRequest(KEY, valid.createdRevision(), "web"),
-            new ProbeRequest(new InstanceKey("shop", "cart", "none"), 1, "tcp"))) {
-      assertInstanceOf(ProbeResult.Skipped.class, probeFromPeer(other), other.toString());
+  void asksAnOlderNode() {
+    assertEquals(ProbeResult.passing("output"), askOlderNode("passing"));
+    assertEquals(new ProbeResult.Unanswered("output"), askOlderNode("critical"));
+    assertEquals(new ProbeResult.Skipped("output"), askOlderNode(""));
+    assertEquals(new ProbeRequest(KEY, 7, "tcp", null), received.get(0));
+  }
+
+  private ProbeResult askOlderNode(String health) {
+    PeerCodec.Reader<ProbeRequest> request =
+        in -> {
+          var key = new InstanceKey(in.readUTF(), in.readUTF(), in.readUTF());
+          return new ProbeRequest(key, in.readLong(), in.readUTF(), null);
+        };
+    PeerCodec.Writer response =
+        out -> {
+          out.writeUTF(health);
+          out.writeUTF("output");
+        };
+    remote.onRequest(
+        Peers.Topic.CHECKS,
+        bytes -> {
+          received.add(PeerCodec.read(1, bytes, request));
+          return completedFuture(PeerCodec.write(1, response));
+        });
+    return ask();
+  }
+
+  @Test
+  void respondsToAnOlderNode() {
+    PeerCodec.Writer request =
+        out -> {
+          for (String name : List.of("shop", "cart", "cart-1")) {
+            out.writeUTF(name);
+          }
+          out.writeLong(7);
+          out.writeUTF("tcp");
+        };
+    List<String> healths = new ArrayList<>();
+    for (ProbeResult result : results()) {
+      respondWith(result);
+      byte[] response =
+          local.request("n2", Peers.Topic.CHECKS, PeerCodec.write(1, request), TIMEOUT).join();
+      healths.add(PeerCodec.read(1, response, in -> in.readUTF()));
     }
-    assertNull(probed);
-  }
-
-  @Test
-  void unreachablePeerCountsAsSkipped() throws Exception {
-    remotePeers.leave();
-    ProbeResult.Skipped skipped =
-        assertInstanceOf(ProbeResult.Skipped.class, probeFromPeer(request()));
-    assertTrue(skipped.reason().contains("n2"), skipped.reason());
+    assertEquals(List.of("warning", "critical", "critical", "", ""), healths);
+    assertEquals(new ProbeRequest(KEY, 7, "tcp", null), received.get(0));
   }
 }

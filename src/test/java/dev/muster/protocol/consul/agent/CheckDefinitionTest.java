@@ -35,6 +35,7 @@ class CheckDefinitionTest {
     "/health, app, 8080, /health",
     "http://localhost:81, app, 81, /",
     "http://[::1]:81/a?b=c#d, app, 81, /a?b=c",
+    "/a b/é%20, app, 8080, /a%20b/%C3%A9%20",
     "https://APP?x, app, 443, /?x",
     "http://admin_1/up, admin_1, 80, /up"
   })
@@ -49,7 +50,20 @@ class CheckDefinitionTest {
   @Test
   void turnsCredentialsIntoAHeader() {
     var http = (CheckSpec.Http) spec("'HTTP':'http://a:b@app','Header':{'X-A':['1','2']}");
-    assertEquals(Map.of("authorization", "Basic YTpi", "x-a", "1, 2"), http.headers());
+    assertEquals(
+        Map.of("authorization", "Basic YTpi", "user-agent", "Consul Health Check", "x-a", "1, 2"),
+        http.headers());
+  }
+
+  @Test
+  void acceptsTheHeadersThatConsulAccepts() {
+    String token = "Bearer " + "t".repeat(8_000);
+    var http =
+        (CheckSpec.Http)
+            spec(
+                "'HTTP':'/','Header':{'Connection':['close'],'user-agent':['mine'],'Authorization':['%s']}"
+                    .formatted(token));
+    assertEquals(Map.of("authorization", token, "user-agent", "mine"), http.headers());
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.muster.protocol.rest.discovery;
 
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.nullValue;
@@ -88,7 +89,7 @@ class ChecksTest {
     given()
         .get(INSTANCE)
         .then()
-        .body("components.'check:web'.output", equalTo("HTTP 500"))
+        .body("components.'check:web'.output", endsWith(": HTTP 500"))
         .body("history[-1].component", equalTo("check:web"));
 
     register("[]");
