@@ -101,6 +101,23 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "Fewer than half of a service's expected instances are serving. The overview names the service, and its history shows why."
+        - alert: MusterHistoryEvicted
+          expr: increase(muster_history_evictions_total[15m]) > 0
+          labels: {severity: warning}
+          annotations:
+            summary: "The cluster is nearly full, and evicts history. Delete data, or raise the budget and the heap."
+        - alert: MusterChecksSkipped
+          expr: sum without (type) (rate(muster_checks_probes_seconds_count{outcome="not_asked"}[2m])) > 0
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "{{ $labels.instance }} cannot run some health checks. Check its DNS, its load and muster.checks.allow."
+        - alert: MusterDnsFailing
+          expr: sum without (transport, type) (rate(muster_dns_queries_total{rcode=~"SERVFAIL|DROPPED"}[2m])) > 0
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "DNS queries to {{ $labels.instance }} end with {{ $labels.rcode }}."
         - alert: MusterMassFailure
           expr: max by (namespace, job) (muster_problems{kind=~"service-protected|zone-protected"}) > 0
           for: 20s

@@ -19,6 +19,16 @@ tests:
         values: 0x10 1+5x60
       - series: 'muster_clients_rejected_total{job="muster", use="http_connections"}'
         values: 0x10 1+5x60
+      - series: 'muster_history_evictions_total{job="muster"}'
+        values: 0x10 1+5x60
+      - series: 'muster_checks_probes_seconds_count{job="muster", type="http", outcome="critical"}'
+        values: 0+5x70
+      - series: 'muster_checks_probes_seconds_count{job="muster", type="http", outcome="not_asked"}'
+        values: 0x10 1+5x60
+      - series: 'muster_dns_queries_total{job="muster", rcode="NXDOMAIN"}'
+        values: 0+5x70
+      - series: 'muster_dns_queries_total{job="muster", rcode="SERVFAIL"}'
+        values: 0x10 1+5x60
       - series: 'muster_clock_behind_seconds{job="muster"}'
         values: 0x10 90x60
       - series: 'muster_problems_age_seconds{job="muster"}'
@@ -71,6 +81,10 @@ tests:
         values: 0x10 1x60
       - series: 'muster_problems{job="muster", kind="certificate-expiring", severity="warning"}'
         values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="checks-disputed", severity="warning", member="n3"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="checks-late", severity="warning", member="n3"}'
+        values: 0x10 1x60
       # Advice and notices raise no alert.
       - series: 'muster_problems{job="muster", kind="no-https", severity="advice"}'
         values: 1x70
@@ -95,6 +109,9 @@ tests:
           - {labels: '{alertname="MusterRateLimited"}', value: 1}
           - {labels: '{alertname="MusterClientsRejected"}', value: 1}
           - {labels: '{alertname="MusterServiceDegraded"}', value: 1}
+          - {labels: '{alertname="MusterHistoryEvicted"}', value: 1}
+          - {labels: '{alertname="MusterChecksSkipped"}', value: 1}
+          - {labels: '{alertname="MusterDnsFailing"}', value: 1}
           - {labels: '{alertname="MusterMassFailure"}', value: 1}
           - {labels: '{alertname="MusterRolloutHalted"}', value: 1}
           - {labels: '{alertname="MusterRolloutWaiting"}', value: 1}
@@ -111,5 +128,5 @@ tests:
           - {labels: '{alertname="MusterClockSkew"}', value: 1}
           - {labels: '{alertname="MusterBackupFailing"}', value: 1}
           - {labels: '{alertname="MusterBackupStale"}', value: 1}
-          - {labels: '{alertname="MusterProblem"}', value: 2}
+          - {labels: '{alertname="MusterProblem"}', value: 4}
           - {labels: '{alertname="MusterProblemsUnchecked"}', value: 1}

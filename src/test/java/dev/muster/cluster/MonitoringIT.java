@@ -86,6 +86,8 @@ class MonitoringIT {
     collector.start();
     try (MusterProcess node = new MusterProcess("n1", directory.resolve("data"), directory)) {
       node.set("muster.backup.dir", directory.resolve("backups").toString())
+          .set("muster.dns.enabled", "true")
+          .set("muster.dns.port", Integer.toString(Ports.free()))
           .set("quarkus.otel.sdk.disabled", "false")
           .set("quarkus.otel.bsp.schedule.delay", "100ms")
           .set("quarkus.otel.exporter.otlp.protocol", "http/protobuf")
