@@ -10,6 +10,7 @@ import dev.muster.cluster.ServiceWatcher.InstanceEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +22,11 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,9 +35,11 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Runs a thousand heartbeating instances (ten thousand with {@code -Psoak}) against three server
  * processes. Live instances must stay listed and passing through leader failures, and silent ones
- * must be removed in time.
+ * must be removed in time. A node that cannot reach the targets of health checks must not take them
+ * out. The tests share a cluster, and the one that disturbs it runs last.
  */
 @Tag("extended")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DiscoveryIT {
   private static final Fleet.Size MASS_EXPIRY = new Fleet.Size(2, Soak.times(4, 20), 500, 0, 10, 0);
 
@@ -58,12 +66,26 @@ class DiscoveryIT {
   private static final int VIOLATIONS_SHOWN = 20;
   private static final int WRITERS = 4;
 
-  private final Path logs = Path.of("target", "cluster-logs", "DiscoveryIT-" + System.nanoTime());
+  private static MusterCluster cluster;
+
   private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
   private final List<AutoCloseable> toClose = new ArrayList<>();
   private final List<ServiceWatcher> watchers = new ArrayList<>();
 
-  @TempDir Path data;
+  @BeforeAll
+  static void start(@TempDir Path data) throws IOException {
+    Path logs = Path.of("target", "cluster-logs", "DiscoveryIT-" + System.nanoTime());
+    cluster = new MusterCluster(3, data, logs);
+    for (MusterProcess node : cluster.nodes()) {
+      CheckedTargets.configure(node);
+    }
+    cluster.start();
+  }
+
+  @AfterAll
+  static void stop() {
+    cluster.close();
+  }
 
   @AfterEach
   void close() throws Exception {
@@ -73,12 +95,48 @@ class DiscoveryIT {
   }
 
   @Test
+  void aNodeThatIsCutOffFromTheTargetsTakesNoHealthyInstanceOut() throws Exception {
+    URI node = cluster.uris().get(0);
+    try (CheckedTargets healthy = new CheckedTargets(node, "healthy");
+        CheckedTargets doomed = new CheckedTargets(node, "doomed")) {
+      Await.until(
+          "all instances pass",
+          () -> healthy.passing().size() + doomed.passing().size() == 2 * CheckedTargets.INSTANCES);
+      List<List<String>> before = List.of(healthy.passing(), doomed.passing());
+
+      CheckedTargets.cutOff(cluster.nodes().get(2));
+      Await.until(
+          "a problem is listed",
+          () -> client.get(node, "/api/v1/problems").text().contains("checks-disputed"));
+      String doctor = doctor(node);
+      assertTrue(doctor.matches("(?s).*members +warn +n3 fails \\d+ of.*"), doctor);
+      assertEquals(before, List.of(healthy.passing(), doomed.passing()));
+
+      doomed.kill();
+      Await.until("the killed target has left traffic", () -> doomed.passing().isEmpty());
+      assertEquals(before.get(0), healthy.passing());
+    }
+  }
+
+  private static String doctor(URI node) throws IOException, InterruptedException {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    String jar = MusterProcess.jar().toString();
+    Process process =
+        new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-jar", jar, "doctor", "--url", node.toString())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, process.waitFor(), output);
+    return output;
+  }
+
+  @Test
+  @Order(Order.DEFAULT + 1)
   void keepsLiveInstancesAndRemovesSilentOnes() throws Exception {
     Fleet.Size size =
         new Fleet.Size(
             2, Soak.times(2, 10), Soak.times(250, 500), Soak.times(5, 15), Soak.times(27, 45), 5);
-    MusterCluster cluster = start();
-    Fleet fleet = fleet(size, cluster).prepare("").start();
+    Fleet fleet = fleet(size, cluster).prepare("{}").start();
     watch(fleet, cluster);
 
     long killed = System.nanoTime();
@@ -105,7 +163,6 @@ class DiscoveryIT {
 
   @Test
   void massLeaseExpiryDoesNotBlockWrites() throws Exception {
-    MusterCluster cluster = start();
     Fleet fleet = fleet(MASS_EXPIRY, cluster).prepare("{\"protectionThreshold\": 1.0}").start();
     try (SteadyWrites writes = new SteadyWrites(cluster.uris(), WRITERS)) {
       writes.awaitProgress();
@@ -131,15 +188,9 @@ class DiscoveryIT {
     }
   }
 
-  private MusterCluster start() {
-    MusterCluster cluster = new MusterCluster(3, data, logs);
-    toClose.add(cluster);
-    return cluster.start();
-  }
-
   private Fleet fleet(Fleet.Size size, MusterCluster cluster) {
     Fleet fleet = new Fleet(size, cluster.uris());
-    toClose.add(0, fleet); // Close it before the cluster.
+    toClose.add(0, fleet);
     return fleet;
   }
 
