@@ -135,7 +135,7 @@ HttpCheck, TcpCheck, GrpcCheck:
   type: The kind of probe
   address: Another host to probe, which requires a port number; the instance's address by default
   port: A port number, or the name of one of the instance's ports; the instance's default port if omitted
-  intervalSeconds: The seconds between probes, with 10% jitter; 10 by default
+  intervalSeconds: The seconds between probes, less up to 10% of jitter; 10 by default
   timeoutMillis: The milliseconds allowed for DNS, connecting, TLS and the response; by default 3,000, capped at the interval
   healthyThreshold: The number of consecutive better results that improve the health; 1 by default
   unhealthyThreshold: The number of consecutive worse results that degrade the health; 3 by default

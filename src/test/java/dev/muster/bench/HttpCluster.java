@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Three running Muster or Consul servers.
+ * Running Muster or Consul servers.
  *
  * @param readyMillis the time from starting the processes until all of them served requests
  */
@@ -61,11 +61,15 @@ record HttpCluster(List<Node> nodes, Node leader, List<HttpApi> apis, double rea
 
   /** Starts the {@code consul} on the PATH as durable servers, not in development mode. */
   static HttpCluster consul(Path directory) throws IOException {
+    return consul(directory, 3);
+  }
+
+  static HttpCluster consul(Path directory, int size) throws IOException {
     long startNanos = System.nanoTime();
     List<Node> nodes = new ArrayList<>();
     List<String> raftAddresses = new ArrayList<>();
     int joinPort = Ports.free();
-    for (int i = 0; i < 3; i++) {
+    for (int i = 0; i < size; i++) {
       int httpPort = Ports.free();
       int raftPort = Ports.free();
       Process server =
@@ -73,7 +77,7 @@ record HttpCluster(List<Node> nodes, Node leader, List<HttpApi> apis, double rea
                   "consul",
                   "agent",
                   "-server",
-                  "-bootstrap-expect=3",
+                  "-bootstrap-expect=" + size,
                   "-bind=127.0.0.1",
                   "-node=c" + i,
                   "-data-dir=" + directory.resolve("c" + i),
@@ -98,8 +102,8 @@ record HttpCluster(List<Node> nodes, Node leader, List<HttpApi> apis, double rea
     double readyMillis = (System.nanoTime() - startNanos) / 1e6;
     Await.until(
         MusterProcess.READY_WITHIN,
-        () -> "three Consul servers are in the catalog",
-        () -> HTTP.get(nodes.get(0).uri, "/v1/catalog/service/consul").json().size() == 3);
+        () -> "all Consul servers are in the catalog",
+        () -> HTTP.get(nodes.get(0).uri, "/v1/catalog/service/consul").json().size() == size);
     String leader = HTTP.get(nodes.get(0).uri, "/v1/status/leader").json().asText();
     return new HttpCluster(
         nodes, nodes.get(raftAddresses.indexOf(leader)), List.of(HttpApi.CONSUL), readyMillis);

@@ -46,7 +46,10 @@ public final class CheckRunner implements AutoCloseable {
   /** A check that waits this long for its turn is late. */
   static final long LATE_MILLIS = 5_000;
 
-  /** Each interval varies by up to this fraction, so that probes do not synchronize. */
+  /**
+   * Half of the intervals are shorter by up to this fraction, so that probes do not synchronize. None
+   * is longer, so a failure is seen within one interval.
+   */
   private static final double JITTER = 0.1;
 
   private static final Logger LOG = Logger.getLogger(CheckRunner.class);
@@ -315,7 +318,7 @@ public final class CheckRunner implements AutoCloseable {
   }
 
   private long nextDueMillis(CheckSpec spec) {
-    double factor = 1 + JITTER * (2 * random.getAsDouble() - 1);
+    double factor = Math.min(1, 1 + JITTER * (2 * random.getAsDouble() - 1));
     return clock.nowMillis() + (long) (spec.settings().intervalMillis() * factor);
   }
 
