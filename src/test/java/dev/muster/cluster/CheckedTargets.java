@@ -39,9 +39,20 @@ final class CheckedTargets implements AutoCloseable {
         });
     server.start();
     var check =
-        Map.of("id", "web", "type", "http", "intervalSeconds", 1, "timeoutMillis", 30_000, "unhealthyThreshold", 1);
+        Map.of(
+            "id",
+            "web",
+            "type",
+            "http",
+            "intervalSeconds",
+            1,
+            "timeoutMillis",
+            30_000,
+            "unhealthyThreshold",
+            1);
     int port = server.getAddress().getPort();
-    var instance = Map.of("address", HOST, "port", port, "ephemeral", false, "checks", List.of(check));
+    var instance =
+        Map.of("address", HOST, "port", port, "ephemeral", false, "checks", List.of(check));
     CLIENT.putJson(node, "/api/v1/namespaces/checked", Map.of()).expect(200, 201);
     for (int i = 0; i < INSTANCES; i++) {
       CLIENT.putJson(node, instances + "/i" + i, instance).expect(201);

@@ -23,13 +23,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -122,7 +122,8 @@ class DiscoveryIT {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String jar = MusterProcess.jar().toString();
     Process process =
-        new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-jar", jar, "doctor", "--url", node.toString())
+        new ProcessBuilder(
+                java, "-XX:TieredStopAtLevel=1", "-jar", jar, "doctor", "--url", node.toString())
             .redirectErrorStream(true)
             .start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

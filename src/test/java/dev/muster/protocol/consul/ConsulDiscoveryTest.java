@@ -3,6 +3,7 @@ package dev.muster.protocol.consul;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.muster.cluster.Await;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.protocol.rest.Http;
@@ -261,6 +262,33 @@ class ConsulDiscoveryTest {
     put(REGISTER, "{'Name':'web','Check':{'TCP':':1','Interval':'1h','TCPUseTLS':true}}");
     assertTrue(json("health/checks/web").getString("[0].Notes").contains("TCPUseTLS"));
     put("agent/service/deregister/web", "");
+  }
+
+  @Test
+  void anHttpCheckSendsWhatConsulSends() throws IOException {
+    String token = "Bearer " + "t".repeat(700);
+    var expected = List.of("text/plain, text/*, */*", "Consul Health Check", token);
+    var server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          var headers =
+              Stream.of("Accept", "User-Agent", "Authorization")
+                  .map(exchange.getRequestHeaders()::getFirst);
+          exchange.sendResponseHeaders(headers.toList().equals(expected) ? 200 : 406, -1);
+          exchange.close();
+        });
+    server.start();
+    try {
+      put(
+          REGISTER,
+          "{'Name':'web','Port':%d,'Check':{'HTTP':'/','Interval':'1s','Header':{'Authorization':['%s']}}}"
+              .formatted(server.getAddress().getPort(), token));
+      awaitStatuses("passing");
+    } finally {
+      deregister();
+      server.stop(0);
+    }
   }
 
   @Test

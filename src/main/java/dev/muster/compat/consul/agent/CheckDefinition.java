@@ -214,7 +214,7 @@ public record CheckDefinition(
   }
 
   private SortedMap<String, String> headers(@Nullable String userInfo) {
-    SortedMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    TreeMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     if (userInfo != null) {
       byte[] credentials =
           PercentEncoding.decode(userInfo.replace("+", "%2B"), "HTTP check")

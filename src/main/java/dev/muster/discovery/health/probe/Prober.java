@@ -16,8 +16,7 @@ public interface Prober {
 
   /**
    * Starts a probe without blocking. The future completes on any thread, at most shortly after the
-   * check's timeout, and never exceptionally. Each probe has its own future, and cancelling it ends
-   * the probe.
+   * check's timeout, and never exceptionally. Cancelling it ends the probe.
    */
   CompletableFuture<ProbeResult> probe(Target target, CheckSpec spec);
 

@@ -47,8 +47,8 @@ public final class CheckRunner implements AutoCloseable {
   static final long LATE_MILLIS = 5_000;
 
   /**
-   * Half of the intervals are shorter by up to this fraction, so that probes do not synchronize. None
-   * is longer, so a failure is seen within one interval.
+   * Half of the intervals are shorter by up to this fraction, so that probes do not synchronize.
+   * None is longer, so a failure is seen within one interval.
    */
   private static final double JITTER = 0.1;
 

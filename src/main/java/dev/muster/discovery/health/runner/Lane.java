@@ -4,8 +4,8 @@ import dev.muster.discovery.health.probe.ProbeResult;
 import dev.muster.store.memory.SocketBudget;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -26,18 +26,19 @@ final class Lane<J extends Lane.Job> {
     void onEnded(ProbeResult result, long elapsedMillis);
   }
 
-  /** A job, and when it began to wait or to run. */
-  private record Entry<J>(J job, long sinceMillis) {}
+  private record Waiting<J>(J job, long sinceMillis) {}
+
+  private record Running<J>(J job, long sinceMillis, CompletableFuture<ProbeResult> probe) {}
 
   private final int slots;
   private final @Nullable SocketBudget spare;
   private final RunnerClock clock;
   private final Executor runnerThread;
-  private final Deque<Entry<J>> urgent = new ArrayDeque<>();
-  private final Deque<Entry<J>> waiting = new ArrayDeque<>();
+  private final Deque<Waiting<J>> urgent = new ArrayDeque<>();
+  private final Deque<Waiting<J>> waiting = new ArrayDeque<>();
 
-  /** The jobs in flight by their futures, oldest first. */
-  private final Map<CompletableFuture<ProbeResult>, Entry<J>> running = new LinkedHashMap<>();
+  /** The jobs in flight, oldest first. */
+  private final Set<Running<J>> running = new LinkedHashSet<>();
 
   /** Creates a lane that borrows from {@code spare}, if there is one, once its slots are taken. */
   Lane(int slots, @Nullable SocketBudget spare, RunnerClock clock, Executor runnerThread) {
@@ -48,12 +49,12 @@ final class Lane<J extends Lane.Job> {
   }
 
   void add(J job) {
-    waiting.add(new Entry<>(job, clock.nowMillis()));
+    waiting.add(new Waiting<>(job, clock.nowMillis()));
   }
 
   /** Adds a job that starts before all those of {@link #add}. */
   void addUrgent(J job) {
-    urgent.add(new Entry<>(job, clock.nowMillis()));
+    urgent.add(new Waiting<>(job, clock.nowMillis()));
   }
 
   /**
@@ -63,7 +64,7 @@ final class Lane<J extends Lane.Job> {
    */
   boolean startWaiting() {
     for (int started = 0; started < slots && !(urgent.isEmpty() && waiting.isEmpty()); ) {
-      Deque<Entry<J>> queue = urgent.isEmpty() ? waiting : urgent;
+      Deque<Waiting<J>> queue = urgent.isEmpty() ? waiting : urgent;
       if (!queue.element().job.isWanted()) {
         queue.remove();
       } else if (running.size() < slots || (spare != null && spare.tryBorrow())) {
@@ -78,26 +79,27 @@ final class Lane<J extends Lane.Job> {
 
   private void start(J job) {
     CompletableFuture<ProbeResult> probe = job.start();
-    running.put(probe, new Entry<>(job, clock.nowMillis()));
+    Running<J> started = new Running<>(job, clock.nowMillis(), probe);
+    running.add(started);
     var unused =
         probe.whenCompleteAsync(
             (result, failure) -> {
-              Entry<J> ended = remove(probe);
-              if (ended != null) {
+              if (remove(started)) {
                 job.onEnded(
                     result != null ? result : new ProbeResult.Skipped(String.valueOf(failure)),
-                    clock.nowMillis() - ended.sinceMillis);
+                    clock.nowMillis() - started.sinceMillis);
               }
             },
             runnerThread);
   }
 
-  private @Nullable Entry<J> remove(CompletableFuture<ProbeResult> probe) {
-    Entry<J> removed = running.remove(probe);
-    if (removed != null && running.size() >= slots && spare != null) {
+  /** Frees a job's slot. Returns false if the job was cancelled before. */
+  private boolean remove(Running<J> started) {
+    boolean isRemoved = running.remove(started);
+    if (isRemoved && running.size() >= slots && spare != null) {
       spare.giveBack();
     }
-    return removed;
+    return isRemoved;
   }
 
   /**
@@ -105,15 +107,13 @@ final class Lane<J extends Lane.Job> {
    * result.
    */
   @Nullable J cancelOlderThan(long millis) {
-    var oldest = running.isEmpty() ? null : running.entrySet().iterator().next();
-    if (oldest == null || clock.nowMillis() - oldest.getValue().sinceMillis <= millis) {
+    Running<J> oldest = running.isEmpty() ? null : running.iterator().next();
+    if (oldest == null || clock.nowMillis() - oldest.sinceMillis <= millis) {
       return null;
     }
-    J job = oldest.getValue().job;
-    CompletableFuture<ProbeResult> probe = oldest.getKey();
-    remove(probe);
-    probe.cancel(false);
-    return job;
+    remove(oldest);
+    oldest.probe.cancel(false);
+    return oldest.job;
   }
 
   boolean isHalfEmpty() {
