@@ -2403,7 +2403,8 @@ components:
           description: "When the component's health last changed, in Unix milliseconds"
         output:
           type: string
-          description: The probe's output or the reported reason at that change
+          description: The probe's output or the reported reason at that change. A
+            probe's output starts with the nodes that saw it
       required:
       - health
       - sinceMillis
@@ -3652,8 +3653,9 @@ components:
       properties:
         secondOpinion:
           type: boolean
-          description: Confirms a failure from another node before the check turns
-            critical; false by default
+          description: "Also has another node confirm a failure that has a response,\
+            \ such as a 503; false by default. A failure without a response is always\
+            \ confirmed"
         address:
           type: string
           description: "Another host to probe, which requires a port number; the instance's\
@@ -3670,7 +3672,7 @@ components:
         unhealthyThreshold:
           type: integer
           format: int32
-          maximum: 10
+          maximum: 1000
           minimum: 1
           description: The number of consecutive worse results that degrade the health;
             3 by default
@@ -3689,16 +3691,17 @@ components:
         healthyThreshold:
           type: integer
           format: int32
-          maximum: 10
+          maximum: 1000
           minimum: 1
           description: The number of consecutive better results that improve the health;
             1 by default
         intervalSeconds:
           type: integer
           format: int32
-          maximum: 3600
+          maximum: 86400
           minimum: 1
-          description: "The seconds between probes, with 10% jitter; 10 by default"
+          description: "The seconds between probes, less up to 10% of jitter; 10 by\
+            \ default"
         type:
           type: string
           enum:
@@ -3912,8 +3915,9 @@ components:
       properties:
         secondOpinion:
           type: boolean
-          description: Confirms a failure from another node before the check turns
-            critical; false by default
+          description: "Also has another node confirm a failure that has a response,\
+            \ such as a 503; false by default. A failure without a response is always\
+            \ confirmed"
         address:
           type: string
           description: "Another host to probe, which requires a port number; the instance's\
@@ -3930,7 +3934,7 @@ components:
         unhealthyThreshold:
           type: integer
           format: int32
-          maximum: 10
+          maximum: 1000
           minimum: 1
           description: The number of consecutive worse results that degrade the health;
             3 by default
@@ -3949,16 +3953,17 @@ components:
         healthyThreshold:
           type: integer
           format: int32
-          maximum: 10
+          maximum: 1000
           minimum: 1
           description: The number of consecutive better results that improve the health;
             1 by default
         intervalSeconds:
           type: integer
           format: int32
-          maximum: 3600
+          maximum: 86400
           minimum: 1
-          description: "The seconds between probes, with 10% jitter; 10 by default"
+          description: "The seconds between probes, less up to 10% of jitter; 10 by\
+            \ default"
         type:
           type: string
           enum:
@@ -3972,7 +3977,7 @@ components:
           description: The URL scheme; `http` by default
         path:
           type: string
-          maxLength: 512
+          maxLength: 8192
           description: "The request path, which may include a query; `/` by default"
         method:
           type: string
@@ -3987,8 +3992,8 @@ components:
           description: The request method; `GET` by default
         body:
           type: string
-          maxLength: 4096
-          description: "The request body, up to 4 KiB"
+          maxLength: 65536
+          description: "The request body, up to 64 KiB"
         followRedirects:
           type: boolean
           description: "Follows redirects that keep the scheme, host and port"
@@ -3996,9 +4001,10 @@ components:
           type: object
           additionalProperties:
             type: string
-          maxProperties: 16
-          description: "The request headers; `host` overrides the address, and connection\
-            \ headers are rejected"
+          maxProperties: 64
+          description: "The request headers; `host` overrides the address, `accept`\
+            \ is `text/plain, text/*, */*` by default, and connection headers are\
+            \ rejected"
         expectedStatus:
           type: string
           description: "The status codes and ranges that pass, such as `200-299,304`;\
@@ -9865,8 +9871,9 @@ components:
       properties:
         secondOpinion:
           type: boolean
-          description: Confirms a failure from another node before the check turns
-            critical; false by default
+          description: "Also has another node confirm a failure that has a response,\
+            \ such as a 503; false by default. A failure without a response is always\
+            \ confirmed"
         address:
           type: string
           description: "Another host to probe, which requires a port number; the instance's\
@@ -9883,7 +9890,7 @@ components:
         unhealthyThreshold:
           type: integer
           format: int32
-          maximum: 10
+          maximum: 1000
           minimum: 1
           description: The number of consecutive worse results that degrade the health;
             3 by default
@@ -9902,16 +9909,17 @@ components:
         healthyThreshold:
           type: integer
           format: int32
-          maximum: 10
+          maximum: 1000
           minimum: 1
           description: The number of consecutive better results that improve the health;
             1 by default
         intervalSeconds:
           type: integer
           format: int32
-          maximum: 3600
+          maximum: 86400
           minimum: 1
-          description: "The seconds between probes, with 10% jitter; 10 by default"
+          description: "The seconds between probes, less up to 10% of jitter; 10 by\
+            \ default"
         type:
           type: string
           enum:

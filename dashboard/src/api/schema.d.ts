@@ -4071,7 +4071,7 @@ export interface components {
         ComponentHealth: {
             /** @description The component's current health */
             health: components["schemas"]["Health"];
-            /** @description The probe's output or the reported reason at that change */
+            /** @description The probe's output or the reported reason at that change. A probe's output starts with the nodes that saw it */
             output: string;
             /**
              * Format: int64
@@ -4778,12 +4778,12 @@ export interface components {
             initial?: components["schemas"]["Health"];
             /**
              * Format: int32
-             * @description The seconds between probes, with 10% jitter; 10 by default
+             * @description The seconds between probes, less up to 10% of jitter; 10 by default
              */
             intervalSeconds?: number;
             /** @description A port number, or the name of one of the instance's ports; the instance's default port if omitted */
             port?: components["schemas"]["PortNumber"] | string;
-            /** @description Confirms a failure from another node before the check turns critical; false by default */
+            /** @description Also has another node confirm a failure that has a response, such as a 503; false by default. A failure without a response is always confirmed */
             secondOpinion?: boolean;
             /** @description The service name to send to `grpc.health.v1.Health/Check`; the whole server by default */
             service?: string;
@@ -4924,7 +4924,7 @@ export interface components {
         HttpCheck: {
             /** @description Another host to probe, which requires a port number; the instance's address by default */
             address?: string;
-            /** @description The request body, up to 4 KiB */
+            /** @description The request body, up to 64 KiB */
             body?: string;
             /** @description Text that the first 64 KiB of the response body must contain */
             bodyContains?: string;
@@ -4932,7 +4932,7 @@ export interface components {
             expectedStatus?: string;
             /** @description Follows redirects that keep the scheme, host and port */
             followRedirects?: boolean;
-            /** @description The request headers; `host` overrides the address, and connection headers are rejected */
+            /** @description The request headers; `host` overrides the address, `accept` is `text/plain, text/*, *\/*` by default, and connection headers are rejected */
             headers?: {
                 [key: string]: string;
             };
@@ -4947,7 +4947,7 @@ export interface components {
             initial?: components["schemas"]["Health"];
             /**
              * Format: int32
-             * @description The seconds between probes, with 10% jitter; 10 by default
+             * @description The seconds between probes, less up to 10% of jitter; 10 by default
              */
             intervalSeconds?: number;
             /**
@@ -4964,7 +4964,7 @@ export interface components {
              * @enum {string}
              */
             scheme?: "http" | "https";
-            /** @description Confirms a failure from another node before the check turns critical; false by default */
+            /** @description Also has another node confirm a failure that has a response, such as a 503; false by default. A failure without a response is always confirmed */
             secondOpinion?: boolean;
             /**
              * Format: int32
@@ -8498,12 +8498,12 @@ export interface components {
             initial?: components["schemas"]["Health"];
             /**
              * Format: int32
-             * @description The seconds between probes, with 10% jitter; 10 by default
+             * @description The seconds between probes, less up to 10% of jitter; 10 by default
              */
             intervalSeconds?: number;
             /** @description A port number, or the name of one of the instance's ports; the instance's default port if omitted */
             port?: components["schemas"]["PortNumber"] | string;
-            /** @description Confirms a failure from another node before the check turns critical; false by default */
+            /** @description Also has another node confirm a failure that has a response, such as a 503; false by default. A failure without a response is always confirmed */
             secondOpinion?: boolean;
             /**
              * Format: int32

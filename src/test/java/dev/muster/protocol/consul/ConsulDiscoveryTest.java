@@ -268,7 +268,7 @@ class ConsulDiscoveryTest {
   void anHttpCheckSendsWhatConsulSends() throws IOException {
     String token = "Bearer " + "t".repeat(700);
     var expected = List.of("text/plain, text/*, */*", "Consul Health Check", token);
-    var server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/",
         exchange -> {
