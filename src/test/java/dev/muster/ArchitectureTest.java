@@ -300,7 +300,7 @@ class ArchitectureTest {
         "InstanceStatus.isProtected     | LeaseStatusWriter CriticalReaper",
         "InstanceStatus.protectedBy     | LeaseStatusWriter ExpiredLease HealthReports Registration InstanceView"
             + " HealthCheck NodeCheckPropagation StatusWording",
-        "InstanceStatus.health          | LeaseStatusWriter HealthReports Registration CriticalReaper Copies"
+        "InstanceStatus.health          | LeaseStatusWriter HealthReports Registration CriticalReaper Copies AgentService"
             + " Entry InstanceView HealthCheck ServiceEntry RegisteredInstances LabelledInstances",
         "NacosMetadata.isEnabled        | ServiceSettings NacosInstances",
         "NacosMetadata.isHealthy        | ServiceSettings NacosInstances InstanceWrites",
