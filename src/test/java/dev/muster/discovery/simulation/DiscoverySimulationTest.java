@@ -3,6 +3,7 @@ package dev.muster.discovery.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.discovery.simulation.ProbedFleet.Peers;
 import dev.muster.discovery.simulation.SimulatedProcess.Kind;
 import dev.muster.discovery.simulation.World.Options;
 import java.util.List;
@@ -12,8 +13,9 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs registrations, leases, protection and the readers of the catalog in a hostile {@link World}.
- * {@code -Dmuster.seed} sets the first seed, and {@code -Dmuster.discovery.seeds} their number.
+ * Runs registrations, leases, protection, health checks and the readers of the catalog in a hostile
+ * {@link World}. {@code -Dmuster.seed} sets the first seed, and {@code -Dmuster.discovery.seeds}
+ * their number.
  */
 class DiscoverySimulationTest {
   private static final long FIRST_SEED = Long.getLong("muster.seed", 1);
@@ -57,13 +59,25 @@ class DiscoverySimulationTest {
   @Test
   void controlWhoseDisplacedProcessesGiveUpDoesNotRecover() {
     assertViolates(
-        new Options(List.of(Kind.CURRENT), false, true, true, false), LeaseChecker.RECOVERY);
+        new Options(List.of(Kind.CURRENT), false, true, true, false, Peers.PROBE),
+        LeaseChecker.RECOVERY);
   }
 
   @Test
   void controlWithAReaderThatIgnoresWeightsDisagrees() {
     assertViolates(
-        new Options(List.of(Kind.CURRENT), false, true, false, true), ReaderChecker.READERS);
+        new Options(List.of(Kind.CURRENT), false, true, false, true, Peers.PROBE),
+        ReaderChecker.READERS);
+  }
+
+  @Test
+  void controlWithoutConfirmationsTakesHealthyInstancesOut() {
+    assertViolates(EVERY_CLIENT.with(Peers.NEVER_ANSWER), ProbedFleet.HEALTHY_STAYS);
+  }
+
+  @Test
+  void controlWhosePeersAlwaysPassHidesFailures() {
+    assertViolates(EVERY_CLIENT.with(Peers.ALWAYS_PASS), ProbedFleet.FAILURE_COUNTS);
   }
 
   private static void assertHolds(Options options) {
@@ -76,7 +90,12 @@ class DiscoverySimulationTest {
               world.counts.forEach((event, count) -> counts.merge(event, count, Integer::sum));
             });
     for (String event :
-        List.of("takeovers", "displaced heartbeats", "steps with a kept instance")) {
+        List.of(
+            "takeovers",
+            "displaced heartbeats",
+            "steps with a kept instance",
+            "faults of a prober",
+            "steps with a failed target")) {
       assertTrue(counts.getOrDefault(event, 0) >= SEEDS, () -> "too few " + event + ": " + counts);
     }
     assertTrue(

@@ -1,6 +1,8 @@
 package dev.muster.discovery.simulation;
 
+import dev.muster.discovery.health.CriticalReaper;
 import dev.muster.discovery.health.InstanceStatusWriter;
+import dev.muster.discovery.history.HistoryRecorder;
 import dev.muster.discovery.protection.LeaseMonitor;
 import dev.muster.outbox.WebhookFixture;
 import dev.muster.store.core.Bytes;
@@ -108,7 +110,13 @@ final class SimulatedCluster {
     electionMillis = now();
     var monitor = new LeaseMonitor(store, new InstanceStatusWriter(store, this::now), this::now);
     expiry = new SessionExpiry(store, monitor);
-    tasks = List.of(monitor, expiry, new ServiceMonitor(store, this::now));
+    tasks =
+        List.of(
+            monitor,
+            expiry,
+            new CriticalReaper(store, this::now),
+            new ServiceMonitor(store, this::now),
+            new HistoryRecorder(store, this::now, monitor::hasExpired));
     var claim = new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, TreePMap.empty());
     var term = new LeaderTerm(fixture.commit(List.of(claim)));
     tasks.forEach(task -> task.begin(term));

@@ -17,6 +17,7 @@ import dev.muster.store.replicated.WhenFull;
 import dev.muster.store.replicated.peer.Peers;
 import dev.muster.store.session.Sessions;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -40,7 +41,9 @@ final class SimulatedNode extends ForwardingStore implements Heartbeats {
     seen = cluster.store.local();
     var sessions = new Sessions(this, this, ids);
     var statusWriter = new InstanceStatusWriter(this, cluster::now);
-    registry = new InstanceRegistry(this, sessions, this, AddressPolicy.NONE, cluster::now);
+    registry =
+        new InstanceRegistry(
+            this, sessions, this, AddressPolicy.of(List.of("10.0.0.0/8")), cluster::now);
     drains = new InstanceDrains(this, statusWriter, cluster::now);
     leases =
         new Leases(

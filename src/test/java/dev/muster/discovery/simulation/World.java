@@ -36,25 +36,31 @@ final class World {
   private static final int IDS_PER_SERVICE = 4;
 
   /**
-   * What a run consists of. The last three are faults for the controls.
+   * What a run consists of. The last four are faults for the controls.
    *
    * @param hasProxy whether all processes send from one address
    * @param hasLeaseOwners false for the leases of 0.8.0
    * @param displacedGiveUp whether a displaced process stops its heartbeats
    * @param hasNaiveReader whether one more reader decides by the health alone
+   * @param peers what a node gets that asks another one to confirm a failed probe
    */
   record Options(
       List<Kind> kinds,
       boolean hasProxy,
       boolean hasLeaseOwners,
       boolean displacedGiveUp,
-      boolean hasNaiveReader) {
+      boolean hasNaiveReader,
+      ProbedFleet.Peers peers) {
     static Options of(boolean hasProxy, Kind... kinds) {
-      return new Options(List.of(kinds), hasProxy, true, false, false);
+      return new Options(List.of(kinds), hasProxy, true, false, false, ProbedFleet.Peers.PROBE);
     }
 
     Options asReleased() {
-      return new Options(kinds, hasProxy, false, displacedGiveUp, hasNaiveReader);
+      return new Options(kinds, hasProxy, false, displacedGiveUp, hasNaiveReader, peers);
+    }
+
+    Options with(ProbedFleet.Peers others) {
+      return new Options(kinds, hasProxy, hasLeaseOwners, displacedGiveUp, hasNaiveReader, others);
     }
   }
 
@@ -74,6 +80,7 @@ final class World {
   private final Random random;
   private final LeaseChecker leases = new LeaseChecker(this);
   private final ReaderChecker readers;
+  private final ProbedFleet probed;
   private final Map<InstanceKey, Long> drainedByOperator = new HashMap<>();
   private final long startMillis;
   private final long startRevision;
@@ -84,6 +91,7 @@ final class World {
     random = new Random(seed);
     cluster = new SimulatedCluster(random, options.hasLeaseOwners());
     readers = new ReaderChecker(this);
+    probed = new ProbedFleet(this, random, !options.hasProxy() && seed % 6 == 0);
     startMillis = now();
     startRevision = cluster.store.local().revision();
     for (String service : SERVICES) {
@@ -97,6 +105,9 @@ final class World {
     while (now() < startMillis + FAULTS_MILLIS) {
       if (random.nextInt(16) == 0) {
         act();
+      }
+      if (random.nextInt(24) == 0) {
+        probed.act();
       }
       step();
     }
@@ -121,6 +132,7 @@ final class World {
         process.step();
       }
     }
+    probed.step();
     readers.check();
     leases.check();
     trace.add(cluster.store.local().revision() - startRevision);
