@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * {@link World}. {@code -Dmuster.seed} sets the first seed, and {@code -Dmuster.discovery.seeds}
  * their number.
  */
+@Tag("extended")
 class DiscoverySimulationTest {
   private static final long FIRST_SEED = Long.getLong("muster.seed", 1);
   private static final int SEEDS = Integer.getInteger("muster.discovery.seeds", 12);
