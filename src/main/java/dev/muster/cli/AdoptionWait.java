@@ -49,7 +49,7 @@ record AdoptionWait(ConnectionOptions connection, Terminal terminal, ChangeWait 
   }
 
   /** Returns the parts that change separately: a headline, each process, and the restarts. */
-  private static List<String> describe(String subject, JsonNode adoption) {
+  private List<String> describe(String subject, JsonNode adoption) {
     String headline =
         switch (adoption.path("state").asText()) {
           case "applied" -> "Every process uses " + subject + ".";
@@ -72,7 +72,8 @@ record AdoptionWait(ConnectionOptions connection, Terminal terminal, ChangeWait 
     List<String> parts = new ArrayList<>(List.of(headline));
     adoption.path("pending").forEach(process -> parts.add(describe(process)));
     if (!adoption.at("/restarts/applications").isEmpty()) {
-      parts.addAll(RestartText.of(adoption.path("restarts")).lines().toList());
+      parts.addAll(
+          RestartText.of(connection.namespace(), adoption.path("restarts")).lines().toList());
     }
     return parts;
   }

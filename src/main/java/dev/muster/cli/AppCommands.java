@@ -57,7 +57,7 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
       }
     }
     if (detail.has("restarts")) {
-      text.append("\n\n").append(RestartText.of(detail.path("restarts")));
+      text.append("\n\n").append(RestartText.of(connection.namespace(), detail.path("restarts")));
     }
     text.append(new AppEvidence(connection, terminal, app).addTo((ObjectNode) detail));
     terminal.result(detail, text.toString());

@@ -2,6 +2,7 @@ package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.error.SuggestedCommand;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -177,8 +178,12 @@ final class BridgeClient {
       pause();
     }
     throw new CliException(
-        "Bridge %s has no result after %d s. The sync goes on: see 'muster bridge status %s'.\n%s"
-            .formatted(name, SYNC_TIMEOUT.toSeconds(), name, last));
+        "Bridge %s has no result after %d s. The sync goes on: see %s.\n%s"
+            .formatted(
+                name,
+                SYNC_TIMEOUT.toSeconds(),
+                SuggestedCommand.in(namespace, "bridge status " + name),
+                last));
   }
 
   private static void pause() {
@@ -230,7 +235,7 @@ final class BridgeClient {
             .contains(bridge.at("/status/oldPrimary/state").asText());
   }
 
-  static String describe(JsonNode bridge) {
+  String describe(JsonNode bridge) {
     JsonNode status = bridge.path("status");
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -282,7 +287,7 @@ final class BridgeClient {
         lines, primary.path("differenceCount").asInt() - primary.path("differences").size());
   }
 
-  static String describeConfig(JsonNode status) {
+  String describeConfig(JsonNode status) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "Configuration: %s. Keys: %d. Pending changes: %d. Problems: %d.%s"
@@ -296,7 +301,10 @@ final class BridgeClient {
                     : " Keys of locks, which are not followed: " + status.path("locks") + "."));
     addError(lines, status);
     if (status.hasNonNull("request")) {
-      lines.add("  See 'muster request show " + status.path("request") + "'.");
+      lines.add(
+          "  See "
+              + SuggestedCommand.in(namespace, "request show " + status.path("request"))
+              + ".");
     }
     for (JsonNode problem : status.path("problems")) {
       lines.add("  " + problem.path("item").asText() + ": " + problem.path("reason").asText());

@@ -34,7 +34,8 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
 
   @Command(description = "Show a bridge's status. Exits with 3 unless everything is synced.")
   int status(@Parameters(paramLabel = "NAME") String name) throws IOException {
-    return print(new BridgeClient(connection, name).get());
+    var client = new BridgeClient(connection, name);
+    return print(client, client.get());
   }
 
   @Command(description = "Read the other server's configuration now, and show the status.")
@@ -45,7 +46,8 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
               description = "Overwrite edits made on Muster, and confirm a mass deletion.")
           boolean force)
       throws IOException {
-    return print(new BridgeClient(connection, name).sync(force));
+    var client = new BridgeClient(connection, name);
+    return print(client, client.sync(force));
   }
 
   @Command(
@@ -87,7 +89,7 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
       return 0;
     }
     bridge = client.sync(false);
-    String last = BridgeClient.describeConfig(bridge.at("/status/config"));
+    String last = client.describeConfig(bridge.at("/status/config"));
     if (!anyway && !BridgeClient.configState(bridge).equals("synced")) {
       terminal.result(
           bridge,
@@ -136,7 +138,7 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
     if (!isDeleting && !BridgeClient.isSynced(bridge) && !anyway && !force) {
       terminal.result(
           bridge,
-          BridgeClient.describe(bridge)
+          client.describe(bridge)
               + "\nNot deleted, because something may be only "
               + there
               + ". Resolve this, or pass --anyway.");
@@ -160,8 +162,8 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
     return isGone ? 0 : Cli.EXIT_CHECK_FAILED;
   }
 
-  private int print(JsonNode bridge) {
-    terminal.result(bridge, BridgeClient.describe(bridge));
+  private int print(BridgeClient client, JsonNode bridge) {
+    terminal.result(bridge, client.describe(bridge));
     return BridgeClient.isSynced(bridge) ? 0 : Cli.EXIT_CHECK_FAILED;
   }
 }

@@ -2,6 +2,7 @@ package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.error.SuggestedCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
@@ -49,7 +50,7 @@ final class ChangeWait {
     this.api = connection.open();
     this.screen =
         terminal.isOnScreen() && terminal.isAttended()
-            ? new ProgressScreen(terminal, InstantSource.system())
+            ? new ProgressScreen(connection.namespace(), terminal, InstantSource.system())
             : null;
     this.timeoutSeconds = timeoutSeconds == null ? Long.MAX_VALUE : timeoutSeconds;
   }
@@ -103,7 +104,9 @@ final class ChangeWait {
         new Thread(
             () ->
                 note(
-                    "Stopped waiting. The change continues. To stop a rollout, use 'muster rollout abort'."));
+                    "Stopped waiting. The change continues. To stop a rollout, use "
+                        + SuggestedCommand.in(connection.namespace(), "rollout abort ITEM")
+                        + "."));
     Runtime.getRuntime().addShutdownHook(hook);
     try {
       return wait.getAsInt();
@@ -203,7 +206,7 @@ final class ChangeWait {
       return false;
     }
     if (screen == null) {
-      note(ProgressText.of(progress));
+      note(ProgressText.of(connection.namespace(), progress));
     } else {
       screen.update(progress);
     }
@@ -216,7 +219,10 @@ final class ChangeWait {
       noteTimeout();
     }
     terminal.result(
-        progress, screen == null ? ProgressText.of(progress) : screen.verdict(progress));
+        progress,
+        screen == null
+            ? ProgressText.of(connection.namespace(), progress)
+            : screen.verdict(progress));
     if (followUp.isAnySet() && progress.hasNonNull("publishedRevision")) {
       return followUp.forRevision(this, progress.path("publishedRevision").asLong());
     }

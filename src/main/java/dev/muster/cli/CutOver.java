@@ -127,7 +127,7 @@ record CutOver(Terminal terminal, boolean isDryRun, boolean anyway) {
       }
     }
     result.set("failover", standby.check);
-    lines.add(BridgeClient.describeConfig(status));
+    lines.add(standby.client.describeConfig(status));
     lines.add(BridgeClient.describeLag(lagMillis));
     for (JsonNode gap : standby.check.path("gaps")) {
       String kind = gap.path("kind").asText();

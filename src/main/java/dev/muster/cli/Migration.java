@@ -82,7 +82,8 @@ final class Migration {
     JsonNode preview = preview(client, spec, force);
     if (dryRun) {
       boolean isSame = existing != null && BridgeClient.spec(existing).equals(spec);
-      describePreview(name, existing == null ? "create" : isSame ? "keep" : "update", preview);
+      describePreview(
+          client, name, existing == null ? "create" : isSame ? "keep" : "update", preview);
       checkSelection(spec, preview, existing);
       return;
     }
@@ -92,7 +93,7 @@ final class Migration {
     client.put(spec);
     JsonNode bridge = force ? client.sync(true) : client.awaitResult();
     json.set("bridge", bridge);
-    paragraphs.add(BridgeClient.describe(bridge));
+    paragraphs.add(client.describe(bridge));
     if (!BridgeClient.isSynced(bridge)) {
       stepsBeforeMove.add(
           "Resolve what is not synced. Check with: " + command("bridge status " + name));
@@ -200,7 +201,7 @@ final class Migration {
     }
   }
 
-  private void describePreview(String name, String action, JsonNode preview) {
+  private void describePreview(BridgeClient client, String name, String action, JsonNode preview) {
     json.set("preview", preview);
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -217,7 +218,7 @@ final class Migration {
       }
       BridgeClient.addOmittedCount(
           lines, config.path("pending").asInt() - preview.path("changes").size());
-      lines.add("The result would be:\n" + BridgeClient.describeConfig(config));
+      lines.add("The result would be:\n" + client.describeConfig(config));
       if (!config.path("state").asText().equals("synced")) {
         stepsBeforeMove.add("Resolve what would not be synced, now or after the real run.");
       }

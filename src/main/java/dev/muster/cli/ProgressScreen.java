@@ -13,12 +13,14 @@ import java.util.List;
  */
 final class ProgressScreen {
 
+  private final String namespace;
   private final Terminal terminal;
   private final InstantSource clock;
   private List<String> shown = List.of();
   private List<String> shownReason = List.of();
 
-  ProgressScreen(Terminal terminal, InstantSource clock) {
+  ProgressScreen(String namespace, Terminal terminal, InstantSource clock) {
+    this.namespace = namespace;
     this.terminal = terminal;
     this.clock = clock;
   }
@@ -26,7 +28,7 @@ final class ProgressScreen {
   /** Shows what is new about a change that is under way. */
   void update(JsonNode progress) {
     JsonNode rollout = progress.path("rollout");
-    List<String> facts = new ArrayList<>(List.of(ProgressText.headline(progress)));
+    List<String> facts = new ArrayList<>(List.of(ProgressText.headline(namespace, progress)));
     facts.addAll(KeyText.ofRollout(progress));
     facts.addAll(ProgressText.restarts(progress));
     show(facts);
@@ -43,14 +45,15 @@ final class ProgressScreen {
   /** Describes the end of a wait. */
   String verdict(JsonNode progress) {
     show(KeyText.ofRollout(progress));
-    List<String> lines = new ArrayList<>(List.of(ProgressText.headline(progress)));
+    List<String> lines = new ArrayList<>(List.of(ProgressText.headline(namespace, progress)));
     lines.addAll(ProgressText.reason(progress));
     if (progress.path("failures").size() > 1) { // The reason quotes the first.
       lines.addAll(ProgressText.failures(progress));
     }
     lines.addAll(ProgressText.restarts(progress));
     lines.addAll(
-        ProgressText.outlook(progress, end -> "before its bake time ends " + timeLeft(end)));
+        ProgressText.outlook(
+            namespace, progress, end -> "before its bake time ends " + timeLeft(end)));
     return String.join("\n", lines);
   }
 

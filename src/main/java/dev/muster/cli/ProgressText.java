@@ -1,6 +1,7 @@
 package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.error.SuggestedCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,24 +17,25 @@ final class ProgressText {
 
   private ProgressText() {}
 
-  static String of(JsonNode progress) {
-    List<String> lines = new ArrayList<>(List.of(headline(progress) + nextStep(progress)));
+  static String of(String namespace, JsonNode progress) {
+    List<String> lines =
+        new ArrayList<>(List.of(headline(namespace, progress) + nextStep(progress)));
     lines.addAll(reason(progress));
     if (progress.path("rollout").has("percent")) {
       lines.addAll(clients(progress));
       lines.addAll(failures(progress));
     }
     lines.addAll(use(progress));
-    lines.addAll(outlook(progress, end -> "before " + end.asText()));
+    lines.addAll(outlook(namespace, progress, end -> "before " + end.asText()));
     return String.join("\n", lines);
   }
 
-  static String headline(JsonNode progress) {
+  static String headline(String namespace, JsonNode progress) {
     String subject =
         progress.has("number")
             ? "Change request " + progress.path("number")
             : "The rollout of " + progress.at("/rollout/name").asText();
-    return subject + " " + describeState(progress);
+    return subject + " " + describeState(namespace, progress);
   }
 
   private static String nextStep(JsonNode progress) {
@@ -125,7 +127,8 @@ final class ProgressText {
    *
    * @param deadline words the end of the bake time
    */
-  static List<String> outlook(JsonNode progress, Function<JsonNode, String> deadline) {
+  static List<String> outlook(
+      String namespace, JsonNode progress, Function<JsonNode, String> deadline) {
     List<String> lines = new ArrayList<>();
     String state = progress.path("state").asText();
     if (state.equals("published") && !progress.path("rolledBack").asBoolean()) {
@@ -133,8 +136,9 @@ final class ProgressText {
     }
     if (state.equals("halted") || state.equals("paused")) {
       lines.add(
-          "Continue with 'muster rollout resume %1$s', or discard the change with 'muster rollout abort %1$s'."
-              .formatted(progress.at("/rollout/name").asText()));
+          "Continue with %s, or discard the change with %s."
+              .formatted(
+                  command(namespace, "resume", progress), command(namespace, "abort", progress)));
     }
     if (state.equals("halted")) {
       lines.add("A corrected change can also take its place.");
@@ -142,7 +146,13 @@ final class ProgressText {
     return lines;
   }
 
-  private static String describeState(JsonNode progress) {
+  /** Suggests a subcommand of {@code muster rollout} for the change. */
+  static String command(String namespace, String action, JsonNode progress) {
+    String item = SuggestedCommand.operand(progress.at("/rollout/name").asText());
+    return SuggestedCommand.in(namespace, "rollout " + action + " " + item);
+  }
+
+  private static String describeState(String namespace, JsonNode progress) {
     JsonNode rollout = progress.path("rollout");
     String state = progress.path("state").asText();
     if (progress.path("rolledBack").asBoolean()) {
@@ -150,7 +160,9 @@ final class ProgressText {
     }
     return switch (state) {
       case "open" ->
-          "is open. It waits for 'muster request publish " + progress.path("number") + "'.";
+          "is open. It waits for "
+              + SuggestedCommand.in(namespace, "request publish " + progress.path("number"))
+              + ".";
       case "scheduled" -> "is scheduled.";
       case "running" -> "is at %s%%.".formatted(rollout.path("percent"));
       case "paused" ->

@@ -1,6 +1,7 @@
 package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.error.SuggestedCommand;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,7 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
         .findFirst()
         .ifPresent(change -> lines.add("canary: " + change.path("rollout")));
     if (view.at("/request/outcome").asText().equals("rolling-out")) {
-      lines.add(ProgressText.of(progress(number)));
+      lines.add(ProgressText.of(connection.namespace(), progress(number)));
     }
     view.path("changes").forEach(change -> lines.add(describe(change)));
     lines.addAll(PlanText.applications(view));
@@ -72,8 +73,8 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
     }
     if (view.path("changes").valueStream().anyMatch(change -> change.path("moved").asBoolean())) {
       lines.add(
-          "Outdated: run 'muster request rebase %s' before approving. A rebase resets approvals."
-              .formatted(number));
+          "Outdated: run %s before approving. A rebase resets approvals."
+              .formatted(SuggestedCommand.in(connection.namespace(), "request rebase " + number)));
     }
     terminal.result(view, String.join("\n", lines));
   }
@@ -204,8 +205,9 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
     if (!progress.hasNonNull("publishedRevision")) {
       throw new CliException(
           progress.hasNonNull("rollout")
-              ? "Change request %d is still a canary. Discard it with 'muster rollout abort %s'."
-                  .formatted(number, progress.at("/rollout/name").asText())
+              ? "Change request %d is still a canary. Discard it with %s."
+                  .formatted(
+                      number, ProgressText.command(connection.namespace(), "abort", progress))
               : "Change request %d is %s and has no recorded revision to roll back."
                   .formatted(number, progress.path("state").asText()));
     }

@@ -27,7 +27,7 @@ record RestartCommands(ConnectionOptions connection, Terminal terminal) {
       rows.removeIf(row -> !row.path("name").asText().equals(app));
     }
     String none = rows.isEmpty() ? "No process has opted in to restarts.\n" : "";
-    terminal.result(restarts, (none + RestartText.of(restarts)).strip());
+    terminal.result(restarts, (none + RestartText.of(connection.namespace(), restarts)).strip());
     if (app == null && restarts.path("filtered").asBoolean()) {
       terminal.note(Terminal.FILTERED);
     }
@@ -65,7 +65,9 @@ record RestartCommands(ConnectionOptions connection, Terminal terminal) {
             "Continued the restarts of " + app + ".",
             "Nothing has changed for " + app + ".");
     if (result.path("paused").asBoolean()) {
-      terminal.warn("The namespace's restarts are still paused. " + RestartText.END_PAUSE);
+      terminal.warn(
+          "The namespace's restarts are still paused. "
+              + RestartText.endPause(connection.namespace()));
     }
   }
 

@@ -1,23 +1,27 @@
 package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.error.SuggestedCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Describes a {@code RestartList}, with a line for the pause and for each entry. */
 final class RestartText {
-  static final String END_PAUSE = "End the pause with 'muster restarts continue'.";
-
   private RestartText() {}
 
-  static String of(JsonNode restarts) {
+  static String endPause(String namespace) {
+    return "End the pause with " + SuggestedCommand.in(namespace, "restarts continue") + ".";
+  }
+
+  static String of(String namespace, JsonNode restarts) {
     List<String> lines = new ArrayList<>();
     if (restarts.has("paused")) {
       String cause = restarts.path("paused").asText();
       lines.add(
           "The namespace's restarts were paused by %s. %s"
-              .formatted(cause.equals("operator") ? "an operator" : "a " + cause, END_PAUSE));
+              .formatted(
+                  cause.equals("operator") ? "an operator" : "a " + cause, endPause(namespace)));
     }
     restarts.path("applications").forEach(entry -> lines.add(entry(entry)));
     return String.join("\n", lines);

@@ -2,6 +2,7 @@ package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.error.SuggestedCommand;
 import dev.muster.file.TextFiles;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -36,7 +37,11 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
     JsonNode result = connection.open().json(request);
     terminal.result(
         result,
-        dryRun ? plan(result) : "Saved. 'muster source sync' shows the result of the sync.");
+        dryRun
+            ? plan(result)
+            : "Saved. "
+                + SuggestedCommand.in(connection.namespace(), "source sync")
+                + " shows the result of the sync.");
     terminal.problems(result);
   }
 
@@ -115,11 +120,11 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
         source.path("servedLabels").valueStream().filter(label -> !isSynced(label)).toList();
     for (JsonNode label : behind) {
       terminal.note(
-          "Label '%s' is %s. 'muster source status -n %s' says why."
+          "Label '%s' is %s. %s says why."
               .formatted(
                   label.path("label").asText(),
                   label.path("state").asText(),
-                  label.path("namespace").asText()));
+                  SuggestedCommand.in(label.path("namespace").asText(), "source status")));
     }
     return isSynced(source) && (behind.isEmpty() || pushed != null) ? 0 : Cli.EXIT_CHECK_FAILED;
   }

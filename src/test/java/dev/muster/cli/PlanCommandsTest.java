@@ -151,7 +151,7 @@ class PlanCommandsTest extends CliFixture {
 
     put("", "{\"approvals\": 0}");
     ok("config", "put", "web.yaml", changed);
-    assertContains("muster request rebase 1", ok("request", "show", "1").out());
+    assertContains(namespace + " request rebase 1", ok("request", "show", "1").out());
   }
 
   @Test

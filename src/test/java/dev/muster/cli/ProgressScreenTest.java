@@ -18,7 +18,7 @@ class ProgressScreenTest {
   private final PrintStream stream = new PrintStream(output, true, UTF_8);
   private final Terminal terminal = new Terminal(stream, stream, new Terminal.Attached(true, true));
   private Instant now = Instant.EPOCH;
-  private final ProgressScreen screen = new ProgressScreen(terminal, () -> now);
+  private final ProgressScreen screen = new ProgressScreen("shop", terminal, () -> now);
 
   private static JsonNode progress(String state, String rollout, String application)
       throws IOException {

@@ -158,8 +158,9 @@ class RestartCommandsTest extends CliFixture {
     consent("");
     var wait = pending("config", "put", "cart.yaml", file("next", "pool: 2"));
     load("prod", "&restart=true");
-    decide(Stage.STOPPED, Hold.CONFIRMATION, ReasonKind.CONTINUE_RESTARTS.of("cart"));
-    assertEnds(3, "muster restarts continue cart", wait);
+    decide(
+        Stage.STOPPED, Hold.CONFIRMATION, ReasonKind.CONTINUE_RESTARTS.command(namespace, "cart"));
+    assertEnds(3, "muster -n " + namespace + " restarts continue cart", wait);
     assertContains(
         "stopped, 0 updated, 1 available, 2 expected.", exits(3, "restarts", "status").out());
 

@@ -91,7 +91,8 @@ class SafeguardCommandsTest extends CliFixture {
         Stream.of("/steps", "/bake", "/metric/query", "/metric/max")
             .map(at -> rollout.at(at).asText())
             .toList());
-    assertContains("muster rollout start", ok("config", "put", "a.txt", file("a", "1")).err());
+    assertContains(
+        namespace + " rollout start", ok("config", "put", "a.txt", file("a", "1")).err());
 
     assertContains("no default rollout", ok("namespace", "set", namespace, "--reset").out());
     assertEquals("", ok("config", "put", "a.txt", file("a", "2")).err());

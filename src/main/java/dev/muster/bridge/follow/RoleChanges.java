@@ -19,6 +19,7 @@ import dev.muster.config.write.ConfigWrites;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.error.SuggestedCommand;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
@@ -131,7 +132,9 @@ public class RoleChanges {
       throw new MusterException(
           ErrorCode.INAPPLICABLE_CHANGE,
           "The bridge has not read the other region's setup, and this region's own is out of date."
-              + " To use that anyway, delete the bridge and run 'muster bridge resume-writes'.");
+              + " To use that anyway, delete the bridge and run "
+              + SuggestedCommand.in(namespace, "bridge resume-writes")
+              + ".");
     }
     changes.addAll(
         record.put(

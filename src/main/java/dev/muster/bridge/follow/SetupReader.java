@@ -110,7 +110,8 @@ public record SetupReader(
     MetricServer prometheus = MetricServer.find(state, namespace);
     if (prometheus != null) {
       String detail =
-          "The connection is not followed. Set it here with 'muster namespace prometheus'.";
+          "The connection is not followed. Set it here with 'muster namespace prometheus %s FILE'."
+              .formatted(namespace);
       gaps.add(new FailoverGap(FailoverGap.PROMETHEUS, prometheus.url(), detail));
     }
     return new NamespaceSetup(

@@ -81,7 +81,8 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
     }
     return endless.isEmpty()
         ? new Decision.Publish()
-        : combine(endless, command(ReasonKind.PROMOTE_UNTRIED, trial.items()));
+        : combine(
+            endless, ReasonKind.PROMOTE_UNTRIED.command(trial.namespace(), trial.items().first()));
   }
 
   /** Says why a step is overdue, although it lacks nothing but time. */
@@ -302,11 +303,6 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
 
   /** The command also works for a Git commit and for an approved request. */
   private Reason override(CohortFindings cohort) {
-    return command(ReasonKind.IGNORE_REQUESTS, suspects(cohort));
-  }
-
-  /** People paste a command, so it contains no name that a shell would interpret. */
-  private static Reason command(ReasonKind kind, SortedSet<String> items) {
-    return kind.of(items.first().matches("\\w[\\w./-]{0,80}") ? items.first() : "ITEM");
+    return ReasonKind.IGNORE_REQUESTS.command(trial.namespace(), suspects(cohort).first());
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.config.reason;
 
+import dev.muster.error.SuggestedCommand;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -128,8 +129,8 @@ public enum ReasonKind {
   RESTART_WITHOUT("Restart %s, where the change stays in use until then."),
   START_WITHOUT("Start or restart one process of %s, to show that it runs without the change."),
   CHECK_CANARIES("The retest lacks evidence. Check that the canaries of %s run and get requests."),
-  IGNORE_REQUESTS("If the failure is intended, run: muster rollout resume %s --requests ignore"),
-  PROMOTE_UNTRIED("To publish the change without that, run: muster rollout publish %s"),
+  IGNORE_REQUESTS("If the failure is intended, run 'muster rollout resume --requests ignore %s'."),
+  PROMOTE_UNTRIED("To publish the change without that, run 'muster rollout publish %s'."),
 
   // Muster's own restarts.
   MUSTER_RESTARTS("The change stays in use in %s until Muster's restart."),
@@ -161,8 +162,8 @@ public enum ReasonKind {
   OLDER_THAN_OPT_IN("The change is older than the application's opt-in to restarts."),
   RESTARTS_PAUSED("Restarts are paused."),
   PAUSED_AFTER("Restarts are paused after a %s."),
-  END_PAUSE("To continue, run: muster restarts continue"),
-  CONTINUE_RESTARTS("To continue anyway, run: muster restarts continue %s"),
+  END_PAUSE("To continue, run 'muster restarts continue'."),
+  CONTINUE_RESTARTS("To continue anyway, run 'muster restarts continue %s'."),
   SLOW_DURING_RESTARTS("%s is slow while other applications restart."),
 
   // What a pass rests on.
@@ -178,6 +179,8 @@ public enum ReasonKind {
   NO_WORK("No work was seen in %s: it counted no request and no outgoing call."),
   ENDED_BY("Ended by %s.");
 
+  private static final String COMMAND_START = "'muster ";
+
   private final String format;
 
   ReasonKind(String format) {
@@ -192,6 +195,13 @@ public enum ReasonKind {
                 this, Stream.of(values).map(value -> Reason.shorten(value.toString())).toList())));
   }
 
+  /** Returns a statement that suggests a command, for an item or an application if it takes one. */
+  public Reason command(String namespace, String... operands) {
+    return of(
+        Stream.concat(Stream.of(operands).map(SuggestedCommand::operand), Stream.of(namespace))
+            .toArray());
+  }
+
   /**
    * Returns whether events and logs omit it: it may need a permission, and they have little room.
    */
@@ -203,6 +213,12 @@ public enum ReasonKind {
   }
 
   String word(List<String> values) {
-    return format.formatted(values.toArray());
+    // A command's namespace follows its operand. Releases up to 0.8.0 have stored none.
+    int operands = format.contains("%s") ? 1 : 0;
+    String own =
+        values.size() > operands && format.contains(COMMAND_START)
+            ? format.replace(COMMAND_START, COMMAND_START + "-n " + values.get(operands) + " ")
+            : format;
+    return own.formatted(values.toArray());
   }
 }

@@ -29,7 +29,8 @@ record Confirmations(Restarts restarts) {
             : risk(process, target, record);
     return risk == null
         ? null
-        : Status.stopped(Hold.CONFIRMATION, risk.of(), process.cohort().application());
+        : Status.stopped(
+            Hold.CONFIRMATION, risk.of(), restarts.namespace(), process.cohort().application());
   }
 
   private @Nullable ReasonKind risk(Needs.Subject process, Target target, RestartRecord record) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param freezeMillis the start of the namespace's current freeze, or null
  */
-record Gates(Restarts.@Nullable Pause pause, @Nullable Long freezeMillis) {
+record Gates(String namespace, Restarts.@Nullable Pause pause, @Nullable Long freezeMillis) {
 
   /** After an outage, a trial waits two minutes for the last process to recover by itself. */
   private static final long RETEST_SPARE_MILLIS =
@@ -54,6 +54,6 @@ record Gates(Restarts.@Nullable Pause pause, @Nullable Long freezeMillis) {
         pause == Restarts.Pause.OPERATOR
             ? ReasonKind.RESTARTS_PAUSED.of()
             : ReasonKind.PAUSED_AFTER.of(pause.text());
-    return new Status(Stage.PAUSED, Hold.PAUSE, cause.and(ReasonKind.END_PAUSE.of()));
+    return new Status(Stage.PAUSED, Hold.PAUSE, cause.and(ReasonKind.END_PAUSE.command(namespace)));
   }
 }

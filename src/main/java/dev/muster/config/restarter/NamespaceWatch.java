@@ -111,8 +111,8 @@ final class NamespaceWatch {
         observe(restarts, application, ledgers, transactions);
       }
     }
-    var gates = new Gates(restarts.paused(), freezeMillis(restarts));
-    var spread = new Spread(ledgers, records);
+    var gates = new Gates(namespace, restarts.paused(), freezeMillis(restarts));
+    var spread = new Spread(namespace, ledgers, records);
     // An application that is down gets its turn first, because the change may be its cure.
     ledgers.sort(Comparator.comparing(each -> each.group().count(GroupRun::serves) > 0));
     for (Ledger ledger : ledgers) {

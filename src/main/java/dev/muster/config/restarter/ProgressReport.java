@@ -51,7 +51,7 @@ record ProgressReport(Ledger ledger, Gates gates, RollingUpdate policy) {
         && ledger.clock().ageMillis(millis) >= Ledger.OVERDUE_MILLIS) {
       Reason stalled = ReasonKind.NO_PROGRESS.of(Ledger.OVERDUE_MILLIS / 60_000);
       Reason reason = stalled.and(status.reason().without(ReasonKind.CONTINUE_RESTARTS));
-      status = Status.stopped(hold, reason, application());
+      status = Status.stopped(hold, reason, gates.namespace(), application());
     }
     SortedSet<Long> revisions = new TreeSet<>(goal.target().revisions());
     waiting.forEach(
@@ -99,7 +99,7 @@ record ProgressReport(Ledger ledger, Gates gates, RollingUpdate policy) {
     } else if (!failures.isEmpty() && failures.size() >= permits.size()) {
       return ledger.isLeftToRollout()
           ? Status.waiting(Hold.ROLLOUT, failures.get(0).and(ReasonKind.AWAITS_RETEST.of()))
-          : Status.stopped(Hold.SUCCESSOR, failures.get(0), application());
+          : Status.stopped(Hold.SUCCESSOR, failures.get(0), gates.namespace(), application());
     } else if (!permits.isEmpty()) {
       return ofPermits(permits);
     } else if (obstacle == null || (obstacle.gate == null && obstacle.rule == null)) {
@@ -131,7 +131,9 @@ record ProgressReport(Ledger ledger, Gates gates, RollingUpdate policy) {
     return isAbsent
         ? Status.waiting(
             Hold.SUCCESSOR,
-            ReasonKind.SUCCESSOR_ABSENT.of(names).and(Status.override(application())))
+            ReasonKind.SUCCESSOR_ABSENT
+                .of(names)
+                .and(Status.override(gates.namespace(), application())))
         : Status.running(Hold.SUCCESSOR, ReasonKind.RESTARTING.of(names));
   }
 
@@ -153,7 +155,7 @@ record ProgressReport(Ledger ledger, Gates gates, RollingUpdate policy) {
     Reason reason =
         ReasonKind.TOO_FEW_AVAILABLE.of(
             group.count(GroupRun::isAvailable) + " of " + size, needed + 1);
-    return Status.waiting(rule, reason.and(Status.override(application())));
+    return Status.waiting(rule, reason.and(Status.override(gates.namespace(), application())));
   }
 
   private String application() {

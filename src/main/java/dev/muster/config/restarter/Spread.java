@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class Spread {
   static final int FIRST_WAVE = 4;
 
+  private final String namespace;
+
   /** The number of applications, by the revision of the change. */
   private final Map<Long, Integer> trying = new HashMap<>();
 
@@ -30,7 +32,8 @@ final class Spread {
   private final Map<String, Ledger> failed = new HashMap<>();
 
   /** Takes the groups that this round has observed, and the records of all. */
-  Spread(List<Ledger> observed, List<RestartRecord> records) {
+  Spread(String namespace, List<Ledger> observed, List<RestartRecord> records) {
+    this.namespace = namespace;
     Map<Cohort, Long> passedRevisions = new HashMap<>();
     for (RestartRecord record : records) {
       if (record.update() != null) {
@@ -74,7 +77,7 @@ final class Spread {
       Reason reason = ReasonKind.FAILS_ELSEWHERE.of(cohort.describe());
       return other.isLeftToRollout()
           ? Status.waiting(Hold.FAILED_ELSEWHERE, reason)
-          : Status.stopped(Hold.FAILED_ELSEWHERE, reason, cohort.application());
+          : Status.stopped(Hold.FAILED_ELSEWHERE, reason, namespace, cohort.application());
     }
     int room = Math.max(FIRST_WAVE, passed.getOrDefault(target.revision(), 0));
     return trying.getOrDefault(target.revision(), 0) < room

@@ -22,14 +22,14 @@ record Status(Stage stage, @Nullable Hold hold, Reason reason) {
   }
 
   /** Returns a status that alerts, with the command that overrides it if there is one. */
-  static Status stopped(Hold hold, Reason reason, String application) {
+  static Status stopped(Hold hold, Reason reason, String namespace, String application) {
     return new Status(
-        Stage.STOPPED, hold, hold.yieldsToContinue() ? reason.and(override(application)) : reason);
+        Stage.STOPPED,
+        hold,
+        hold.yieldsToContinue() ? reason.and(override(namespace, application)) : reason);
   }
 
-  /** People paste a command, so it contains no name that a shell would interpret. */
-  static Reason override(String application) {
-    return ReasonKind.CONTINUE_RESTARTS.of(
-        application.matches("\\w[\\w.-]{0,80}") ? application : "APP");
+  static Reason override(String namespace, String application) {
+    return ReasonKind.CONTINUE_RESTARTS.command(namespace, application);
   }
 }

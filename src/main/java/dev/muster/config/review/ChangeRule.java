@@ -10,6 +10,7 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.error.SuggestedCommand;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
@@ -244,8 +245,8 @@ public record ChangeRule(int approvals, List<Freeze> freezes, boolean requiresCa
           new Rejected(
               ErrorCode.FROZEN,
               ("Namespace '%s' refuses changes, because its standby in another region has become the primary."
-                      + " Write there, or run 'muster bridge resume-writes' here.")
-                  .formatted(namespace)));
+                      + " Write there, or run %s here.")
+                  .formatted(namespace, SuggestedCommand.in(namespace, "bridge resume-writes"))));
     }
     List<Rejected> all = new ArrayList<>();
     if (approvals > 0 && reviewStatus == ReviewStatus.NONE) {

@@ -23,6 +23,7 @@ import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.TextCipher;
+import dev.muster.error.SuggestedCommand;
 import dev.muster.format.Format;
 import dev.muster.format.Problem;
 import dev.muster.service.Addresses;
@@ -141,8 +142,11 @@ public class PublishWarnings {
   private List<String> directWarnings(Call call, ItemKey key) {
     String skipped =
         "This write went to all clients at once, without the namespace's default canary. To take"
-            + " the canary, use 'muster rollout start ITEM FILE', or open a change request with --review."
-            + " 'muster namespace set --require-canary' makes that the rule.";
+            + " the canary, use "
+            + SuggestedCommand.in(key.namespace(), "rollout start ITEM FILE")
+            + ", or open a change request with --review."
+            + " 'muster namespace set %s --require-canary' makes that the rule."
+                .formatted(key.namespace());
     State state = store.local();
     boolean isOversight =
         DefaultRollout.of(state, key.namespace()) != null
@@ -154,7 +158,9 @@ public class PublishWarnings {
   private static List<String> standbyWarning(State state, String namespace) {
     String warning =
         "This namespace is a standby. An edit here does not reach the primary, and its item is not"
-            + " followed until 'muster bridge sync --force' overwrites it. Make the change in the primary.";
+            + " followed until "
+            + SuggestedCommand.in(namespace, "bridge sync --force BRIDGE")
+            + " overwrites it. Make the change in the primary.";
     return StandbyNodes.isStandby(state, namespace) ? List.of(warning) : List.of();
   }
 

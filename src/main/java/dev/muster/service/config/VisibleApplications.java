@@ -99,9 +99,10 @@ public final class VisibleApplications {
    */
   public String redact(String reason) {
     ApplicationIndex all = index;
+    // The namespace in a suggested command may also be the name of an application.
     boolean reveals =
         all != null
-            && WORD.matcher(reason)
+            && WORD.matcher(reason.replace("'muster -n " + namespace + " ", "'muster "))
                 .results()
                 .map(MatchResult::group)
                 .anyMatch(

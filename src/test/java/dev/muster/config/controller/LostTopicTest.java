@@ -108,13 +108,14 @@ class LostTopicTest extends SupervisedFleet {
   }
 
   @ParameterizedTest
-  @CsvSource({"true,rollout resume cart.yml --requests ignore", "false,restarts continue cart"})
+  @CsvSource({"true,rollout resume --requests ignore cart.yml", "false,restarts continue cart"})
   void oneCommandAcceptsANewTopicButNotTheNextMistake(boolean hasCanary, String command) {
     deploy(4, "cart");
     usesOtherTopic = change(hasCanary);
     awaitStop(hasCanary, usesOtherTopic);
     String why = hasCanary ? fleet.outcome() : problems().toString();
-    assertTrue(why.matches(".*`orders`.*`ordres`.*run: muster " + command + ".*"), why);
+    assertTrue(
+        why.matches(".*`orders`.*`ordres`.*'muster -n " + Fleet.NS + " " + command + ".*"), why);
 
     accept(hasCanary);
     awaitAll(20, usesOtherTopic);

@@ -42,7 +42,8 @@ abstract class SupervisedFleet {
   static final RolloutPlan PLAN = Fleet.plan("10:2m,50:2m,100");
 
   private static final long TICK_MILLIS = 5 * SECOND;
-  private static final Pattern COMMAND = Pattern.compile("run: muster restarts continue ?(\\S*)$");
+  private static final Pattern COMMAND =
+      Pattern.compile("'muster -n " + Fleet.NS + " restarts continue ?(\\S*)'");
 
   /** How a bad startup value shows. */
   enum Symptom {

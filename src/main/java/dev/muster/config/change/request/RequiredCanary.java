@@ -8,6 +8,7 @@ import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.error.ErrorCode;
+import dev.muster.error.SuggestedCommand;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
@@ -37,9 +38,11 @@ public final class RequiredCanary {
     }
     throw new Rejected(
             ErrorCode.CANARY_NEEDED,
-            ("Namespace '%s' requires a canary. Use 'muster config put', the dashboard or a change request."
+            ("Namespace '%s' requires a canary. Use %s, the dashboard or a change request."
                     + " To publish at once, add steps=none in the REST API, or --steps none.")
-                .formatted(plan.namespace()))
+                .formatted(
+                    plan.namespace(),
+                    SuggestedCommand.in(plan.namespace(), "config put ITEM FILE")))
         .toException();
   }
 

@@ -13,6 +13,7 @@ import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.error.SuggestedCommand;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -219,7 +220,9 @@ public class HistoryService {
         "the state at " + point,
         "The rollback covers every file that has changed since that point, including shared ones."
             + " Leave those as they are with --no-shared ('shared=false'), roll back only your own"
-            + " change with 'muster config undo REVISION' (the parameter"
+            + " change with "
+            + SuggestedCommand.in(namespace, "config undo REVISION")
+            + " (the parameter"
             + " 'revision'), or ask someone who may read and publish all of those files.",
         options);
   }
