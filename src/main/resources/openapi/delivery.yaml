@@ -207,7 +207,8 @@ RolloutSummary:
   why: Why the rollout is paused or halted, or what it waits for; absent if there is no reason
   whyParts: The statements of `why`, which spaces join. A retest adds one for each of its events
   mayBeIntended: Whether `why` offers to go on with `requests=ignore`; absent otherwise
-  waiting: Whether the rollout runs but lacks what `why` names, such as a restart. It then goes on by itself; absent otherwise
+  waiting: Whether the rollout runs but lacks what `why` names, such as a restart. It goes on once it has that; absent otherwise
+  needsAction: Whether it waits for something that a person must do, which `why` names; absent otherwise
   percent: The percentage of matching clients that get the canary content, 0 to 100
   where: The label selector that limits the clients `percent` applies to; empty if there is none
   clients: The names of clients that are targeted regardless of `percent`

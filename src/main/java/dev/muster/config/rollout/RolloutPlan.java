@@ -2,6 +2,7 @@ package dev.muster.config.rollout;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.reason.Intervention;
 import dev.muster.config.reason.Reason;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
@@ -251,6 +252,16 @@ public record RolloutPlan(
     return status == RolloutStatus.RUNNING
         && !conditions.isEmpty()
         && !has(RolloutCondition.OVERDUE);
+  }
+
+  /** Returns whether the rollout waits for something that only a person can provide. */
+  public boolean needsAction() {
+    return isWaiting() && Intervention.of(why).isPresent();
+  }
+
+  /** Returns the reason for people. It ends with what they must do, if that is not in it yet. */
+  public Reason explanation() {
+    return isWaiting() ? Intervention.of(why).map(why::and).orElse(why) : why;
   }
 
   public boolean has(RolloutCondition condition) {

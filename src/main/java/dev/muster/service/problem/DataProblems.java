@@ -183,7 +183,7 @@ final class DataProblems {
       return;
     }
     found.add(
-        kind.at(rollout.namespace(), "", plan.reason())
+        kind.at(rollout.namespace(), "", plan.explanation().text())
             .ofChange(rollout.itemNames(), rollout.first().request())
             .affecting(PlanReaders.of(state, rollout)));
   }

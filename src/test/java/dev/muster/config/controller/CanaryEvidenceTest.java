@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.config.controller.Pod.Effect;
 import dev.muster.config.controller.Pod.Style;
 import dev.muster.config.controller.signal.MetricSource;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Audience;
@@ -489,6 +490,10 @@ class CanaryEvidenceTest {
       old.commit(Fleet.plan("1:1m,100"), Effect.WRONG_TYPE, "cart.yml");
       old.run(5 * MINUTE);
       assertEquals("running: No process of cart (prod) has confirmed the change.", old.outcome());
+      RolloutPlan waiting = old.rollout().plan();
+      assertTrue(waiting.needsAction());
+      assertEquals(
+          List.of(ReasonKind.NOT_CONFIRMED, ReasonKind.TEXT), waiting.explanation().kinds());
       old.enable(Feature.CANARY_EVIDENCE);
       old.run(MINUTE);
       assertTrue(old.outcome().startsWith("halted"), old.outcome());

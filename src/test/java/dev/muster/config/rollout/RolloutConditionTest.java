@@ -1,6 +1,7 @@
 package dev.muster.config.rollout;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
@@ -19,6 +20,18 @@ class RolloutConditionTest {
     var attributes =
         plan.withStatus(RolloutStatus.HALTED, reason, Set.of()).addTo(TreePMap.empty());
     return RolloutPlan.of(attributes.minus("conditions"));
+  }
+
+  @Test
+  void aWaitThatMayEndByItselfNeedsNoAction() {
+    RolloutPlan plan =
+        RolloutPlan.of(TreePMap.empty())
+            .withStatus(
+                RolloutStatus.RUNNING,
+                ReasonKind.STILL_STARTING.of("cart"),
+                Set.of(RolloutCondition.BLOCKED));
+    assertFalse(plan.needsAction());
+    assertEquals(plan.why(), plan.explanation());
   }
 
   @Test

@@ -27,6 +27,7 @@ public record RolloutSummary(
     @Nullable List<String> whyParts,
     @Nullable Boolean mayBeIntended,
     @Nullable Boolean waiting,
+    @Nullable Boolean needsAction,
     int percent,
     String where,
     List<String> clients,
@@ -57,7 +58,7 @@ public record RolloutSummary(
     List<String> why =
         plan.why().isEmpty()
             ? null
-            : parts(plan.why(), new VisibleApplications(call, state, namespace));
+            : parts(plan.explanation(), new VisibleApplications(call, state, namespace));
     return new RolloutSummary(
         rollout.item(),
         rollout.isWholeChange() ? rollout.request() : null,
@@ -69,6 +70,7 @@ public record RolloutSummary(
         why,
         plan.has(RolloutCondition.MAY_BE_INTENDED) ? true : null,
         isWaiting ? true : null,
+        plan.needsAction() ? true : null,
         audience.percent(),
         audience.where().toString(),
         List.copyOf(audience.clients()),
