@@ -256,7 +256,7 @@ Zone:
 ZonePage:
   zones: The zones on this page
 
-Host, MaintenanceChanged:
+Host, MaintenanceChanged, MaintenancePreview:
   address: The host's IP address or name, in canonical form
 
 Host, Maintenance:
@@ -268,8 +268,11 @@ Host:
 HostPage:
   hosts: The hosts in maintenance on this page
 
-MaintenanceChanged:
+MaintenanceChanged, MaintenancePreview:
   instances: The number of affected instances
+  warnings: The services that lose every serving instance to the maintenance. Up to 20 that the caller may read are named; absent if there are none
+
+MaintenanceChanged:
   revision: A revision at which all affected instances are updated
 
 PrometheusTarget:

@@ -3,7 +3,12 @@ package dev.muster.discovery.registration;
 import static dev.muster.discovery.DiscoveryLimits.MAINTENANCE_BYTES_MAX;
 
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.catalog.Failover;
+import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.StoredInstance;
+import dev.muster.discovery.catalog.TrafficCounts;
+import dev.muster.discovery.catalog.TrafficStatus;
+import dev.muster.discovery.catalog.TrafficStatus.Reason;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.DiscoveryErrors;
@@ -24,7 +29,10 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +71,51 @@ public final class HostMaintenance {
   }
 
   /** The number of affected instances, and a revision at which all of them are updated. */
-  public record MaintenanceChanged(String address, int instances, long revision) {}
+  public record Updated(String address, int instances, long revision) {}
+
+  /**
+   * What a host's maintenance takes out of traffic.
+   *
+   * @param stoppedServices the paths of the services that serve only from this host
+   */
+  public record Impact(String address, int instances, List<Path> stoppedServices) {}
+
+  /**
+   * Returns the impact of a host's maintenance, which is the same before and after it has begun.
+   * Call it on a worker, because it scans all instances.
+   *
+   * @throws InvalidInstanceException if the address is invalid
+   */
+  public static Impact impact(State state, String address) {
+    String host = path(address).name();
+    List<HostedInstance> found = findInstances(host, false, state);
+    Map<Path, List<String>> idsByService = new LinkedHashMap<>();
+    for (HostedInstance each : found) {
+      idsByService
+          .computeIfAbsent(each.key.servicePath(), first -> new ArrayList<>())
+          .add(each.key.id());
+    }
+    idsByService
+        .entrySet()
+        .removeIf(each -> !servesOnlyFrom(state.tree().find(each.getKey()), each.getValue()));
+    return new Impact(host, found.size(), List.copyOf(idsByService.keySet()));
+  }
+
+  /**
+   * Returns whether one of these instances would serve without a maintenance, and no other does.
+   */
+  private static boolean servesOnlyFrom(@Nullable Node service, List<String> ids) {
+    ServiceSettings settings = ServiceSettings.of(Objects.requireNonNull(service));
+    var own = Failover.OWN.instances(service);
+    List<TrafficStatus> hosted =
+        ids.stream()
+            .filter(own::containsKey)
+            .map(id -> TrafficStatus.of(settings, id, Objects.requireNonNull(own.get(id))))
+            .toList();
+    return hosted.stream().anyMatch(each -> each.ignoring(Reason.MAINTENANCE).isServing())
+        && hosted.stream().filter(TrafficStatus::isServing).count()
+            == TrafficCounts.of(service).serving();
+  }
 
   /**
    * Begins a maintenance or changes its reason. Repeating it updates any instances that were
@@ -71,7 +123,7 @@ public final class HostMaintenance {
    *
    * @throws InvalidInstanceException if the address or the reason is invalid
    */
-  public CompletableFuture<MaintenanceChanged> begin(String address, String reason) {
+  public CompletableFuture<Updated> begin(String address, String reason) {
     Path path = path(address);
     TextRules.checkPrintable("reason", reason);
     Limits.requireBetween(
@@ -94,7 +146,7 @@ public final class HostMaintenance {
   }
 
   /** Ends a maintenance. Repeating it updates any instances that an interrupted call missed. */
-  public CompletableFuture<MaintenanceChanged> end(String address) {
+  public CompletableFuture<Updated> end(String address) {
     Path path = path(address);
     return GuardedWrites.commit(store, List.of(), List.of(new Change.Delete(path)))
         .thenCompose(
@@ -115,16 +167,14 @@ public final class HostMaintenance {
    * @param reason the reason, or null to end the maintenance of the instances that are in one
    * @param guard fails once another call has begun or ended the maintenance
    */
-  private CompletableFuture<MaintenanceChanged> updateInstances(
+  private CompletableFuture<Updated> updateInstances(
       String host, @Nullable String reason, Guard guard) {
     return CompletableFuture.supplyAsync(
             () -> findInstances(host, reason == null, store.local()), workers)
         .thenCompose(
             found ->
                 updateInstances(found, 0, reason, guard)
-                    .thenApply(
-                        all ->
-                            new MaintenanceChanged(host, found.size(), store.local().revision())));
+                    .thenApply(all -> new Updated(host, found.size(), store.local().revision())));
   }
 
   private CompletableFuture<Void> updateInstances(

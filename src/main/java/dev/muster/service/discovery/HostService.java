@@ -1,21 +1,29 @@
 package dev.muster.service.discovery;
 
 import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
 import dev.muster.discovery.registration.HostMaintenance;
-import dev.muster.discovery.registration.HostMaintenance.MaintenanceChanged;
+import dev.muster.discovery.registration.HostMaintenance.Impact;
+import dev.muster.discovery.registration.HostMaintenance.Updated;
 import dev.muster.service.Action;
+import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +31,14 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class HostService {
   private static final Address HOSTS = Address.of("hosts");
+  private static final int NAMED_SERVICES_MAX = 20;
 
   private final HostMaintenance hosts;
   private final BlockingQueries queries;
+  private final ReplicatedStore store;
 
-  HostService(HostMaintenance hosts, BlockingQueries queries) {
+  HostService(HostMaintenance hosts, BlockingQueries queries, ReplicatedStore store) {
+    this.store = store;
     this.hosts = hosts;
     this.queries = queries;
   }
@@ -35,6 +46,12 @@ public class HostService {
   public record Host(String address, String reason, String since) {}
 
   public record HostPage(List<Host> hosts, @Nullable String next) {}
+
+  public record MaintenancePreview(
+      String address, int instances, @Nullable List<String> warnings) {}
+
+  public record MaintenanceChanged(
+      String address, int instances, long revision, @Nullable List<String> warnings) {}
 
   public Uni<Versioned<HostPage>> list(Call call, Cursor cursor, ReadOptions options) {
     StateQuery<HostPage> query =
@@ -48,15 +65,26 @@ public class HostService {
         .run(() -> queries.poll(call, options, WatchPoint.subtree(HostMaintenance.ALL), query));
   }
 
+  /** Says what a maintenance would take out of traffic, and changes nothing. */
+  public Uni<Versioned<MaintenancePreview>> previewMaintenance(
+      Call call, String address, ReadOptions options) {
+    return call.perform(Action.ADMIN_READ, HOSTS)
+        .run(() -> queries.readOnWorker(call, options, state -> preview(call, state, address)));
+  }
+
   public Uni<Versioned<MaintenanceChanged>> beginMaintenance(
       Call call, String address, String reason) {
     return call.perform(Action.MAINTENANCE_PUT, HOSTS)
-        .submit(() -> hosts.by(call.actor()).begin(address, reason), HostService::changed);
+        .run(
+            () ->
+                Uni.createFrom()
+                    .completionStage(() -> hosts.by(call.actor()).begin(address, reason))
+                    .flatMap(done -> Workers.offload(() -> begun(call, done))));
   }
 
   public Uni<Versioned<MaintenanceChanged>> endMaintenance(Call call, String address) {
     return call.perform(Action.MAINTENANCE_DELETE, HOSTS)
-        .submit(() -> hosts.by(call.actor()).end(address), HostService::changed);
+        .submit(() -> hosts.by(call.actor()).end(address), done -> changed(done, null));
   }
 
   private static Host host(String address, Node node) {
@@ -64,7 +92,37 @@ public class HostService {
         address, node.data().utf8(), Instant.ofEpochMilli(node.stat().createdMillis()).toString());
   }
 
-  private static Versioned<MaintenanceChanged> changed(MaintenanceChanged done) {
-    return Versioned.at(done.revision(), done);
+  private Versioned<MaintenanceChanged> begun(Call call, Updated done) {
+    return changed(done, preview(call, store.local(), done.address()).warnings());
+  }
+
+  private static Versioned<MaintenanceChanged> changed(
+      Updated done, @Nullable List<String> warnings) {
+    return Versioned.at(
+        done.revision(),
+        new MaintenanceChanged(done.address(), done.instances(), done.revision(), warnings));
+  }
+
+  private static MaintenancePreview preview(Call call, State state, String address) {
+    Impact impact = HostMaintenance.impact(state, address);
+    List<String> readable = new ArrayList<>();
+    for (Path service : impact.stoppedServices()) {
+      String namespace = service.parent().name();
+      if (call.isAllowed(Verb.READ, Addresses.service(namespace, service.name()))) {
+        readable.add(namespace + "/" + service.name());
+      }
+    }
+    List<String> warnings = new ArrayList<>();
+    readable.stream()
+        .limit(NAMED_SERVICES_MAX)
+        .forEach(name -> warnings.add(name + " loses every serving instance."));
+    if (readable.size() > NAMED_SERVICES_MAX) {
+      warnings.add("In all, %d services lose every serving instance.".formatted(readable.size()));
+    }
+    if (readable.size() < impact.stoppedServices().size()) {
+      warnings.add("At least one service that you may not read loses every serving instance.");
+    }
+    return new MaintenancePreview(
+        impact.address(), impact.instances(), warnings.isEmpty() ? null : warnings);
   }
 }

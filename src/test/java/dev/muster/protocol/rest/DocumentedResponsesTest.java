@@ -166,6 +166,10 @@ class DocumentedResponsesTest extends LongPollTestBase {
     assertDocumented("delete", INSTANCE + "/drain", given().delete(one + "/drain"));
     String maintenance = "/api/v1/hosts/10.7.7.7/maintenance";
     assertDocumented(
+        "get",
+        "/api/v1/hosts/{address}/maintenance/preview",
+        given().get(maintenance + "/preview"));
+    assertDocumented(
         "put",
         "/api/v1/hosts/{address}/maintenance",
         json("{\"reason\":\"new disk\"}").put(maintenance));

@@ -3,14 +3,16 @@ package dev.muster.protocol.rest.discovery;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.registration.HostMaintenance.MaintenanceChanged;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.service.Action;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.HostService;
 import dev.muster.service.discovery.HostService.HostPage;
+import dev.muster.service.discovery.HostService.MaintenanceChanged;
+import dev.muster.service.discovery.HostService.MaintenancePreview;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
@@ -38,6 +40,16 @@ public class HostsResource {
   @Operation(operationId = "listHosts", summary = "List hosts in maintenance")
   public Uni<Versioned<HostPage>> list(@BeanParam PageParams page, @BeanParam PollParams poll) {
     return hosts.list(call(), page.cursor(), poll.options());
+  }
+
+  @GET
+  @Path("/{address}/maintenance/preview")
+  @Operation(
+      operationId = "previewMaintenance",
+      summary = "Show what a host's maintenance would take out of traffic")
+  public Uni<Versioned<MaintenancePreview>> preview(
+      @RestPath String address, @BeanParam ReadParams read) {
+    return hosts.previewMaintenance(call(), address, read.options());
   }
 
   @PUT

@@ -281,8 +281,38 @@ class FilteredListsTest extends AccessFixture {
     Response refused = as(team).post(base + "/rollback?app=cart&to=" + point);
 
     assertDenied(refused);
-    refused.then().body("detail", containsString("muster config undo REVISION"));
+    refused.then().body("detail", containsString(namespace + " config undo REVISION"));
     as(team).post(base + "/rollback?revision=" + own).then().statusCode(200);
+  }
+
+  @Test
+  void aMaintenanceNamesOnlyTheServicesThatTheCallerMayRead() {
+    for (String service : List.of("cart", "z-hidden")) {
+      json(
+          "PUT", "/services/" + service + "/instances/i1", "{\"address\":\"10.7.1.1\",\"port\":1}");
+    }
+    String maintenance = API + "/hosts/10.7.1.1/maintenance";
+    assertDenied(as(team).get(maintenance + "/preview"));
+    putRole(
+        role,
+        """
+        {"grants": [{"verbs": ["admin"], "on": "/hosts"},
+                    {"verbs": ["read"], "on": "/namespaces/%s/services/cart"}]}"""
+            .formatted(namespace));
+    for (Response response :
+        List.of(
+            as(team).get(maintenance + "/preview"),
+            as(team)
+                .contentType("application/json")
+                .body("{\"reason\":\"disk\"}")
+                .put(maintenance))) {
+      response
+          .then()
+          .body("warnings.size()", equalTo(2))
+          .body("warnings[0]", containsString(namespace + "/cart "))
+          .body(not(containsString("hidden")));
+    }
+    as(team).delete(maintenance).then().statusCode(200);
   }
 
   private static void assertDenied(Response response) {

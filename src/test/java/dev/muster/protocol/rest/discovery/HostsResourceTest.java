@@ -2,6 +2,7 @@ package dev.muster.protocol.rest.discovery;
 
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
@@ -10,6 +11,7 @@ import static org.hamcrest.Matchers.not;
 
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
@@ -85,6 +87,31 @@ class HostsResourceTest {
         .then()
         .statusCode(404)
         .body("code", equalTo("unknown-host"));
+  }
+
+  @Test
+  void thePreviewAndTheResponseNameTheServicesThatLoseEveryServingInstance() {
+    for (String service : List.of("alone", "spread", "standby", "drained")) {
+      register(service, "here", "10.7.0.3");
+    }
+    register("spread", "there", "10.7.0.13");
+    given()
+        .contentType("application/json")
+        .body("{\"address\":\"10.7.0.13\",\"port\":80,\"weight\":0}")
+        .put(services + "standby/instances/there");
+    given().put(services + "drained/instances/here/drain").then().statusCode(200);
+    var stopped = contains(containsString("/alone "), containsString("/standby "));
+
+    String maintenance = "/api/v1/hosts/10.7.0.3/maintenance";
+    given().get(maintenance + "/preview").then().body("warnings", stopped, "instances", equalTo(4));
+    passing("alone").body("instances.id", contains("here"));
+    beginMaintenance("10.7.0.3", "new disk").body("warnings", stopped);
+    beginMaintenance("10.7.0.3", "a retry warns as well").body("warnings", stopped);
+    given()
+        .get("/api/v1/hosts/10.7.0.13/maintenance/preview")
+        .then()
+        .body("warnings", contains(containsString("/spread ")));
+    given().delete(maintenance).then().statusCode(200).body("$", not(hasKey("warnings")));
   }
 
   @Test
