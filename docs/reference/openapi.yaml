@@ -205,6 +205,12 @@ components:
         halted:
           type: boolean
           description: Whether a rollout that affects it has halted
+        services:
+          type: array
+          items:
+            $ref: "#/components/schemas/ApplicationHealth"
+          description: "The service of its name, and any other that its processes\
+            \ register, as far as the caller may read them"
       required:
       - name
       - status
@@ -214,6 +220,7 @@ components:
       - counts
       - rollouts
       - halted
+      - services
     ApplicationChange:
       type: object
       properties:
@@ -368,6 +375,24 @@ components:
       - processes
       - truncated
       - revision
+    ApplicationHealth:
+      type: object
+      properties:
+        service:
+          type: string
+          description: The service's name
+        instances:
+          type: integer
+          format: int32
+          description: The number of its instances in this region
+        serving:
+          type: integer
+          format: int32
+          description: How many of them are serving
+      required:
+      - service
+      - instances
+      - serving
     ApplicationList:
       type: object
       properties:
@@ -1429,6 +1454,13 @@ components:
           items:
             $ref: "#/components/schemas/GrantInfo"
           description: The grants of all the caller's roles
+        checksAllow:
+          type: array
+          items:
+            type: string
+          description: "The address ranges that this node lets health checks reach,\
+            \ or `this-machine`. Empty if checks are off; absent unless the caller\
+            \ may register instances"
       required:
       - name
       - kind
@@ -4952,7 +4984,12 @@ components:
         severity:
           type: string
           description: "`critical`, `warning`, `advice` about the setup, or a `notice`\
-            \ that needs no action"
+            \ that raises no alert"
+        harm:
+          type: string
+          description: "`now` if the problem is critical or hurts users already, `soon`\
+            \ for any other warning, and otherwise `none`. It orders the list, before\
+            \ the severity"
         scope:
           type: string
           description: "What the subject is: `cluster`, `member`, `token`, `zone`,\
@@ -4984,6 +5021,7 @@ components:
       - kind
       - check
       - severity
+      - harm
       - scope
       - subject
       - applications
@@ -5368,10 +5406,35 @@ components:
           type: integer
           format: int64
           description: A revision at which all affected instances are updated
+        warnings:
+          type: array
+          items:
+            type: string
+          description: The services that lose every serving instance to the maintenance.
+            Up to 20 that the caller may read are named; absent if there are none
       required:
       - address
       - instances
       - revision
+    MaintenancePreview:
+      type: object
+      properties:
+        address:
+          type: string
+          description: "The host's IP address or name, in canonical form"
+        instances:
+          type: integer
+          format: int32
+          description: The number of affected instances
+        warnings:
+          type: array
+          items:
+            type: string
+          description: The services that lose every serving instance to the maintenance.
+            Up to 20 that the caller may read are named; absent if there are none
+      required:
+      - address
+      - instances
     MemberBody:
       type: object
       properties:
@@ -8254,7 +8317,11 @@ components:
         waiting:
           type: boolean
           description: "Whether the rollout runs but lacks what `why` names, such\
-            \ as a restart. It then goes on by itself; absent otherwise"
+            \ as a restart. It goes on once it has that; absent otherwise"
+        needsAction:
+          type: boolean
+          description: "Whether it waits for something that a person must do, which\
+            \ `why` names; absent otherwise"
         percent:
           type: integer
           format: int32
@@ -13344,6 +13411,54 @@ paths:
           $ref: "#/components/responses/Status503"
         "507":
           $ref: "#/components/responses/Status507"
+  /api/v1/hosts/{address}/maintenance/preview:
+    get:
+      summary: Show what a host's maintenance would take out of traffic
+      operationId: previewMaintenance
+      tags:
+      - Services
+      parameters:
+      - name: address
+        in: path
+        required: true
+        schema:
+          type: string
+      - description: '`local` (default) reads this node''s state; `linearizable` includes
+          every acknowledged write'
+        name: consistency
+        in: query
+        schema:
+          type: string
+          enum:
+          - local
+          - linearizable
+      - $ref: "#/components/parameters/MIN_REVISION"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MaintenancePreview"
+          headers:
+            Muster-Revision:
+              $ref: "#/components/headers/Muster-Revision"
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Status400"
+        "401":
+          $ref: "#/components/responses/Status401"
+        "403":
+          $ref: "#/components/responses/Status403"
+        "404":
+          $ref: "#/components/responses/Status404"
+        "429":
+          $ref: "#/components/responses/Status429"
+        "500":
+          $ref: "#/components/responses/Status500"
+        "503":
+          $ref: "#/components/responses/Status503"
   /api/v1/inbox:
     get:
       summary: List the open change requests that the caller made or can review or

@@ -11,6 +11,7 @@ CallerInfo:
   roles: The names of the caller's roles
   lets: "This node's authentication mode: `tokens` (required), `this-machine` (off, loopback only) or `everybody` (off)"
   grants: The grants of all the caller's roles
+  checksAllow: "The address ranges that this node lets health checks reach, or `this-machine`. Empty if checks are off; absent unless the caller may register instances"
 
 GrantInfo, RoleGrant:
   verbs: "The permissions: `read`, `reveal`, `write`, `publish`, `approve`, `register`, `lock` or `admin`"

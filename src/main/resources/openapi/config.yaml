@@ -301,6 +301,14 @@ Application, ApplicationDetail:
   halted: Whether a rollout that affects it has halted
   rollouts: One item of each rollout that affects it. `GET .../rollouts/{item}` has the details
 
+Application:
+  services: The service of its name, and any other that its processes register, as far as the caller may read them
+
+ApplicationHealth:
+  service: The service's name
+  instances: The number of its instances in this region
+  serving: How many of them are serving
+
 ApplicationDetail:
   files: All items that it reads with any profile or label, including shared and imported ones
   absentFiles: The items that it includes or requests by name, but that do not exist. Reading its configuration needs `read` on these too

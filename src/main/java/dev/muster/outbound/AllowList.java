@@ -108,6 +108,13 @@ public final class AllowList {
     return new AllowList(setting, List.of(), true);
   }
 
+  /** Returns the allowed ranges as text, or the one entry {@code this-machine}. */
+  public List<String> ranges() {
+    return thisMachineOnly
+        ? List.of("this-machine")
+        : allowed.stream().map(AddressRange::toString).toList();
+  }
+
   /** Returns whether no address is allowed. */
   public boolean isEmpty() {
     return allowed.isEmpty() && !thisMachineOnly;

@@ -7,6 +7,7 @@ import dev.muster.access.permission.Verb;
 import dev.muster.access.role.Authorizer;
 import dev.muster.access.token.Tokens;
 import dev.muster.access.user.Users;
+import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.ServiceOperation;
@@ -31,21 +32,29 @@ public class AccessService {
   private final AuthenticationService authentication;
   private final Authorizer authorizer;
   private final BlockingQueries queries;
+  private final AddressPolicy checks;
 
   AccessService(
       AuthenticationMode mode,
       AuthenticationService authentication,
       Authorizer authorizer,
-      BlockingQueries queries) {
+      BlockingQueries queries,
+      AddressPolicy checks) {
     this.mode = mode;
     this.authentication = authentication;
     this.authorizer = authorizer;
     this.queries = queries;
+    this.checks = checks;
   }
 
   /** An identity and the grants of its roles. {@code lets} is the node's authentication mode. */
   public record CallerInfo(
-      String name, String kind, List<String> roles, String lets, List<GrantInfo> grants) {}
+      String name,
+      String kind,
+      List<String> roles,
+      String lets,
+      List<GrantInfo> grants,
+      @Nullable List<String> checksAllow) {}
 
   public record AccessDecision(boolean allowed, String why) {}
 
@@ -84,6 +93,7 @@ public class AccessService {
         identity.kind().text(),
         identity.roles(),
         mode.name().toLowerCase(Locale.ROOT).replace('_', '-'),
-        authentication.permissions(identity).grants().stream().map(GrantInfo::of).toList());
+        authentication.permissions(identity).grants().stream().map(GrantInfo::of).toList(),
+        call.isAllowedWithin(Verb.REGISTER, Address.of("namespaces")) ? checks.ranges() : null);
   }
 }

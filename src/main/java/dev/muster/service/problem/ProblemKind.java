@@ -48,10 +48,10 @@ public enum ProblemKind {
   RESTARTS_STOPPED("applications", Severity.WARNING, Scope.APPLICATION),
   NO_HEALTHY_INSTANCE("instances", Severity.CRITICAL, Scope.SERVICE),
   INSTANCES_UNHEALTHY("instances", Severity.NOTICE, Scope.SERVICE),
-  SERVICE_DRAINED("instances", Severity.NOTICE, Scope.SERVICE),
-  SERVICE_DEGRADED("instances", Severity.WARNING, Scope.SERVICE),
-  SERVICE_LOST("instances", Severity.WARNING, Scope.SERVICE),
-  SERVICE_ENDED("instances", Severity.NOTICE, Scope.SERVICE),
+  SERVICE_DRAINED("instances", Severity.NOTICE, Scope.SERVICE, Harm.NOW),
+  SERVICE_DEGRADED("instances", Severity.WARNING, Scope.SERVICE, Harm.NOW),
+  SERVICE_LOST("instances", Severity.WARNING, Scope.SERVICE, Harm.NOW),
+  SERVICE_ENDED("instances", Severity.NOTICE, Scope.SERVICE, Harm.NOW),
   SERVICE_PROTECTED("instances", Severity.WARNING, Scope.SERVICE),
   INSTANCE_DISPLACED("instances", Severity.NOTICE, Scope.SERVICE),
   ZONE_PROTECTED("zones", Severity.WARNING, Scope.ZONE),
@@ -61,8 +61,8 @@ public enum ProblemKind {
   ROLLOUT_STALLED("changes", Severity.WARNING, Scope.ITEM),
   ROLLOUT_WAITING("changes", Severity.NOTICE, Scope.ITEM),
   BAKE_FAILED("changes", Severity.CRITICAL, Scope.ITEM),
-  REQUESTS_FAILING("changes", Severity.WARNING, Scope.APPLICATION),
-  APPLICATION_FAILING("changes", Severity.NOTICE, Scope.APPLICATION),
+  REQUESTS_FAILING("changes", Severity.WARNING, Scope.APPLICATION, Harm.NOW),
+  APPLICATION_FAILING("changes", Severity.NOTICE, Scope.APPLICATION, Harm.NOW),
   SCHEDULE_MISSED("changes", Severity.WARNING, Scope.REQUEST),
   SOURCE_FAILING("sources", Severity.WARNING, Scope.SOURCE),
   SOURCE_STOPPED("sources", Severity.WARNING, Scope.SOURCE),
@@ -79,6 +79,16 @@ public enum ProblemKind {
     WARNING,
     ADVICE,
     NOTICE
+  }
+
+  /**
+   * When a problem hurts, which orders the list. It follows from the severity unless a kind says
+   * otherwise: a drained service raises no alert, but its callers fail all the same.
+   */
+  public enum Harm {
+    NOW,
+    SOON,
+    NONE
   }
 
   /** What a problem's subject is, which decides who may see it. */
@@ -103,11 +113,25 @@ public enum ProblemKind {
 
   public final Severity severity;
   public final Scope scope;
+  public final Harm harm;
 
   ProblemKind(String check, Severity severity, Scope scope) {
+    this(
+        check,
+        severity,
+        scope,
+        switch (severity) {
+          case CRITICAL -> Harm.NOW;
+          case WARNING -> Harm.SOON;
+          case ADVICE, NOTICE -> Harm.NONE;
+        });
+  }
+
+  ProblemKind(String check, Severity severity, Scope scope, Harm harm) {
     this.check = check;
     this.severity = severity;
     this.scope = scope;
+    this.harm = harm;
   }
 
   /** Returns a problem of this kind. Each argument is empty if it does not apply. */
@@ -117,7 +141,7 @@ public enum ProblemKind {
     return new Finding(this, namespace, subject, detail.toString(), affected, List.of(), 0);
   }
 
-  /** Returns the public name of a kind, a severity or a scope. */
+  /** Returns the public name of a kind, a severity, a scope or a harm. */
   public static String text(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

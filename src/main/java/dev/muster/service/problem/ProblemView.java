@@ -41,6 +41,7 @@ public record ProblemView(Call call, State state) {
       String kind,
       String check,
       String severity,
+      String harm,
       String scope,
       @Nullable String namespace,
       String subject,
@@ -60,7 +61,8 @@ public record ProblemView(Call call, State state) {
         all.stream()
             .filter(this::isVisible)
             .sorted(
-                Comparator.comparing((Finding at) -> at.kind().severity)
+                Comparator.comparing((Finding at) -> at.kind().harm)
+                    .thenComparing(at -> at.kind().severity)
                     .thenComparing(Finding::kind))
             .toList();
     List<ListedProblem> listed = new ArrayList<>();
@@ -148,6 +150,7 @@ public record ProblemView(Call call, State state) {
         kind,
         at.kind().check,
         ProblemKind.text(at.kind().severity),
+        ProblemKind.text(at.kind().harm),
         ProblemKind.text(at.kind().scope),
         at.namespace().isEmpty() ? null : at.namespace(),
         subject,

@@ -3,29 +3,18 @@ package dev.muster.service.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.access.identity.Identity;
-import dev.muster.service.Call;
-import dev.muster.service.Caller;
-import dev.muster.service.Policy;
-import dev.muster.store.core.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ProblemViewTest {
-  private final ProblemView view =
-      new ProblemView(
-          new Call(
-              new Policy(null, null, null, null),
-              new Caller(Identity.ANYONE, "", "", null, Map.of())),
-          State.EMPTY);
+  private final ProblemView view = ProblemTexts.view();
 
   @Test
   void aFloodOfOneKindHidesNoOtherAndTextStaysText() {
@@ -36,6 +25,29 @@ class ProblemViewTest {
     var list = view.list(all, true);
     assertEquals(2_001, list.total());
     assertTrue(list.problems().get(100).summary().endsWith("$1 {namespace}"));
+  }
+
+  @Test
+  void whatHurtsNowComesFirstWhateverItsSeverity() {
+    var all =
+        Stream.of(
+                ProblemKind.RESTART_NEEDED,
+                ProblemKind.TOKEN_EXPIRING,
+                ProblemKind.SERVICE_DRAINED,
+                ProblemKind.NO_HEALTHY_INSTANCE,
+                ProblemKind.MEMBER_UNREACHABLE)
+            .map(kind -> kind.at("n", "a", ""))
+            .toList();
+    assertEquals(
+        List.of(
+            "member-unreachable now critical",
+            "no-healthy-instance now critical",
+            "service-drained now notice",
+            "token-expiring soon warning",
+            "restart-needed none notice"),
+        view.list(all, true).problems().stream()
+            .map(at -> String.join(" ", at.kind(), at.harm(), at.severity()))
+            .toList());
   }
 
   @Test
@@ -56,8 +68,14 @@ class ProblemViewTest {
         view.list(all, true).problems().stream()
             .map(
                 at ->
-                    "| `%s` | %s | `%s` | %s | %s |\n"
-                        .formatted(at.kind(), at.severity(), at.check(), at.summary(), at.remedy()))
+                    "| `%s` | %s | %s | `%s` | %s | %s |\n"
+                        .formatted(
+                            at.kind(),
+                            at.harm(),
+                            at.severity(),
+                            at.check(),
+                            at.summary(),
+                            at.remedy()))
             .collect(Collectors.joining());
     Path page = Path.of("docs/reference/problems.md");
     String expected = Files.readString(page).replaceFirst("(?s)(?<=---\\|\n).*", "") + rows;

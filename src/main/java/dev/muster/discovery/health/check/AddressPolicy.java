@@ -31,6 +31,11 @@ public record AddressPolicy(AllowList allowed) {
     return new AddressPolicy(AllowList.of(SETTING, ranges));
   }
 
+  /** See {@link AllowList#ranges}. */
+  public List<String> ranges() {
+    return allowed.ranges();
+  }
+
   /** Returns whether active checks are disabled. */
   public boolean isDisabled() {
     return allowed.isEmpty();

@@ -60,7 +60,11 @@ public class ApplicationService {
       List<String> items,
       ProcessCounts counts,
       List<String> rollouts,
-      boolean halted) {}
+      boolean halted,
+      List<ApplicationHealth> services) {}
+
+  /** The instances of one service of an application. */
+  public record ApplicationHealth(String service, int instances, int serving) {}
 
   public record ApplicationList(
       List<Application> applications,

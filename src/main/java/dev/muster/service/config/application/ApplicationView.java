@@ -3,6 +3,7 @@ package dev.muster.service.config.application;
 import dev.muster.config.application.Application;
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.application.process.ProcessLimits;
+import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.restart.RestartRecord;
@@ -12,15 +13,19 @@ import dev.muster.config.run.ProcessStatuses;
 import dev.muster.config.run.ProcessStatuses.ProcessStatus;
 import dev.muster.config.run.Runs;
 import dev.muster.config.run.Status;
+import dev.muster.discovery.catalog.TrafficCounts;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Visibility;
 import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.config.application.ApplicationService.ApplicationDetail;
+import dev.muster.service.config.application.ApplicationService.ApplicationHealth;
 import dev.muster.service.config.application.ApplicationService.ApplicationList;
 import dev.muster.service.config.denial.Denials;
 import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,6 +35,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ApplicationView {
   private final String namespace;
+  private final Map<String, Node> serviceNodes;
   private final Visibility items;
   private final Visibility services;
   private final ApplicationIndex index;
@@ -60,6 +67,7 @@ final class ApplicationView {
       Call call, State state, String namespace, EffectiveConfigs configs, long nowMillis) {
     this.denials = new Denials(state, namespace, configs, nowMillis);
     this.namespace = namespace;
+    this.serviceNodes = state.tree().children(NamespaceNodes.services(namespace));
     this.restarts = new Restarts(state, namespace);
     this.items = call.visibility(Addresses.configs(namespace));
     this.services = call.visibility(Addresses.services(namespace));
@@ -116,7 +124,26 @@ final class ApplicationView {
         visibleItems(application.items()),
         ProcessCounts.of(visible),
         rollouts.getOrDefault(application.name(), List.of()),
-        halted.contains(application.name()));
+        halted.contains(application.name()),
+        health(application, rows));
+  }
+
+  /** Counts the service of the application's name, and any other that its processes register. */
+  private List<ApplicationHealth> health(Application application, List<ProcessStatus> rows) {
+    Stream<String> registered =
+        rows.stream()
+            .map(ProcessStatus::instance)
+            .filter(Objects::nonNull)
+            .map(RegisteredInstance::service);
+    return Stream.concat(Stream.of(application.name()), registered)
+        .distinct()
+        .filter(name -> serviceNodes.containsKey(name) && seesService(name))
+        .map(
+            name -> {
+              TrafficCounts counts = TrafficCounts.of(serviceNodes.get(name));
+              return new ApplicationHealth(name, counts.instances(), counts.serving());
+            })
+        .toList();
   }
 
   /** Returns null if there is no such application, or if the caller may not see it. */
