@@ -20,7 +20,12 @@ export function applicationsQuery(namespace: string) {
       get("namespaces/{namespace}/applications", { path: { namespace }, signal }),
     select: (list) => ({
       ...list,
-      applications: list.applications.map((each) => ({ ...each, status: statusOf(each) })),
+      applications: list.applications.map((each) => ({
+        ...each,
+        status: statusOf(each),
+        // During an upgrade, an older member sends none.
+        services: (each as Partial<ApplicationSummary>).services ?? [],
+      })),
     }),
     refetchInterval: pollEvery(POLL_MILLIS),
     meta: {

@@ -27,6 +27,11 @@ export function useRollouts(namespace: string): ReadonlyMap<string, RolloutSumma
   }).data;
 }
 
+/** Returns the sentence that goes before the reason of a waiting rollout. */
+export function waitingTitle({ needsAction }: RolloutSummary): string {
+  return needsAction ? "Waiting until someone acts." : "Waiting.";
+}
+
 /** Returns `rolling-out`, or why the rollout does not advance: `waiting`, `paused` or `halted`. */
 export function rolloutStatus({ state, waiting }: RolloutSummary): string {
   if (state !== "running") return state;

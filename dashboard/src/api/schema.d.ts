@@ -530,6 +530,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/hosts/{address}/maintenance/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Show what a host's maintenance would take out of traffic */
+        get: operations["previewMaintenance"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/inbox": {
         parameters: {
             query?: never;
@@ -2812,6 +2829,8 @@ export interface components {
             profiles: string[];
             /** @description One item of each rollout that affects it. `GET .../rollouts/{item}` has the details */
             rollouts: string[];
+            /** @description The service of its name, and any other that its processes register, as far as the caller may read them */
+            services: components["schemas"]["ApplicationHealth"][];
             /** @description The worst status of its processes, including hidden ones: `current`, `unknown`, `needs-restart`, `behind`, `rolling-out`, `rejecting` or `denied`. It is at least `rolling-out` while one of its files has a rollout, and `unknown` without processes */
             status: string;
         };
@@ -2881,6 +2900,20 @@ export interface components {
             status: string;
             /** @description Whether the search stopped at a limit, so that results may be missing */
             truncated: boolean;
+        };
+        ApplicationHealth: {
+            /**
+             * Format: int32
+             * @description The number of its instances in this region
+             */
+            instances: number;
+            /** @description The service's name */
+            service: string;
+            /**
+             * Format: int32
+             * @description How many of them are serving
+             */
+            serving: number;
         };
         ApplicationList: {
             /** @description The applications that have items of their own or have read any */
@@ -3481,6 +3514,8 @@ export interface components {
             results: components["schemas"]["BulkResult"][];
         };
         CallerInfo: {
+            /** @description The address ranges that this node lets health checks reach, or `this-machine`. Empty if checks are off; absent unless the caller may register instances */
+            checksAllow?: string[];
             /** @description The grants of all the caller's roles */
             grants: components["schemas"]["GrantInfo"][];
             /** @description How the caller authenticated: `token`, `user`, `certificate`, `single-sign-on`, `sasl` or `service-account`; `anyone` without authentication */
@@ -5509,6 +5544,8 @@ export interface components {
             applications: string[];
             /** @description The check that has found it */
             check: string;
+            /** @description `now` if the problem is critical or hurts users already, `soon` for any other warning, and otherwise `none`. It orders the list, before the severity */
+            harm: string;
             /** @description What is wrong, such as `application-denied`. See docs/reference/problems.md */
             kind: string;
             /** @description The subject's namespace; absent if it has none */
@@ -5522,7 +5559,7 @@ export interface components {
             request?: number;
             /** @description What the subject is: `cluster`, `member`, `token`, `zone`, `host`, `namespace`, `application`, `item`, `request`, `service`, `source`, `bridge` or `webhook` */
             scope: string;
-            /** @description `critical`, `warning`, `advice` about the setup, or a `notice` that needs no action */
+            /** @description `critical`, `warning`, `advice` about the setup, or a `notice` that raises no alert */
             severity: string;
             /** @description The name of what has the problem; empty for the whole cluster */
             subject: string;
@@ -5767,6 +5804,19 @@ export interface components {
              * @description A revision at which all affected instances are updated
              */
             revision: number;
+            /** @description The services that lose every serving instance to the maintenance. Up to 20 that the caller may read are named; absent if there are none */
+            warnings?: string[];
+        };
+        MaintenancePreview: {
+            /** @description The host's IP address or name, in canonical form */
+            address: string;
+            /**
+             * Format: int32
+             * @description The number of affected instances
+             */
+            instances: number;
+            /** @description The services that lose every serving instance to the maintenance. Up to 20 that the caller may read are named; absent if there are none */
+            warnings?: string[];
         };
         MemberBody: {
             /** @description Any JSON, at most 32768 bytes */
@@ -7549,6 +7599,8 @@ export interface components {
             modified: string;
             /** @description The item's name */
             name: string;
+            /** @description Whether it waits for something that a person must do, which `why` names; absent otherwise */
+            needsAction?: boolean;
             /**
              * Format: int32
              * @description The percentage of the next automatic step; absent if none is pending
@@ -7593,7 +7645,7 @@ export interface components {
              * @description The rollout's ETag, for `If-Match`. It changes with the content, the state and each step
              */
             version: number;
-            /** @description Whether the rollout runs but lacks what `why` names, such as a restart. It then goes on by itself; absent otherwise */
+            /** @description Whether the rollout runs but lacks what `why` names, such as a restart. It goes on once it has that; absent otherwise */
             waiting?: boolean;
             /** @description The label selector that limits the clients `percent` applies to; empty if there is none */
             where: string;
@@ -10798,6 +10850,43 @@ export interface operations {
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
             507: components["responses"]["Status507"];
+        };
+    };
+    previewMaintenance: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                address: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MaintenancePreview"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getInbox: {

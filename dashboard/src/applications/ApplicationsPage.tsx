@@ -1,7 +1,7 @@
 import { Alert } from "@patternfly/react-core";
 import { useQuery } from "@tanstack/react-query";
 import { Link, useParams } from "react-router";
-import { encodePath, type Schemas } from "../api/http";
+import { encodePath } from "../api/http";
 import { applicationsQuery } from "../api/applications";
 import { resourceIn } from "../api/permissions";
 import { SearchField } from "../ui/SearchField";
@@ -10,14 +10,20 @@ import { Screen } from "../ui/Screen";
 import { EmptyHelp } from "../ui/EmptyHelp";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
-import { byStatus, ConfigStatus } from "../ui/ConfigStatus";
+import { ConfigStatus } from "../ui/ConfigStatus";
+import { ApplicationHealth, useWorstFirst, type RatedApplication } from "../ui/ApplicationHealth";
 import { KeyPanel } from "./values/KeyPanel";
 
-const COLUMNS: readonly Column<Schemas["Application"]>[] = [
-  { name: "Application", cell: ({ name }) => <Link to={encodePath(name)}>{name}</Link> },
-  { name: "Status", width: "8rem", cell: ({ status }) => <ConfigStatus status={status} /> },
+const COLUMNS: readonly Column<RatedApplication>[] = [
+  {
+    name: "Application",
+    width: "minmax(6rem, 1fr)",
+    cell: ({ name }) => <Link to={encodePath(name)}>{name}</Link>,
+  },
+  { name: "Health", width: "8.5rem", cell: (each) => <ApplicationHealth {...each} /> },
+  { name: "Config", width: "7.5rem", cell: ({ status }) => <ConfigStatus status={status} /> },
   { name: "Processes", width: "7rem", wideOnly: true, cell: ({ counts }) => counts.total },
-  { name: "Profiles", cell: ({ profiles }) => profiles.join(", ") },
+  { name: "Profiles", wideOnly: true, cell: ({ profiles }) => profiles.join(", ") },
   {
     name: "Items",
     width: "minmax(8rem, 2fr)",
@@ -26,12 +32,13 @@ const COLUMNS: readonly Column<Schemas["Application"]>[] = [
   },
 ];
 
-/** The applications that have configuration items in a namespace, the worst status first. */
+/** The applications that have configuration items in a namespace, the worst first. */
 export function ApplicationsPage() {
   const { namespace = "" } = useParams();
   const [search, setSearch] = useUrlState("search");
   const [key, setKey] = useUrlState("key");
   const query = useQuery(applicationsQuery(namespace));
+  const worstFirst = useWorstFirst(namespace);
   return (
     <Screen
       title="Applications"
@@ -51,9 +58,9 @@ export function ApplicationsPage() {
       )}
       <Loaded query={query}>
         {({ applications }) => {
-          const rows = applications
-            .filter(({ name }) => name.toLowerCase().includes(search.toLowerCase()))
-            .sort(byStatus);
+          const rows = worstFirst(applications).filter(({ name }) =>
+            name.toLowerCase().includes(search.toLowerCase()),
+          );
           return rows.length === 0 ? (
             <EmptyHelp
               title={search ? "No matching applications" : "No applications"}

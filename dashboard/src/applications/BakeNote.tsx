@@ -4,6 +4,7 @@ import { call } from "../api/http";
 import { resourceIn, usePermissions } from "../api/permissions";
 import { notify } from "../ui/notices";
 import { AUTHOR } from "../ui/stored";
+import { ServerText } from "../ui/ServerText";
 import type { Change } from "./api";
 
 /** The state of a change's bake time, the account of its failures, and the button that ends it. */
@@ -31,7 +32,7 @@ export function BakeNote({ namespace, change }: { namespace: string; change: Cha
           ? `until ${new Date(bake.ends).toLocaleTimeString()}`
           : bake.state.replace("-", " ")}
       </b>
-      . {bake.why}{" "}
+      . <ServerText text={bake.why} />{" "}
       {isBaking && mayEnd && (
         <Button isInline variant="link" isDisabled={end.isPending} onClick={() => end.mutate()}>
           End the bake time

@@ -2,6 +2,7 @@ import { Link } from "react-router";
 import { ConfigStatus } from "../ui/ConfigStatus";
 import { RelativeTime } from "../ui/time";
 import { useUrlState } from "../ui/useUrlState";
+import { ServerText } from "../ui/ServerText";
 import { changeAddress, revisionOf, useRecentChanges } from "./api";
 import { BakeNote } from "./BakeNote";
 
@@ -22,7 +23,11 @@ export function LatestVerdict({ namespace, app }: { namespace: string; app: stri
           <RelativeTime at={change.at} />
         </span>
       </div>
-      {change.why && <p className="muster-message">{change.why}</p>}
+      {change.why && (
+        <p className="muster-message">
+          <ServerText text={change.why} />
+        </p>
+      )}
       <BakeNote namespace={namespace} change={change} />
     </section>
   );

@@ -4,6 +4,7 @@ import type { Schemas } from "../api/http";
 import { resourceIn, usePermissions } from "../api/permissions";
 import { ConfigStatus } from "../ui/ConfigStatus";
 import { formatCount, formatList, formatNumber } from "../ui/numbers";
+import { ServerText } from "../ui/ServerText";
 import type { Application } from "./api";
 import { RestartDialog, type RestartCommand } from "./RestartDialog";
 
@@ -70,7 +71,7 @@ function Entry({ entry }: { readonly entry: Schemas["ApplicationRestarts"] }) {
       <p role="status" className="muster-message">
         {state === "idle" ? "No process that has opted in needs a restart." : counts(entry)}{" "}
         {restarting.length > 0 && `Restarting ${formatList(restarting)}. `}
-        {why}
+        <ServerText text={why} />
       </p>
     </div>
   );

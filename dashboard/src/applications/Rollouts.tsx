@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "react-router";
 import { resourceIn, usePermissions } from "../api/permissions";
-import { rolloutStatus, useRollouts, type RolloutSummary } from "../api/rollouts";
+import { rolloutStatus, useRollouts, waitingTitle, type RolloutSummary } from "../api/rollouts";
 import { rolloutAddress } from "../ui/addresses";
 import { getRequest, isFromSource, requestsKey } from "../ui/changeRequests";
 import { ConfigStatus } from "../ui/ConfigStatus";
@@ -11,6 +11,7 @@ import { RolloutActions } from "../ui/rollout/RolloutActions";
 import { rolloutStages } from "../ui/rollout/stages";
 import { StageTrack } from "../ui/rollout/StageTrack";
 import { RelativeTime } from "../ui/time";
+import { ServerText } from "../ui/ServerText";
 import { keyOf, nameOf, subjectOf, type Application, type Process } from "./api";
 
 const NAMED_MAX = 12;
@@ -93,10 +94,10 @@ function Rollout({
 }
 
 function explain(rollout: RolloutSummary, status: string, { restarts }: Application) {
-  const { why = "" } = rollout;
-  if (status === "halted") return `Halted. ${why}`;
-  if (status === "paused") return `Paused until an operator resumes it. ${why}`;
-  if (status === "waiting") return `Waiting, and goes on by itself. ${why}`;
+  const why = (title: string) => <ServerText text={`${title} ${rollout.why ?? ""}`} />;
+  if (status === "halted") return why("Halted.");
+  if (status === "paused") return why("Paused until an operator resumes it.");
+  if (status === "waiting") return why(waitingTitle(rollout));
   const restarting = restarts?.applications.flatMap((each) => each.restarting);
   return <NextStep rollout={rollout} restarting={restarting} />;
 }

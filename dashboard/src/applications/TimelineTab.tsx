@@ -13,6 +13,7 @@ import { RollBackChangeDialog } from "../ui/plan/RollBackChangeDialog";
 import { UnifiedDiff } from "../ui/plan/UnifiedDiff";
 import { RelativeTime } from "../ui/time";
 import { useUrlState } from "../ui/useUrlState";
+import { ServerText } from "../ui/ServerText";
 import {
   isPublished,
   revisionOf,
@@ -206,7 +207,11 @@ function Details({
           </>
         )}
       </p>
-      {why && <p className="muster-message">{why}</p>}
+      {why && (
+        <p className="muster-message">
+          <ServerText text={why} />
+        </p>
+      )}
       <BakeNote namespace={namespace} change={change} />
       <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary>

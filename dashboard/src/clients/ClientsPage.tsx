@@ -82,7 +82,7 @@ function NoClients({ searched, behind }: { searched: boolean; behind: boolean })
   return (
     <EmptyHelp
       title="No connected clients"
-      curl="curl -N $api/namespaces/shop/configs -H 'Accept: text/event-stream' -H 'Muster-Client: me'"
+      curl="curl -N $ns/configs -H 'Accept: text/event-stream' -H 'Muster-Client: me'"
     >
       Clients appear here while they watch for changes with a long poll or a stream, and after they
       read through another product's protocol. For example:

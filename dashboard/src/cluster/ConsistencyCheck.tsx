@@ -48,6 +48,9 @@ export function ConsistencyCheck({ status }: { status: ClusterStatus }) {
   );
 }
 
+/** Enough to see which members differ. The verdict compares the whole digests. */
+const DIGEST_CHARS = 12;
+
 function DigestComparison({ digests }: { digests: AllNodes }) {
   const verdict = verdictOf(digests);
   return (
@@ -65,7 +68,7 @@ function DigestComparison({ digests }: { digests: AllNodes }) {
         {digests.nodes.map(({ name, digest }) => (
           <li key={name}>
             {name} at index {digest === undefined ? "…" : formatNumber(digest.applied)}{" "}
-            <code>{digest?.sha256}</code>
+            <code title={digest?.sha256}>{digest?.sha256.slice(0, DIGEST_CHARS)}</code>
           </li>
         ))}
       </ul>

@@ -41,6 +41,7 @@ export function Members({ status }: { status: ClusterStatus }) {
         <Thead noWrap>
           <Tr>
             <Th>Name</Th>
+            <Th>Address</Th>
             <Th>Role</Th>
             <Th>Lag</Th>
             <Th>Applied</Th>
@@ -58,13 +59,14 @@ export function Members({ status }: { status: ClusterStatus }) {
             return (
               <Tr key={member.name}>
                 <Td dataLabel="Name">
-                  <span title={member.address}>
+                  <span>
                     {member.name}{" "}
                     {member.name === status.node && (
                       <span className="muster-subtle">this node</span>
                     )}
                   </span>
                 </Td>
+                <Td dataLabel="Address">{member.address}</Td>
                 <Td dataLabel="Role">
                   <span>
                     <Role member={member} nodeStatus={nodeStatus} />

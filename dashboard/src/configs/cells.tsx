@@ -132,6 +132,7 @@ export function itemColumns<T>(
     {
       name: "Last modified",
       width: "minmax(9rem, 11rem)",
+      wideOnly: true,
       cell: (row) => {
         const entry = entryOf(row);
         return entry && <LastChange namespace={namespace} entry={entry} />;

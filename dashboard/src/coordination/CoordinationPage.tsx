@@ -108,10 +108,7 @@ function Listing({ namespace, kind }: { namespace: string; kind: PrimitiveKind }
     <Loaded query={listing}>
       {({ entries, complete }) =>
         entries.length === 0 ? (
-          <EmptyHelp
-            title={`No ${name.toLowerCase()} in use`}
-            curl={curl.replaceAll("$ns", `$api/namespaces/${encodeURIComponent(namespace)}`)}
-          >
+          <EmptyHelp title={`No ${name.toLowerCase()} in use`} curl={curl}>
             {description}
           </EmptyHelp>
         ) : (

@@ -52,7 +52,7 @@ export function ConfigChanges() {
               {found.length === 0 && !changes.hasNextPage && (
                 <EmptyHelp
                   title="No matching changes"
-                  curl="curl -X PUT '$api/namespaces/shop/configs/app.yaml?author=ann&message=first' --data-binary 'a: 1'"
+                  curl="curl -X PUT '$ns/configs/app.yaml?author=ann&message=first' --data-binary 'a: 1'"
                 >
                   Releases appear here with their author and message.
                 </EmptyHelp>

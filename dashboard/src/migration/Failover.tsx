@@ -29,7 +29,7 @@ function Readiness({ namespace, name }: { namespace: string; name: string }) {
         ready ? (
           <Alert isInline component="p" variant="success" title={`${name}: ready to fail over`}>
             To cut over to this region, run{" "}
-            <code>
+            <code className="muster-command">
               muster -n {namespace} bridge cut-over {name} --all
             </code>
           </Alert>
@@ -69,7 +69,7 @@ export function Superseded({ namespace }: { namespace: string }) {
     useSuperseded(namespace).data === true && (
       <Alert isInline component="p" variant="warning" title="This namespace refuses changes">
         Its standby has taken over. Let this region follow that one, or run{" "}
-        <code>muster -n {namespace} bridge resume-writes</code>
+        <code className="muster-command">muster -n {namespace} bridge resume-writes</code>
       </Alert>
     )
   );

@@ -3,15 +3,17 @@ import { useQuery } from "@tanstack/react-query";
 import { Link } from "react-router";
 import { applicationsQuery } from "../api/applications";
 import { applicationAddress } from "../ui/addresses";
-import { byStatus, ConfigStatus } from "../ui/ConfigStatus";
+import { ConfigStatus } from "../ui/ConfigStatus";
 import { Loaded } from "../ui/Loaded";
 import { formatCount, formatNumber } from "../ui/numbers";
+import { ApplicationHealth, useWorstFirst } from "../ui/ApplicationHealth";
 
 const SHOWN_MAX = 8;
 
-/** Lists the first applications of a namespace, the worst status first. */
+/** Lists the first applications of a namespace, the worst first. */
 export function Applications({ namespace }: { namespace: string }) {
   const query = useQuery(applicationsQuery(namespace));
+  const worstFirst = useWorstFirst(namespace);
   const total = query.data?.applications.length ?? 0;
   return (
     <section>
@@ -29,17 +31,16 @@ export function Applications({ namespace }: { namespace: string }) {
             <p className="muster-subtle">No application has a file or has read one yet.</p>
           ) : (
             <ul className="overview-changes" aria-label={`Applications in ${namespace}`}>
-              {applications
-                .toSorted(byStatus)
+              {worstFirst(applications)
                 .slice(0, SHOWN_MAX)
-                .map(({ name, status, counts }) => (
-                  <li key={name}>
+                .map((each) => (
+                  <li key={each.name}>
                     <div className="overview-change">
-                      <Link to={applicationAddress(namespace, name)}>{name}</Link>{" "}
-                      <ConfigStatus status={status} />
+                      <Link to={applicationAddress(namespace, each.name)}>{each.name}</Link>{" "}
+                      <ApplicationHealth {...each} /> <ConfigStatus status={each.status} />
                     </div>
                     <span className="muster-subtle">
-                      {formatCount(counts.total, "process", "processes")}
+                      {formatCount(each.counts.total, "process", "processes")}
                     </span>
                   </li>
                 ))}

@@ -13,10 +13,10 @@ import { Applications } from "./Applications";
 import { Changes } from "./Changes";
 import { OverviewStats } from "./OverviewStats";
 import "./overview.css";
-import { ProblemPanel, SetupAdvice } from "./ProblemPanel";
+import { ProblemGroups, ProblemPanel } from "./ProblemPanel";
 import { Welcome } from "./Welcome";
 
-/** The start page: the applications that need attention, and then the cluster. */
+/** The start page: the problems, the applications, and then the cluster. */
 export function OverviewPage() {
   const { can, canWithin } = usePermissions();
   const namespaces = useNamespaces().data;
@@ -27,8 +27,8 @@ export function OverviewPage() {
   return (
     <Screen title="Overview">
       <div className="overview">
+        <Problems />
         {isNew && <Welcome />}
-        <Problems showsApplications={seesNamespaces && !isNew} showsCluster={seesCluster} />
         {seesNamespaces && !isNew && <Lists />}
         {isAdmin && namespaces?.length === 1 && <UntilConnected />}
         {seesCluster && <ClusterStats />}
@@ -46,36 +46,28 @@ function UntilConnected() {
   );
 }
 
-function Problems({
-  showsApplications,
-  showsCluster,
-}: {
-  showsApplications: boolean;
-  showsCluster: boolean;
-}) {
+function Problems() {
   const { data, error } = useProblems();
   const status = useClusterStatus();
   // A stale list must not be reported as healthy.
-  const list = error ? undefined : data;
-  const omitted = list ? list.total - list.problems.length : 0;
+  if (error) {
+    return (
+      <>
+        <ProblemPanel state="warning" title="Status unknown" />
+        <ProblemAlert title="Failed to load the problems" problem={error} />
+      </>
+    );
+  }
+  if (data === undefined) return <ProblemPanel state="info" title="Checking…" />;
+  const omitted = data.total - data.problems.length;
   return (
-    <>
-      {error && <ProblemAlert title="Failed to load the problems" problem={error} />}
-      {showsApplications && (
-        <ProblemPanel area="Applications" list={list} hasFailed={error !== null} />
-      )}
-      <ProblemPanel area="Operations" list={list} hasFailed={error !== null} />
-      {showsCluster && (
-        <ProblemPanel
-          area="Cluster"
-          list={list}
-          hasFailed={error !== null}
-          note={status.isSuccess ? faultTolerance(status.data) : undefined}
-        />
-      )}
+    <div className="overview-problems">
+      <ProblemGroups
+        problems={data.problems}
+        note={status.isSuccess ? faultTolerance(status.data) : undefined}
+      />
       {omitted > 0 && <p>Not shown: {formatCount(omitted, "more problem")} of the same kinds.</p>}
-      {list && <SetupAdvice list={list} />}
-    </>
+    </div>
   );
 }
 

@@ -1,108 +1,125 @@
-import { Button, ExpandableSection } from "@patternfly/react-core";
+import { ExpandableSection } from "@patternfly/react-core";
 import CheckIcon from "@patternfly/react-icons/dist/esm/icons/check-circle-icon";
 import DangerIcon from "@patternfly/react-icons/dist/esm/icons/exclamation-circle-icon";
 import WarningIcon from "@patternfly/react-icons/dist/esm/icons/exclamation-triangle-icon";
 import InfoIcon from "@patternfly/react-icons/dist/esm/icons/info-circle-icon";
-import { Fragment, useState } from "react";
+import { Fragment, useState, type ReactNode } from "react";
 import { Link } from "react-router";
-import type { Schemas } from "../api/http";
 import { resourceIn, usePermissions } from "../api/permissions";
 import { applicationAddress } from "../ui/addresses";
 import { ConfigStatus } from "../ui/ConfigStatus";
 import { formatCount, formatNumber } from "../ui/numbers";
 import { useDefaultNamespace } from "../ui/useDefaultNamespace";
-import { APPLICATION_KINDS, areaOf, headline, linkOf, type Area, type Problem } from "./problems";
+import { ServerText } from "../ui/ServerText";
+import { APPLICATION_KINDS, groupOf, linkOf, type Group, type Problem } from "./problems";
 
-const SHOWN_DEFAULT = 8;
 const NAMES_MAX = 3;
 const ICONS = { danger: DangerIcon, warning: WarningIcon, info: InfoIcon, success: CheckIcon };
-const STATES: Readonly<Record<string, keyof typeof ICONS>> = {
-  critical: "danger",
-  warning: "warning",
+type State = keyof typeof ICONS;
+const STATES: Readonly<Record<Group, State>> = {
+  now: "danger",
+  soon: "warning",
+  notices: "info",
+  advice: "info",
 };
 
-function StateIcon({ state }: { state: keyof typeof ICONS }) {
+function StateIcon({ state }: { state: State }) {
   const Icon = ICONS[state];
   return <Icon className={`overview-icon overview-${state}`} aria-hidden />;
 }
 
-/** The problems of one area under a summary. The operations are shown only if they have any. */
+/** A headline in the color of a state, above any problems. */
 export function ProblemPanel({
-  area,
-  list,
-  hasFailed,
+  state,
+  title,
   note,
+  children,
 }: {
-  area: Area;
-  /** Undefined while it loads, and if that has failed. */
-  list: Schemas["ProblemList"] | undefined;
-  hasFailed: boolean;
+  state: State;
+  title: string;
   note?: string | undefined;
+  children?: ReactNode;
 }) {
-  const problems = list?.problems.filter((each) => areaOf(each) === area) ?? [];
-  if (area === "Operations" && problems.length === 0) return null;
-  const unknown = hasFailed
-    ? (["warning", "status unknown"] as const)
-    : (["info", "checking…"] as const);
-  const [state, summary] = list
-    ? ([STATES[problems[0]?.severity ?? ""] ?? "success", headline(area, problems)] as const)
-    : unknown;
   return (
     <section className={`overview-state overview-state-${state}`}>
       <div className="overview-headline" role="status">
         <StateIcon state={state} />
         <div>
-          <h2>
-            {area}: {summary}
-          </h2>
+          <h2>{title}</h2>
           {note && <p className="muster-subtle">{note}</p>}
         </div>
       </div>
-      {problems.length > 0 && (
-        <Rows
-          label={area === "Applications" ? "Needs attention" : `${area} alerts`}
-          problems={problems}
-        />
-      )}
+      {children}
     </section>
   );
 }
 
-/** What the setup lacks for production. It is collapsed, because an evaluation needs none of it. */
-export function SetupAdvice({ list }: { list: Schemas["ProblemList"] }) {
-  const advice = list.problems.filter((each) => areaOf(each) === "Setup");
+/**
+ * The server's problems in its order: what hurts now, what soon will, and then the rest, folded.
+ *
+ * @param note goes with the good news that nothing needs attention
+ */
+export function ProblemGroups({
+  problems,
+  note,
+}: {
+  problems: readonly Problem[];
+  note: string | undefined;
+}) {
+  const of = (group: Group) => problems.filter((each) => groupOf(each) === group);
+  const urgent = (["now", "soon"] as const).filter((group) => of(group).length > 0);
   return (
-    advice.length > 0 && (
+    <>
+      {urgent.length === 0 && (
+        <ProblemPanel state="success" title="Nothing needs attention" note={note} />
+      )}
+      {urgent.map((group) => (
+        <ProblemPanel
+          key={group}
+          state={STATES[group]}
+          title={`${formatCount(of(group).length, "problem needs", "problems need")} attention ${group}`}
+        >
+          <Rows label={`Needs attention ${group}`} problems={of(group)} />
+        </ProblemPanel>
+      ))}
+      <Folded label="Notices" one="notice" problems={of("notices")} />
+      <Folded label="Recommendations" one="setup recommendation" problems={of("advice")} />
+    </>
+  );
+}
+
+interface RowsProps {
+  readonly label: string;
+  readonly problems: readonly Problem[];
+}
+
+function Folded({ one, ...rows }: RowsProps & { one: string }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    rows.problems.length > 0 && (
       <ExpandableSection
-        toggleText={`${formatCount(advice.length, "recommendation")} for the setup`}
+        toggleText={formatCount(rows.problems.length, one)}
+        isExpanded={isOpen}
+        onToggle={(_, open) => setOpen(open)}
       >
-        <Rows label="Recommendations" problems={advice} />
+        {isOpen && <Rows {...rows} />}
       </ExpandableSection>
     )
   );
 }
 
-function Rows({ label, problems }: { label: string; problems: readonly Problem[] }) {
-  const [showsAll, setShowsAll] = useState(false);
-  const shown = showsAll ? problems : problems.slice(0, SHOWN_DEFAULT);
+function Rows({ label, problems }: RowsProps) {
   return (
     <ul className="overview-alerts" aria-label={label}>
-      {shown.map((problem) => (
+      {problems.map((problem) => (
         <Row key={`${problem.namespace ?? ""} ${problem.summary}`} problem={problem} />
       ))}
-      {problems.length > shown.length && (
-        <li>
-          <Button variant="link" isInline onClick={() => setShowsAll(true)}>
-            Show more
-          </Button>
-        </li>
-      )}
     </ul>
   );
 }
 
 function Row({ problem }: { problem: Problem }) {
-  const { kind, severity, namespace = "", applications, summary, remedy } = problem;
+  const { kind, namespace = "", applications, summary, remedy } = problem;
   const { can, canWithin } = usePermissions();
   const hasPages = canWithin("read", resourceIn(namespace, "configs"));
   const link = linkOf(problem, useDefaultNamespace(), can("admin", "/access"));
@@ -110,7 +127,7 @@ function Row({ problem }: { problem: Problem }) {
   const more = applications.length - NAMES_MAX;
   return (
     <li>
-      <StateIcon state={STATES[severity] ?? "info"} />
+      <StateIcon state={STATES[groupOf(problem)]} />
       <div>
         {applications.length > 0 && (
           <p>
@@ -130,8 +147,12 @@ function Row({ problem }: { problem: Problem }) {
             {status && <ConfigStatus status={status} />}
           </p>
         )}
-        <p>{summary}</p>
-        <span>{remedy}</span>
+        <p>
+          <ServerText text={summary} />
+        </p>
+        <span>
+          <ServerText text={remedy} />
+        </span>
       </div>
       {link && <Link to={link.to}>{link.name}</Link>}
     </li>

@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
-import { areaOf, headline, linkOf, type Problem } from "./problems";
+import { groupOf, linkOf, type Problem } from "./problems";
 
-function problem(scope: string, severity = "warning"): Problem {
+function problem(scope: string): Problem {
   return {
     kind: "",
     check: "",
-    severity,
+    severity: "warning",
+    harm: "soon",
     scope,
     subject: "a/b",
     applications: [],
@@ -14,15 +15,14 @@ function problem(scope: string, severity = "warning"): Problem {
   };
 }
 
-test("every problem has a panel, also with an unknown scope", () => {
-  const all = [problem("item"), problem("member"), problem("member", "advice"), problem("new")];
-  expect(all.map(areaOf)).toEqual(["Applications", "Cluster", "Setup", "Operations"]);
-});
-
-test("a notice is no alert", () => {
-  const notice = problem("host", "notice");
-  expect(headline("Operations", [notice])).toBe("no alerts, 1 notice");
-  expect(headline("Operations", [problem("zone"), notice])).toBe("1 alert, 1 notice");
+test.each([
+  ["now", "notice", "now"],
+  ["soon", "warning", "soon"],
+  ["none", "notice", "notices"],
+  ["none", "advice", "advice"],
+  ["new", "notice", "soon"],
+])("the harm %s with the severity %s is in the group %s", (harm, severity, group) => {
+  expect(groupOf({ ...problem("service"), harm, severity })).toBe(group);
 });
 
 test("links lead only to pages that the user can open", () => {

@@ -7,30 +7,14 @@ import {
   serviceAddress,
   sourceAddress,
 } from "../ui/addresses";
-import { formatCount } from "../ui/numbers";
 
 export type Problem = Schemas["ListedProblem"];
-export type Area = "Applications" | "Cluster" | "Operations" | "Setup";
+export type Group = "now" | "soon" | "notices" | "advice";
 
-/** Returns the panel that shows a problem. A scope of a newer server belongs to the operations. */
-export function areaOf({ severity, scope }: Problem): Area {
-  if (severity === "advice") return "Setup";
-  if (["application", "item", "service"].includes(scope)) return "Applications";
-  return ["cluster", "member"].includes(scope) ? "Cluster" : "Operations";
-}
-
-/** Summarizes the problems of an area. Notices are counted apart. */
-export function headline(area: Area, problems: readonly Problem[]): string {
-  const count = problems.filter(({ severity }) => severity !== "notice").length;
-  const notices = problems.length - count;
-  const [none, some] =
-    area === "Applications"
-      ? [
-          "none needs attention",
-          `${formatCount(count, "problem needs", "problems need")} attention`,
-        ]
-      : ["no alerts", formatCount(count, "alert")];
-  return (count === 0 ? none : some) + (notices === 0 ? "" : `, ${formatCount(notices, "notice")}`);
+/** Returns the part of the overview that shows a problem. One of unknown harm is never folded. */
+export function groupOf({ harm, severity }: Problem): Group {
+  if (harm === "none") return severity === "advice" ? "advice" : "notices";
+  return harm === "now" ? "now" : "soon";
 }
 
 /** The status label of some kinds, and the tab of an application's page that has their remedy. */

@@ -1,12 +1,17 @@
-import { Content, FormGroup, TextInput } from "@patternfly/react-core";
+import { Alert, Content, FormGroup, TextInput } from "@patternfly/react-core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { FormDialog } from "../ui/FormDialog";
+import { Hint } from "../ui/Hint";
 import { notify } from "../ui/notices";
 import { formatCount } from "../ui/numbers";
-import { beginMaintenance } from "./api";
+import { useDebounced } from "../ui/useDebounced";
+import { showWarnings } from "../ui/warnings";
+import { beginMaintenance, useMaintenancePreview } from "./api";
 
-/** Starts maintenance on a host, which stops traffic to its instances. */
+const DEBOUNCE_MILLIS = 300;
+
+/** Starts maintenance on a host, after showing which services would lose all of their traffic. */
 export function BeginMaintenance({
   address: initialAddress = "",
   onClose,
@@ -16,10 +21,17 @@ export function BeginMaintenance({
 }) {
   const [address, setAddress] = useState(initialAddress);
   const [reason, setReason] = useState("");
+  const previewed = useDebounced(address.trim(), DEBOUNCE_MILLIS);
+  const preview = useMaintenancePreview(previewed);
+  const isPreviewed = previewed === address.trim() && !preview.isPending;
+  const impact = isPreviewed ? preview.data : undefined;
   const starting = useMutation({
     mutationFn: () => beginMaintenance(address.trim(), reason.trim()),
-    onSuccess: ({ instances }) => {
-      notify(`Maintenance started on ${address.trim()} (${formatCount(instances, "instance")})`);
+    onSuccess: (result) => {
+      notify(
+        `Maintenance started on ${address.trim()} (${formatCount(result.instances, "instance")})`,
+      );
+      showWarnings(result);
       onClose();
     },
   });
@@ -27,7 +39,8 @@ export function BeginMaintenance({
     <FormDialog
       title="Start maintenance"
       action="Start"
-      isReady={address.trim() !== "" && reason.trim() !== ""}
+      isReady={isPreviewed && reason.trim() !== ""}
+      isDanger={impact?.warnings !== undefined}
       mutation={starting}
       onSubmit={starting.mutate}
       onClose={onClose}
@@ -45,7 +58,20 @@ export function BeginMaintenance({
           autoComplete="off"
           autoFocus={initialAddress === ""}
         />
+        {impact && <Hint>This address has {formatCount(impact.instances, "instance")}.</Hint>}
+        {isPreviewed && preview.error && (
+          <Hint variant="warning">The effect is unknown: {preview.error.message}</Hint>
+        )}
       </FormGroup>
+      {impact?.warnings && (
+        <Alert isInline component="p" variant="danger" title="This causes an outage" role="alert">
+          <ul aria-label="Stopped services" className="muster-message">
+            {impact.warnings.map((warning) => (
+              <li key={warning}>{warning}</li>
+            ))}
+          </ul>
+        </Alert>
+      )}
       <FormGroup label="Reason" fieldId="maintenance-reason" isRequired>
         <TextInput
           id="maintenance-reason"

@@ -2,7 +2,7 @@ import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import type { ServiceName } from "../api/instances";
 import { FormDialog } from "../ui/FormDialog";
-import { CheckFields } from "./CheckFields";
+import { CheckFields, useChecksAreOff } from "./CheckFields";
 import type { Check } from "./checks";
 import { saveCheck } from "./registrations";
 
@@ -19,6 +19,7 @@ export function CheckDialog({
   onClose: () => void;
 }) {
   const [check, setCheck] = useState<Check | undefined>(original);
+  const areOff = useChecksAreOff();
   const saving = useMutation({
     mutationFn: () => saveCheck({ ...name, id }, original.id, check),
     onSuccess: onClose,
@@ -27,6 +28,7 @@ export function CheckDialog({
     <FormDialog
       title={`Check of ${id}`}
       action="Save"
+      isReady={!areOff || check === undefined}
       mutation={saving}
       onSubmit={saving.mutate}
       onClose={onClose}

@@ -1,4 +1,5 @@
 import {
+  Alert,
   Checkbox,
   FormGroup,
   FormSelect,
@@ -6,7 +7,9 @@ import {
   TextInput,
 } from "@patternfly/react-core";
 import { useId } from "react";
+import { useMe } from "../api/me";
 import { Hint } from "../ui/Hint";
+import { formatList } from "../ui/numbers";
 import { withType, type Check } from "./checks";
 
 const TYPES = [
@@ -14,6 +17,11 @@ const TYPES = [
   ["http", "HTTP request"],
   ["grpc", "gRPC health service"],
 ] as const;
+
+/** Whether the node refuses every registration with a health check. */
+export function useChecksAreOff(): boolean {
+  return useMe().data?.checksAllow?.length === 0;
+}
 
 /** Edits the common options of a health check, and keeps its others. Undefined means no check. */
 export function CheckFields({
@@ -26,12 +34,19 @@ export function CheckFields({
   check: Check | undefined;
   onChange: (check: Check | undefined) => void;
 }) {
+  const allowed = useMe().data?.checksAllow;
+  const areOff = useChecksAreOff();
   const select = (value: string) => {
     const type = TYPES.find(([each]) => each === value)?.[0];
     onChange(type === original.type ? original : type && withType(check ?? original, type));
   };
   return (
     <>
+      {areOff && (
+        <Alert isInline component="p" variant="warning" title="This node allows no health checks">
+          To turn them on, list the addresses that it may probe in <code>muster.checks.allow</code>.
+        </Alert>
+      )}
       <FormGroup label="Health check" fieldId="check-type">
         <FormSelect
           id="check-type"
@@ -39,7 +54,7 @@ export function CheckFields({
           onChange={(_, value) => select(value)}
         >
           {TYPES.map(([type, label]) => (
-            <FormSelectOption key={type} value={type} label={label} />
+            <FormSelectOption key={type} value={type} label={label} isDisabled={areOff} />
           ))}
           <FormSelectOption value="" label="None" />
         </FormSelect>
@@ -47,6 +62,9 @@ export function CheckFields({
           {check
             ? "The instance gets traffic only while the check passes."
             : "Without any check, the instance counts as passing even while it is down."}
+          {check && allowed?.length
+            ? ` This node checks only ${formatList(allowed).replace("this-machine", "its own machine")}.`
+            : ""}
         </Hint>
       </FormGroup>
       {check?.type === "http" && (

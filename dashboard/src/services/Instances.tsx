@@ -2,7 +2,7 @@ import { Alert } from "@patternfly/react-core";
 import { useMemo } from "react";
 import { Loaded } from "../ui/Loaded";
 import { formatNumber } from "../ui/numbers";
-import { EmptyHelp } from "../ui/EmptyHelp";
+import { EmptyHelp, inCommand } from "../ui/EmptyHelp";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable } from "../ui/VirtualTable";
 import { useInstances, type Instance, type ServiceName } from "../api/instances";
@@ -78,7 +78,7 @@ function List({ name, selected }: { name: ServiceName; selected: string }) {
 }
 
 function NoInstance({ name: { namespace, service } }: { name: ServiceName }) {
-  const name = encodeURIComponent(service);
+  const name = inCommand(service);
   const at = `$api/namespaces/${namespace}/services/${name}/instances/${name}-1`;
   return (
     <EmptyHelp

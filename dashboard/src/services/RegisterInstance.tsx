@@ -6,8 +6,8 @@ import { resourceIn, usePermissions } from "../api/permissions";
 import { instanceAddress } from "../ui/addresses";
 import { FormDialog } from "../ui/FormDialog";
 import { NameField } from "../ui/NameField";
-import { CheckFields } from "./CheckFields";
-import { newCheck, type Check } from "./checks";
+import { CheckFields, useChecksAreOff } from "./CheckFields";
+import { newCheck } from "./checks";
 import { registerPersistent } from "./registrations";
 
 interface Props {
@@ -38,7 +38,7 @@ function Dialog({
 }: Required<Props> & { onClose: () => void }) {
   const navigate = useNavigate();
   const [fields, setFields] = useState({ service: initial, id: "", address: "", port: "" });
-  const [check, setCheck] = useState<Check | undefined>(newCheck());
+  const [check, setCheck] = useState(useChecksAreOff() ? undefined : newCheck());
   const { service, id, address, port } = fields;
   const portError = /^\d*$/.test(port) ? "" : "Enter a number.";
   const registering = useMutation({

@@ -1,7 +1,7 @@
 import { Label } from "@patternfly/react-core";
 import { Loaded } from "../ui/Loaded";
 import { formatCount, formatNumber } from "../ui/numbers";
-import { EmptyHelp } from "../ui/EmptyHelp";
+import { EmptyHelp, inCommand } from "../ui/EmptyHelp";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { useSubscribers, type Subscriber } from "./api";
 import type { ServiceName } from "../api/instances";
@@ -68,7 +68,7 @@ const COLUMNS: readonly Column<Subscriber>[] = [
 /** Lists the clients that watch a service, with the revision that each has confirmed. */
 export function Subscribers({ name }: { name: ServiceName }) {
   const query = useSubscribers(name);
-  const at = `$api/namespaces/${name.namespace}/services/${encodeURIComponent(name.service)}/instances`;
+  const at = `$api/namespaces/${name.namespace}/services/${inCommand(name.service)}/instances`;
   return (
     <Loaded query={query}>
       {({ subscribers, total, silentNodes, notKept }) => (

@@ -2,7 +2,7 @@ import { Alert, Button } from "@patternfly/react-core";
 import BalanceIcon from "@patternfly/react-icons/dist/esm/icons/balance-scale-icon";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
-import { EmptyHelp } from "../ui/EmptyHelp";
+import { EmptyHelp, inCommand } from "../ui/EmptyHelp";
 import {
   SERVICE,
   useCanOnService,
@@ -56,7 +56,7 @@ function Editor({
       <EmptyHelp
         title="No weight overrides"
         icon={BalanceIcon}
-        curl={`curl -X PUT $api/namespaces/${name.namespace}/services/${encodeURIComponent(name.service)}/weights -H 'Content-Type: application/json' -d '{"weights": [{"where": "version=2.1", "weight": 10}, {"where": "version=2.0", "weight": 90}]}'`}
+        curl={`curl -X PUT $api/namespaces/${name.namespace}/services/${inCommand(name.service)}/weights -H 'Content-Type: application/json' -d '{"weights": [{"where": "version=2.1", "weight": 10}, {"where": "version=2.0", "weight": 90}]}'`}
       >
         <p>
           Instances use their registered weight. Override it by selector to shift traffic for a

@@ -21,7 +21,7 @@ export function Zones({ zones }: { zones: UseQueryResult<readonly Zone[]> }) {
         rows.length === 0 ? (
           <EmptyHelp
             title="No zones"
-            curl={`curl -X PUT $api/namespaces/shop/services/cart/instances/cart-1 -H 'Content-Type: application/json' -d '{"address": "10.0.0.1", "port": 8080, "zone": "eu-1a"}'`}
+            curl={`curl -X PUT $ns/services/cart/instances/cart-1 -H 'Content-Type: application/json' -d '{"address": "10.0.0.1", "port": 8080, "zone": "eu-1a"}'`}
           >
             Register instances with a zone so that clients can prefer nearby ones. If a whole zone
             stops sending heartbeats, Muster assumes a network partition and keeps its instances.

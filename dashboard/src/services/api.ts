@@ -142,6 +142,19 @@ export function useHosts() {
   });
 }
 
+/** Fetches what a host's maintenance would take out of traffic. */
+export function useMaintenancePreview(address: string) {
+  return useQuery({
+    queryKey: ["hosts", "preview", address],
+    enabled: address !== "",
+    queryFn: ({ signal }) =>
+      get("hosts/{address}/maintenance/preview", { path: { address }, signal }),
+    // An answer from an earlier dialog may no longer be true.
+    gcTime: 0,
+    retry: false,
+  });
+}
+
 export async function beginMaintenance(address: string, reason: string) {
   return (await call("PUT", "hosts/{address}/maintenance", { path: { address }, body: { reason } }))
     .data;

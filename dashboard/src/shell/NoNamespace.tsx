@@ -1,6 +1,6 @@
 import { Link } from "react-router";
 import { Screen } from "../ui/Screen";
-import { EmptyHelp } from "../ui/EmptyHelp";
+import { EmptyHelp, inCommand } from "../ui/EmptyHelp";
 
 /** The page for a URL whose namespace does not exist. */
 export function NoNamespace({ name }: { name: string }) {
@@ -8,7 +8,7 @@ export function NoNamespace({ name }: { name: string }) {
     <Screen title={name} breadcrumbs={[["Namespaces", "/namespaces"]]}>
       <EmptyHelp
         title="Namespace not found"
-        curl={`curl -X PUT $api/namespaces/${encodeURIComponent(name)}`}
+        curl={`curl -X PUT $api/namespaces/${inCommand(name)}`}
       >
         It may have been deleted. <Link to="/namespaces">View all namespaces</Link>, or create it:
       </EmptyHelp>

@@ -15,7 +15,7 @@ import BarsIcon from "@patternfly/react-icons/dist/esm/icons/bars-icon";
 import MoonIcon from "@patternfly/react-icons/dist/esm/icons/moon-icon";
 import SearchIcon from "@patternfly/react-icons/dist/esm/icons/search-icon";
 import SunIcon from "@patternfly/react-icons/dist/esm/icons/sun-icon";
-import { lazy, Suspense, useEffect, useState, useSyncExternalStore } from "react";
+import { lazy, Suspense, useEffect, useLayoutEffect, useState, useSyncExternalStore } from "react";
 import { Link, Outlet, useLocation } from "react-router";
 import { useMe } from "../api/me";
 import { useIsUnknownNamespace } from "../api/namespaces";
@@ -76,6 +76,11 @@ function Frame() {
   }, [namespace]);
 
   useEffect(keepFocus, []);
+
+  // The main area scrolls instead of the window, and outlives each page.
+  useLayoutEffect(() => {
+    document.getElementById("main")?.scrollTo(0, 0);
+  }, [pathname]);
 
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {

@@ -3,15 +3,17 @@ import { splitAtDifference } from "./difference";
 /** A shorter value fits in a table cell. */
 const LONG_CHARS_MIN = 20;
 
-/** The width of one character and an ellipsis, with some margin. */
-const CUT_CHARS_MIN = 3;
+/** Room for an ellipsis and a few characters of the shared text on each side of the difference. */
+const CONTEXT_CHARS = 6;
 
-/** The text just before the difference, which stays visible. */
-const CONTEXT = /.{0,6}$/su;
+/** Returns how many characters a cell needs to show a value's whole difference from another. */
+export function comparedChars(value: string, other: string): number {
+  return Math.min(value.length, splitAtDifference(value, other)[1].length + 2 * CONTEXT_CHARS);
+}
 
 /**
  * A value on one line. If it is long, the part that differs from `other` is marked, and the shared
- * text is what gets cut off.
+ * text is cut off at the value's two ends.
  */
 export function ComparedValue({ value, other }: { value: string; other: string | undefined }) {
   if (other === undefined || other === value || value.length < LONG_CHARS_MIN) {
@@ -24,18 +26,19 @@ export function ComparedValue({ value, other }: { value: string; other: string |
   const [start, difference, end] = splitAtDifference(value, other).map((part) =>
     part.replace(/\r?\n/g, "↵"),
   ) as [string, string, string];
-  const context = start.search(CONTEXT);
+  const room = (text: string) => Math.min(text.length, CONTEXT_CHARS - 1);
   return (
     <span className="muster-mono muster-compared" title={value}>
-      <Shared text={start.slice(0, context)} />
-      <span className="muster-context">{start.slice(context)}</span>
-      <mark className="muster-mark">{difference}</mark>
-      <Shared text={end} />
+      <span className="muster-start" style={{ minWidth: `${room(start)}ch` }}>
+        <bdi dir="ltr">{start}</bdi>
+      </span>
+      <mark
+        className="muster-mark"
+        style={{ maxWidth: `calc(100% - ${room(start) + room(end)}ch)` }}
+      >
+        {difference}
+      </mark>
+      <span style={{ minWidth: `${room(end)}ch` }}>{end}</span>
     </span>
   );
-}
-
-/** Shared text, which may be cut off. It keeps room for an ellipsis, or the rest would read as another value. */
-function Shared({ text }: { text: string }) {
-  return <span style={{ minWidth: `${Math.min(text.length, CUT_CHARS_MIN)}ch` }}>{text}</span>;
 }

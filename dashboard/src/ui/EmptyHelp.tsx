@@ -1,12 +1,29 @@
 import { ClipboardCopy, EmptyState, EmptyStateBody } from "@patternfly/react-core";
 import type { ComponentType, ReactNode } from "react";
-import { API } from "../api/http";
+import { useParams } from "react-router";
+import { API, encodePath } from "../api/http";
+import { useSignedIn } from "../api/me";
+import { useDefaultNamespace } from "./useDefaultNamespace";
 
-/** A copyable command, with `$api` replaced by this server's API URL. */
+/** Encodes a name for the URL in a command, so that a shell interprets none of its characters. */
+export function inCommand(name: string): string {
+  return encodePath(name).replace(/[!'()*]/g, (each) => `%${each.charCodeAt(0).toString(16)}`);
+}
+
+/**
+ * A copyable command. `$api` becomes this server's API URL, and `$ns` that of the current namespace.
+ * If the user had to sign in, it sends the token that the command line uses.
+ */
 export function CurlLine({ command }: { command: string }) {
+  const fallback = useDefaultNamespace() || "default";
+  const { namespace = fallback } = useParams();
+  const curl = useSignedIn() ? 'curl -H "Authorization: Bearer $MUSTER_TOKEN" ' : "curl ";
   return (
     <ClipboardCopy isReadOnly isCode hoverTip="Copy" clickTip="Copied" textAriaLabel="Command">
-      {command.replaceAll("$api", API.href.replace(/\/$/, ""))}
+      {command
+        .replace(/(?<=^|; |\$\()curl /g, () => curl)
+        .replaceAll("$ns", `$api/namespaces/${inCommand(namespace)}`)
+        .replaceAll("$api", API.href.replace(/\/$/, ""))}
     </ClipboardCopy>
   );
 }
@@ -14,7 +31,7 @@ export function CurlLine({ command }: { command: string }) {
 /**
  * An empty state that explains the feature and how to start using it.
  *
- * @param curl an example command, in which `$api` stands for this server's API URL
+ * @param curl an example command, for a {@link CurlLine}
  */
 export function EmptyHelp({
   title,

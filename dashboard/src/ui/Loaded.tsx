@@ -2,6 +2,7 @@ import { Alert, Button, Skeleton } from "@patternfly/react-core";
 import type { UseQueryResult } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import type { ApiProblem } from "../api/http";
+import { ServerText } from "./ServerText";
 
 /** Shows the message and code of an API error. */
 export function ProblemAlert({
@@ -27,7 +28,7 @@ export function ProblemAlert({
         ),
       })}
     >
-      {problem.message} {problem.code !== "" && <code>{problem.code}</code>}
+      <ServerText text={problem.message} /> {problem.code !== "" && <code>{problem.code}</code>}
     </Alert>
   );
 }

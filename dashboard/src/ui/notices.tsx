@@ -1,5 +1,6 @@
 import { Alert, AlertActionCloseButton, AlertGroup } from "@patternfly/react-core";
 import { useSyncExternalStore } from "react";
+import { ServerText } from "./ServerText";
 
 interface Notice {
   readonly id: number;
@@ -53,7 +54,12 @@ export function Notices() {
             />
           }
         >
-          {notice.details.length > 0 && notice.details.map((line) => <p key={line}>{line}</p>)}
+          {notice.details.length > 0 &&
+            notice.details.map((line) => (
+              <p key={line}>
+                <ServerText text={line} />
+              </p>
+            ))}
         </Alert>
       ))}
     </AlertGroup>

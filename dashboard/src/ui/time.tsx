@@ -26,20 +26,21 @@ export function useNow(): number {
   return useSyncExternalStore(subscribe, () => now);
 }
 
+/** Each unit with its seconds, and the count from which it is exact enough to be used. */
 const STEPS = [
-  ["year", 31_536_000],
-  ["month", 2_592_000],
-  ["day", 86_400],
-  ["hour", 3_600],
-  ["minute", 60],
+  ["year", 31_536_000, 2],
+  ["day", 86_400, 2],
+  ["hour", 3_600, 2],
+  ["minute", 60, 1],
 ] as const;
 const RELATIVE = new Intl.RelativeTimeFormat("en", { numeric: "always" });
 
 /** Formats a relative time, such as "3 minutes ago". */
 export function formatRelative(atMillis: number, nowMillis: number): string {
   const seconds = Math.round((atMillis - nowMillis) / 1000);
-  for (const [unit, length] of STEPS) {
-    if (Math.abs(seconds) >= length) return RELATIVE.format(Math.trunc(seconds / length), unit);
+  for (const [unit, length, from] of STEPS) {
+    if (Math.abs(seconds) >= from * length)
+      return RELATIVE.format(Math.round(seconds / length), unit);
   }
   return seconds > 5 ? `in ${seconds} s` : seconds < -5 ? `${-seconds} s ago` : "just now";
 }

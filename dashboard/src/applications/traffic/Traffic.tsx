@@ -3,6 +3,7 @@ import { lazy, Suspense } from "react";
 import { useProblems } from "../../api/problems";
 import { ProblemAlert } from "../../ui/Loaded";
 import { useTraffic } from "../api";
+import { ServerText } from "../../ui/ServerText";
 
 const TrafficChart = lazy(() => import("./TrafficChart"));
 
@@ -33,5 +34,14 @@ function FailingRequests({ namespace, app }: Props) {
     (each) =>
       each.kind === "requests-failing" && each.namespace === namespace && each.subject === app,
   );
-  return problem && <Alert isInline component="p" variant="danger" title={problem.summary} />;
+  return (
+    problem && (
+      <Alert
+        isInline
+        component="p"
+        variant="danger"
+        title={<ServerText text={problem.summary} />}
+      />
+    )
+  );
 }

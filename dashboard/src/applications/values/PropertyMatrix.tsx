@@ -2,6 +2,7 @@ import { Button, Checkbox, Switch } from "@patternfly/react-core";
 import { useState } from "react";
 import { resourceIn, usePermissions } from "../../api/permissions";
 import { matches } from "./search";
+import { comparedChars } from "../../ui/ComparedValue";
 import { SearchField } from "../../ui/SearchField";
 import { formatCount } from "../../ui/numbers";
 import { useUrlState } from "../../ui/useUrlState";
@@ -17,6 +18,23 @@ import { ValueCell } from "./ValueCell";
 
 /** The keys and four profiles fit on a screen of 1,440 pixels. */
 const COLUMN_REM_MIN = 13;
+/** A column grows up to this width, so that the differences in it can be read. */
+const COLUMN_REM_MAX = 32;
+const PICK_REM = 3.5;
+/** The width of a character of a value, and of a cell's padding and edit button. */
+const CHAR_REM = 0.53;
+const CELL_REM = 4;
+
+function columnRem(rows: readonly Row[], index: number): number {
+  const chars = rows.reduce((most, { cells }) => {
+    const { property, other } = cells[index] ?? {};
+    // The width must not tell anything about a secret.
+    return property && other && !property.secret && !other.secret
+      ? Math.max(most, comparedChars(property.value, other.value))
+      : most;
+  }, 0);
+  return Math.min(COLUMN_REM_MAX, Math.max(COLUMN_REM_MIN, CELL_REM + chars * CHAR_REM));
+}
 
 /** A row per key and a column per configuration. Each cell shows its origin and can be edited. */
 export function PropertyMatrix({
@@ -76,7 +94,7 @@ export function PropertyMatrix({
   );
   const pickColumn: Column<Row> = {
     name: "Pick",
-    width: "3.5rem",
+    width: `${PICK_REM}rem`,
     cell: ({ key }) =>
       differingKeys.has(key) && (
         <Checkbox
@@ -90,6 +108,11 @@ export function PropertyMatrix({
       ),
   };
 
+  const widths = columns.map((_, index) => columnRem(differing, index));
+  const tableRem = widths.reduce(
+    (sum, width) => sum + width,
+    COLUMN_REM_MIN + (promotionTargets.length > 0 ? PICK_REM : 0),
+  );
   const tableColumns: Column<Row>[] = [
     {
       name: "Key",
@@ -107,6 +130,7 @@ export function PropertyMatrix({
     },
     ...columns.map((column, index) => ({
       name: column.title,
+      width: `minmax(${widths[index] ?? COLUMN_REM_MIN}rem, 1fr)`,
       cell: ({ key, cells }: Row) => (
         <ValueCell
           name={key}
@@ -147,7 +171,7 @@ export function PropertyMatrix({
       </div>
       <div className={inspected === "" ? undefined : "values-beside"}>
         <div className="application-scroll">
-          <div style={{ minWidth: `${tableColumns.length * COLUMN_REM_MIN}rem` }}>
+          <div style={{ minWidth: `${tableRem}rem` }}>
             <VirtualTable
               label="Values"
               rows={shown}

@@ -9,7 +9,7 @@ import {
 } from "@patternfly/react-core";
 import { useNamespaces } from "../../api/namespaces";
 import { resourceIn, usePermissions } from "../../api/permissions";
-import { EmptyHelp } from "../../ui/EmptyHelp";
+import { EmptyHelp, inCommand } from "../../ui/EmptyHelp";
 import { ProblemAlert } from "../../ui/Loaded";
 import { usePendingChange } from "../../ui/pending/store";
 import { useUrlState } from "../../ui/useUrlState";
@@ -129,7 +129,7 @@ export function ValuesTab({
       {columns.length > 0 && isEmpty && (
         <EmptyHelp
           title="No file applies to this application"
-          curl={`curl -X PUT $api/namespaces/${namespace}/configs/${app}/application.yaml --data-binary 'timeout: 5'`}
+          curl={`curl -X PUT $ns/configs/${inCommand(app)}/application.yaml --data-binary 'timeout: 5'`}
         >
           Add a property below, or publish a file:
         </EmptyHelp>

@@ -7,10 +7,10 @@ import {
 } from "@patternfly/react-core";
 import { useEffect, useState } from "react";
 import { Loaded } from "../../ui/Loaded";
-import { EmptyHelp } from "../../ui/EmptyHelp";
+import { EmptyHelp, inCommand } from "../../ui/EmptyHelp";
 import { useUrlState } from "../../ui/useUrlState";
 import { useCanPublish } from "../permissions";
-import { hasContent, urlOf, useContent, type Release } from "./api";
+import { hasContent, useContent, type Release } from "./api";
 import type { ItemId } from "../../api/items";
 import { PENDING, useDraft } from "../../ui/pending/store";
 import { ItemEditor } from "./ItemEditor";
@@ -77,7 +77,10 @@ function MissingItem({ id, releases }: { id: ItemId; releases: readonly Release[
   if (deletion === undefined) {
     return (
       <>
-        <EmptyHelp title="Item not found" curl={`curl -X PUT "${urlOf(id)}" --data-binary @FILE`}>
+        <EmptyHelp
+          title="Item not found"
+          curl={`curl -X PUT $ns/configs/${inCommand(id.name)} --data-binary @FILE`}
+        >
           Clients watching this name are notified when the item is created.
         </EmptyHelp>
         <div className="item-center">{create}</div>

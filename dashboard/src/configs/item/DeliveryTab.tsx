@@ -1,7 +1,7 @@
 import { Button, Label, ToggleGroup, ToggleGroupItem } from "@patternfly/react-core";
 import { Loaded } from "../../ui/Loaded";
 import { formatNumber } from "../../ui/numbers";
-import { EmptyHelp } from "../../ui/EmptyHelp";
+import { EmptyHelp, inCommand } from "../../ui/EmptyHelp";
 import { useUrlState } from "../../ui/useUrlState";
 import type { Release } from "./api";
 import type { ItemId, ReportPage } from "../../api/items";
@@ -91,7 +91,7 @@ function NoDeliveries({ id: { namespace, name } }: { id: ItemId }) {
   return (
     <EmptyHelp
       title="No deliveries yet"
-      curl={`curl -H 'Muster-Client: cart-1' $api/namespaces/${namespace}/configs/${name}`}
+      curl={`curl -H 'Muster-Client: cart-1' $api/namespaces/${namespace}/configs/${inCommand(name)}`}
     >
       Named clients appear here after they receive this item. Set the name with{" "}
       <code>clientName(...)</code> in Java, <code>muster.client-name</code> in Quarkus, or this

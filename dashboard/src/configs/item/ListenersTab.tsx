@@ -2,7 +2,7 @@ import { Alert, Label } from "@patternfly/react-core";
 import { ConfigStatus } from "../../ui/ConfigStatus";
 import { Loaded } from "../../ui/Loaded";
 import { formatCount, formatNumber } from "../../ui/numbers";
-import { EmptyHelp } from "../../ui/EmptyHelp";
+import { EmptyHelp, inCommand } from "../../ui/EmptyHelp";
 import { formatDuration } from "../../ui/time";
 import { VirtualTable, type Column } from "../../ui/VirtualTable";
 import { ListenerStatus } from "../ListenerStatus";
@@ -34,7 +34,7 @@ function ListenerTable({
     return (
       <EmptyHelp
         title="No listeners"
-        curl={`curl -i -H 'Prefer: wait=30' -H 'If-None-Match: "${listeners.revision}"' $api/namespaces/${id.namespace}/configs/${id.name}`}
+        curl={`curl -i -H 'Prefer: wait=30' -H 'If-None-Match: "${listeners.revision}"' $ns/configs/${inCommand(id.name)}`}
       >
         Clients watching this item appear here. This command watches it for 30 seconds:
       </EmptyHelp>

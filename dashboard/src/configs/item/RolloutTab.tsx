@@ -13,6 +13,8 @@ import { RolloutActions } from "../../ui/rollout/RolloutActions";
 import { explicitTargets, RolloutState } from "../RolloutState";
 import { hasContent, useContent, type Release } from "./api";
 import type { ItemId } from "../../api/items";
+import { ServerText } from "../../ui/ServerText";
+import { waitingTitle } from "../../api/rollouts";
 import { TargetingTest } from "./TargetingTest";
 import { Secret } from "./Secret";
 import { useFailures, type Rollout } from "./rollout";
@@ -59,14 +61,10 @@ export function RolloutTab({
           component="p"
           variant={isHalted ? "danger" : "warning"}
           title={
-            isHalted
-              ? "Rollout halted"
-              : rollout.waiting
-                ? "Rollout waiting. It goes on by itself."
-                : "Rollout paused"
+            isHalted ? "Rollout halted" : rollout.waiting ? waitingTitle(rollout) : "Rollout paused"
           }
         >
-          {rollout.why}
+          <ServerText text={rollout.why} />
         </Alert>
       )}
       <KeyAlerts reports={[detail]} />

@@ -1,7 +1,9 @@
 import { Alert } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { Link } from "react-router";
+import { waitingTitle } from "../../api/rollouts";
 import { itemAddress } from "../../ui/addresses";
+import { ServerText } from "../../ui/ServerText";
 import type { Progress } from "./api";
 
 /** Says why a canary waits or stopped, or how it ended, and lists the clients that failed to apply it. */
@@ -10,7 +12,11 @@ export function CanaryStatus({ progress, isFromGit }: { progress: Progress; isFr
   const failed = failures.length > 0 && <Failures progress={progress} />;
   const alert = (variant: "danger" | "warning" | "info", title: string, text?: string) => (
     <Alert isInline component="p" variant={variant} title={title} className="request-status">
-      {text && <p>{text}</p>}
+      {text && (
+        <p>
+          <ServerText text={text} />
+        </p>
+      )}
       {failed}
     </Alert>
   );
@@ -33,7 +39,7 @@ export function CanaryStatus({ progress, isFromGit }: { progress: Progress; isFr
           .join(" "),
       );
     case "running":
-      if (rollout?.waiting) return alert("warning", "Waiting. The rollout goes on by itself.", why);
+      if (rollout?.waiting) return alert("warning", waitingTitle(rollout), why);
       return failed && alert("warning", "Some clients failed to apply the change.");
     default:
       return (

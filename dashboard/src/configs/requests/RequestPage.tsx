@@ -12,6 +12,7 @@ import { RolloutActions } from "../../ui/rollout/RolloutActions";
 import { stagesOf } from "../../ui/rollout/stages";
 import { StageTrack } from "../../ui/rollout/StageTrack";
 import { Screen } from "../../ui/Screen";
+import { ServerText } from "../../ui/ServerText";
 import { commitOf, useProgress, useRequest, type Progress, type Request } from "./api";
 import { ApplicationProgress } from "./ApplicationProgress";
 import { CanaryStatus } from "./CanaryStatus";
@@ -86,7 +87,7 @@ function RequestView({ detail, progress }: { detail: RequestDetail; progress?: P
       )}
       {why !== undefined && why !== request.missed && (
         <Alert isInline component="p" variant="info" title="Not ready to publish">
-          {why}
+          <ServerText text={why} />
         </Alert>
       )}
       {progress && <CanaryStatus progress={progress} isFromGit={commitOf(request) !== undefined} />}
