@@ -43,7 +43,7 @@ test("values are compared across profiles and namespaces, and none is cut into a
   const { page } = browser;
   await browser.go("/ns/fleet/applications");
   await page
-    .getByRole("row", { name: /^cart unknown .*dev, prod/ })
+    .getByRole("row", { name: /^cart .*unknown .*dev, prod/ })
     .getByRole("link")
     .click();
   await expect
@@ -55,17 +55,17 @@ test("values are compared across profiles and namespaces, and none is cut into a
   await page.getByText("Differences only").click();
   await page.getByText("Showing 1 of 5 keys").waitFor();
   await expect.poll(() => page.locator(".muster-compared").count()).toBe(6);
-  // Each part that is cut off has room for a character and an ellipsis.
+  // Only shared text is cut off, and it keeps room for a few characters and an ellipsis.
   const cutWidths = await page
     .locator(".muster-compared, .muster-compared > *")
     .evaluateAll((parts) =>
       parts
         .filter((part) => part.scrollWidth > part.clientWidth)
-        .map((part) => (part.matches(".muster-compared") ? 0 : part.clientWidth)),
+        .map((part) => (part.matches(".muster-compared, mark") ? 0 : part.clientWidth)),
     );
   expect(cutWidths.length).toBeGreaterThan(0);
   expect(Math.min(...cutWidths)).toBeGreaterThan(20);
-  await browser.checkAccessibility("application-compared");
+  await browser.checkMainView("application-compared");
   browser.expectNoErrors();
 });
 
@@ -307,6 +307,15 @@ test("stopped restarts say why, and can be paused and continued", async () => {
   await restarts.getByText(/0 updated, .* A restart would remove keys/).waitFor();
   await browser.checkAccessibility("application-restarts");
 
+  // The overview's command for a pause works in a terminal that has selected no namespace.
+  await send("POST", "restarts/pause");
+  await browser.go("/");
+  const command = page.getByRole("code").filter({ hasText: /restarts continue$/ });
+  await page.getByRole("button", { name: "notice" }).click();
+  await env.muster.paste(await command.innerText());
+  expect(await send("GET", "restarts")).not.toHaveProperty("paused");
+  await page.getByRole("link", { name: "Restarts", exact: true }).click();
+
   for (const [button, action, state] of [
     ["Pause all restarts", "Pause", "paused"],
     ["End the pause", "End the pause", "stopped"],
@@ -315,10 +324,6 @@ test("stopped restarts say why, and can be paused and continued", async () => {
     await restarts.getByRole("button", { name: button }).click();
     await confirmDialog(page, action);
     await restarts.getByText(state, { exact: true }).waitFor();
-    if (state === "paused") {
-      await browser.go("/");
-      await page.getByRole("link", { name: "Restarts", exact: true }).click();
-    }
   }
   browser.expectNoErrors();
 });

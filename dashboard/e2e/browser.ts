@@ -5,6 +5,7 @@ import { chromium, type Browser, type Page } from "playwright-core";
 import { expect } from "vitest";
 
 const SCREENSHOTS = resolve(import.meta.dirname, "../build/screenshots");
+const CHECKS_ALL_VIEWS = Boolean(process.env.ALL_VIEWS) || Boolean(process.env.SCREENSHOTS);
 export const WIDE = { width: Number(process.env.WIDTH ?? 1440), height: 900 };
 export const NARROW = { width: 390, height: 844 };
 
@@ -64,13 +65,19 @@ export class BrowserWindow {
     expect(this.errors).toEqual([]);
   }
 
+  /** Like {@link checkAccessibility}, but also runs axe in CI, which has time for few views. */
+  async checkMainView(name: string): Promise<void> {
+    await this.checkAccessibility(name);
+    if (!CHECKS_ALL_VIEWS) expect(await this.violations(), name).toEqual([]);
+  }
+
   /**
    * Waits until the page has loaded. With ALL_VIEWS=1, then runs axe on the wide layout, and a test
    * file's first check of a page also covers the narrow layout, and contrast in the dark theme.
    * With SCREENSHOTS=1, checks every view and saves it in build/screenshots.
    */
   async checkAccessibility(name: string): Promise<void> {
-    if (!process.env.ALL_VIEWS && !process.env.SCREENSHOTS) {
+    if (!CHECKS_ALL_VIEWS) {
       await this.page.setViewportSize(WIDE);
       await this.page.emulateMedia({ reducedMotion: "reduce" });
       return this.settle();

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { NARROW } from "./browser";
 import { freePort } from "./muster";
 import { TestEnvironment } from "./environment";
 
@@ -11,7 +12,7 @@ test("shows each member's status and compares their state digests", async () => 
   const members = page.getByRole("grid", { name: "Members" });
   await expect.poll(() => members.getByRole("row", { name: /GiB of .* GiB/ }).count()).toBe(3);
   await page.getByText("n1, n2 and n3 have the same state").waitFor();
-  await browser.checkAccessibility("cluster");
+  await browser.checkMainView("cluster");
 
   await env.muster.call("PUT", "namespaces/shop");
   const digests = page.getByRole("list", { name: "Digests" });
@@ -34,7 +35,7 @@ test("an administrator adds and removes a learner and transfers leadership", asy
     .fill(`127.0.0.1:${await freePort()}`);
   await browser.checkAccessibility("cluster-add-member");
   await dialog.getByRole("button", { name: "Add", exact: true }).click();
-  const learner = page.getByRole("row", { name: /n4 unreachable learner/ });
+  const learner = page.getByRole("row", { name: /n4 \S+ unreachable learner/ });
   await learner.waitFor();
   await page.getByText("3 of 3").waitFor();
 
@@ -54,7 +55,7 @@ test("an administrator adds and removes a learner and transfers leadership", asy
   const next = (await env.muster.call("GET", "cluster")).leader === "n1" ? "n2" : "n1";
   await page.getByRole("button", { name: `Make leader ${next}` }).click();
   await dialog.getByRole("button", { name: "Transfer" }).click();
-  await page.getByRole("row", { name: new RegExp(`^${next} (this node )?leader`) }).waitFor();
+  await page.getByRole("row", { name: new RegExp(`^${next} (this node )?\\S+ leader`) }).waitFor();
 });
 
 test("the data budget is set for the whole cluster", async () => {
@@ -84,23 +85,24 @@ test("the data budget is set for the whole cluster", async () => {
 test("a killed node is shown as unreachable until it restarts", async () => {
   const browser = await env.openWindow();
   const { page } = browser;
+  for (let number = 1; number <= 28; number++)
+    await env.muster.call("PUT", `hosts/10.9.0.${number}/maintenance`, { reason: "new disk" });
+  await page.setViewportSize(NARROW);
   await browser.go("/");
-  await page.getByRole("heading", { name: "Cluster: no alerts" }).waitFor();
+  await page.getByRole("heading", { name: "Nothing needs attention" }).waitFor();
+  await page.getByRole("button", { name: "28 notices" }).click();
   await env.muster.node(2).kill();
-  await page.getByText("n3 is unreachable").waitFor();
-  await page.getByText(/One more failure stops all writes/).waitFor();
-  await page.getByRole("heading", { name: "Applications: none needs attention" }).waitFor();
+  const first = page.getByRole("main").getByRole("listitem").first();
+  await first.getByText(/n3 is unreachable. One more failure stops all writes/).waitFor();
+  expect((await first.boundingBox())?.y).toBeLessThan(NARROW.height / 2);
   await browser.checkAccessibility("overview-node-lost");
 
-  await page
-    .getByRole("list", { name: "Cluster alerts" })
-    .getByRole("link", { name: "Members" })
-    .click();
-  await page.getByRole("row", { name: /n3 unreachable no response/ }).waitFor();
+  await first.getByRole("link", { name: "Members" }).click();
+  await page.getByRole("row", { name: /n3 127\.0\.0\.1:\d+ unreachable no response/ }).waitFor();
   await page.getByText("n1 and n2 have the same state; n3 did not respond").waitFor();
   await browser.checkAccessibility("cluster-node-lost");
   env.muster.node(2).start();
-  await page.getByRole("row", { name: /n3 follower/ }).waitFor();
+  await page.getByRole("row", { name: /n3 \S+ follower/ }).waitFor();
   browser.expectNoErrors();
 });
 

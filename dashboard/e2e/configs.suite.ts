@@ -137,7 +137,7 @@ test("folders expand in place and show item details", async () => {
     .getByRole("row", { name: /application-prod.yaml YAML 15 B 1 .* by ann .*team-pay/ })
     .waitFor();
   await page.getByRole("row", { name: /limits.json JSON/ }).waitFor();
-  await browser.checkAccessibility("configs-folders");
+  await browser.checkMainView("configs-folders");
 
   // Another client's change appears without a reload.
   await publish("store", "checkout/eu/taxes.json", "{}", "author=dan");

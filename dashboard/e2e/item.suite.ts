@@ -47,7 +47,7 @@ test("publishing shows the diff and records the author and message", async () =>
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("row", { name: "db.pool 8 16" }).waitFor();
   await dialog.getByLabel("Your name").fill("cid");
-  await browser.checkAccessibility("item-publish");
+  await browser.checkMainView("item-publish");
   await confirmDialog(page, "Publish", "the sale begins");
 
   await page.getByText("release 3").waitFor();
@@ -70,7 +70,7 @@ test("invalid content is rejected with its line number, and the draft is kept", 
   expect(await dialog.getByRole("button", { name: "Publish" }).isDisabled()).toBe(true);
   await confirmDialog(page, "Cancel");
   await page.getByRole("button", { name: "Line 15" }).click();
-  await browser.checkAccessibility("item-content");
+  await browser.checkMainView("item-content");
   expect(await published(name)).toBe(APPLICATION);
 
   // The draft survives switching tabs.

@@ -1,10 +1,11 @@
-import { spawn, type ChildProcess } from "node:child_process";
+import { execFile, spawn, type ChildProcess } from "node:child_process";
 import { createWriteStream, existsSync } from "node:fs";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { promisify } from "node:util";
 
 /** The server built by `./mvnw package`, unless `MUSTER_JAR` is set. */
 export const JAR =
@@ -157,6 +158,17 @@ export class Muster {
       string,
       unknown
     >;
+  }
+
+  /** Runs a `muster` or `curl` command in a shell that knows only this server. Throws if it fails. */
+  async paste(command: string, token = ""): Promise<void> {
+    const functions = [
+      `muster() { "$JAVA" ${JVM.map((option) => `'${option}'`).join(" ")} -jar "$JAR" "$@"; }`,
+      `curl() { command curl --fail-with-body --noproxy '*' "$@"; }`,
+    ];
+    await promisify(execFile)("sh", ["-ec", [...functions, command].join("\n")], {
+      env: { PATH: process.env.PATH, JAVA, JAR, MUSTER_URL: this.url, MUSTER_TOKEN: token },
+    });
   }
 
   async close(keepLogs = false): Promise<void> {

@@ -94,7 +94,7 @@ test("a request gets a second item, and is published after another user approves
   await confirmDialog(bob.page, "Approve");
 
   await ann.page.getByText("approved by bob (unverified)").waitFor();
-  await ann.checkAccessibility("request");
+  await ann.checkMainView("request");
   await ann.page.getByRole("button", { name: "Publish", exact: true }).click();
   await ann.page.getByText("published", { exact: true }).waitFor();
   expect(await published("limits.yaml")).toContain("max: 9");

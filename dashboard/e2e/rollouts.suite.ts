@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import type { BrowserWindow } from "./browser";
+import { NARROW, WIDE } from "./browser";
 import { confirmDialog, write } from "./editing";
 import { TestEnvironment } from "./environment";
 import { startCommand, startGitServer } from "./pipeline/programs";
@@ -117,6 +118,10 @@ test("a rollout is paused, resumed and aborted", async () => {
   await page.getByRole("button", { name: "Folder web" }).click();
   await page.getByRole("link", { name: "rollout paused (25%)" }).waitFor();
   await browser.checkAccessibility("configs-rollouts");
+  await page.setViewportSize(NARROW);
+  const file = page.locator(".config-node:has(.config-rollout) > a").first();
+  expect(await file.evaluate((link) => link.scrollWidth - link.clientWidth)).toBe(0);
+  await page.setViewportSize(WIDE);
   await page.getByRole("button", { name: "List", exact: true }).click();
   await page.getByRole("link", { name: "rollout paused (25%)" }).click();
   await page.getByRole("button", { name: "Resume" }).click();

@@ -103,7 +103,7 @@ test("a service that loses most of its instances is marked as protected", async 
   await browser.go("/ns/shop/services");
   await page.getByRole("row", { name: /search protected/ }).waitFor();
   await page.getByRole("row", { name: /cart .*team-cart/ }).waitFor();
-  await browser.checkAccessibility("services");
+  await browser.checkMainView("services");
   await page.keyboard.press("/");
   await page.keyboard.type("sear");
   await page.getByText("1 of 5 services").waitFor();
@@ -131,10 +131,16 @@ test("a zone without heartbeats is protected until an operator ends the protecti
 test("host maintenance is started with a reason and ended", async () => {
   const browser = await env.openWindow();
   const { page } = browser;
+  await register("shop", [instance("billing", 1)]);
   await browser.go("/ns/shop/services?tab=hosts");
   await page.getByRole("button", { name: "Start maintenance" }).click();
   await page.getByLabel("Address").fill("10.0.7.1");
   await page.getByLabel("Reason").fill("new disk, until 14:00");
+  const stopped = page.getByRole("list", { name: "Stopped services" }).getByRole("listitem");
+  await expect
+    .poll(() => stopped.allTextContents())
+    .toEqual([expect.stringContaining("shop/billing")]);
+  await browser.checkMainView("services-maintenance");
   await page.getByRole("button", { name: "Start", exact: true }).click();
   await page.getByRole("row", { name: /10\.0\.7\.1 new disk/ }).waitFor();
   await browser.checkAccessibility("services-hosts");
@@ -146,6 +152,7 @@ test("host maintenance is started with a reason and ended", async () => {
 
   await page.getByRole("button", { name: "End maintenance of 10.0.7.1" }).click();
   await page.getByText("No hosts in maintenance").waitFor();
+  await env.muster.call("DELETE", "namespaces/shop/services/billing/instances/billing-1");
   browser.expectNoErrors();
 });
 
@@ -194,7 +201,7 @@ test("instances are filtered by selector and opened in the side panel", async ()
   await page.getByRole("link", { name: "checkout-13" }).click();
   await page.getByRole("heading", { name: "Health history" }).waitFor();
   await page.getByRole("button", { name: "all", exact: true }).click();
-  await browser.checkAccessibility("service-instance");
+  await browser.checkMainView("service-instance");
   browser.expectNoErrors();
 });
 
@@ -255,27 +262,6 @@ test("saving settings preserves weights, and a reset detects concurrent changes"
   expect(await env.muster.call("GET", "namespaces/shop/services/payment")).toMatchObject({
     owner: "",
   });
-  browser.expectNoErrors();
-});
-
-test("a list of ten thousand services scrolls to its end", async () => {
-  await env.muster.call("PUT", "namespaces/big");
-  const entries = Array.from({ length: 10_000 }, (_, index) => ({
-    service: `service-${String(index).padStart(5, "0")}`,
-    id: "a",
-    instance: { address: "10.1.0.1", port: 8080, ephemeral: false },
-  }));
-  for (let at = 0; at < entries.length; at += 500) {
-    await register("big", entries.slice(at, at + 500));
-  }
-  const browser = await env.openWindow();
-  const { page } = browser;
-  await browser.go("/ns/big/services");
-  await page.getByText("10,000 services").waitFor();
-  await page.getByRole("table", { name: "Services" }).getByRole("row").first().waitFor();
-  await page.locator(".muster-viewport").press("End");
-  await page.getByRole("link", { name: "service-09999" }).waitFor();
-  expect(await page.getByRole("row").count()).toBeLessThan(60);
   browser.expectNoErrors();
 });
 

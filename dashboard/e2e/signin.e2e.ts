@@ -29,7 +29,7 @@ test("a token signs in, shows only permitted pages and stops working when delete
   await page.getByLabel("Token").fill("guessed");
   await page.getByRole("button", { name: "Sign in" }).click();
   await page.getByText("Sign-in failed").waitFor();
-  await browser.checkAccessibility("sign-in");
+  await browser.checkMainView("sign-in");
   await page.getByLabel("Token").fill(String(token));
   await page.keyboard.press("Enter");
   await page.getByRole("heading", { level: 1, name: "Configs" }).waitFor();
@@ -121,6 +121,39 @@ test("a user without the reveal permission cannot see a secret's content", async
   expect(await page.getByRole("button", { name: "Reveal" }).count()).toBe(0);
   expect(await page.getByText("hunter").count()).toBe(0);
   browser.expectNoErrors();
+});
+
+test("the commands of empty pages work as they are shown, whatever the names", async () => {
+  const token = await env.muster.adminToken();
+  const admin = { Authorization: `Bearer ${token}` };
+  const name = encodeURIComponent("ann's $(echo a)");
+  await env.muster.call("PUT", "namespaces/pasted", undefined, admin);
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await page.goto(env.url);
+  await page.getByRole("button", { name: "Use a token" }).click();
+  await page.getByLabel("Token").fill(token);
+  await page.keyboard.press("Enter");
+  await page.getByRole("heading", { level: 1, name: "Overview" }).waitFor();
+  for (const [route, created] of [
+    [`applications/${name}`, `configs/${name}/application.yaml`],
+    [`configs/${name}/application.yaml?tab=delivery`, `configs/${name}/application.yaml`],
+    ["services?tab=zones", "services/cart/instances/cart-1"],
+    [`services/${name}`, `services/${name}/instances/${name}-1`],
+    ["changes", "change-requests/1"],
+    ["coordination", "locks/orders"],
+  ] as const) {
+    await page.goto("about:blank");
+    await browser.go(`/ns/pasted/${route}`);
+    await env.muster.paste(
+      await page.getByRole("textbox", { name: "Command" }).inputValue(),
+      token,
+    );
+    await expect(
+      env.muster.call("GET", `namespaces/pasted/${created}`, undefined, admin),
+    ).resolves.toBeDefined();
+  }
+  await env.muster.call("DELETE", "namespaces/pasted?force=true", undefined, admin);
 });
 
 test("signing out survives a reload", async () => {

@@ -236,7 +236,7 @@ describe("a team that may see only its own application", () => {
     };
     await expect.poll(state).toBe("halted");
     await rollout.getByText(/Halted.*db.pool must be at least 1/).waitFor();
-    await browser.checkAccessibility("application-halted");
+    await browser.checkMainView("application-halted");
     await rollout.getByRole("button", { name: "Abort and correct" }).click();
     await page.getByText("Correcting request 1").waitFor();
     await editValue(page, "db.pool for no profile", "8");
@@ -317,7 +317,7 @@ describe("a team that may see only its own application", () => {
     await entry("Prepare for the sale")
       .getByText("needs permission to publish application.yaml")
       .waitFor();
-    await browser.checkAccessibility("application-timeline");
+    await browser.checkMainView("application-timeline");
     await entry("Log less").getByRole("button", { name: "Roll back to here" }).click();
     await dialog.getByRole("row", { name: "db.pool 0 8" }).waitFor();
     await confirmDialog(page, "Roll back");

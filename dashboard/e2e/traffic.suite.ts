@@ -135,7 +135,7 @@ test("a deletion names its lost keys, takes the required canary, and leaves its 
   await shop("POST", "/rollouts/gate.yml?state=halted&message=Still+needed");
   await browser.go("/ns/shop/applications");
   await page
-    .getByRole("row", { name: /gate halted/ })
+    .getByRole("row", { name: /gate .*halted/ })
     .getByRole("link")
     .click();
   await shop("DELETE", "/rollouts/gate.yml");
