@@ -2966,6 +2966,12 @@ components:
           type: integer
           format: int64
           description: The revision that last modified the instance
+        warnings:
+          type: array
+          items:
+            type: string
+          description: Says so if no instance of the service is serving now; otherwise
+            absent
     DriftedItem:
       type: object
       properties:
@@ -4452,6 +4458,12 @@ components:
           type: integer
           format: int64
           description: The revision that removed the instance
+        warnings:
+          type: array
+          items:
+            type: string
+          description: Says so if no instance of the service is serving now; otherwise
+            absent
       required:
       - id
       - revision
@@ -4964,7 +4976,8 @@ components:
           description: "The line number, starting at 1"
         text:
           $ref: "#/components/schemas/Excerpt"
-          description: The line. Its `match` is empty if only the `key` matches
+          description: "The line, or `key=value` if the value matches only as an application\
+            \ reads it. Its `match` is empty if only the `key` matches"
         key:
           $ref: "#/components/schemas/Excerpt"
           description: "The match in the line's nested key, such as `db.url`; absent\
@@ -5930,9 +5943,9 @@ components:
       - namespace
       - name
       - instances
+      - serving
       - passing
       - revision
-      - serving
       type: object
       properties:
         owner:
@@ -5942,14 +5955,6 @@ components:
           type: integer
           format: int64
           description: The number of registered instances
-        unhealthy:
-          type: integer
-          format: int64
-          description: "The number of instances that warn, fail or are kept, and that\
-            \ nobody has taken out"
-        name:
-          type: string
-          description: The service's name
         drained:
           type: integer
           format: int64
@@ -5961,11 +5966,11 @@ components:
           $ref: "#/components/schemas/Protection"
           description: The service's active mass-failure protection; absent if there
             is none
-        passing:
+        lostMillis:
           type: integer
           format: int64
-          description: "The number of instances that `health=passing` lists, which\
-            \ includes kept ones and those of weight 0"
+          description: "When its last instance was removed after a crash, in Unix\
+            \ milliseconds; absent if it has instances, and after a day or a dismissal"
         kept:
           type: integer
           format: int64
@@ -5976,6 +5981,10 @@ components:
           format: int64
           description: "The number of instances in other regions, which no other count\
             \ includes"
+        degraded:
+          type: boolean
+          description: True if fewer than half of its expected instances have been
+            serving for 20 seconds; otherwise absent
         serving:
           type: integer
           format: int64
@@ -5984,7 +5993,21 @@ components:
         revision:
           type: integer
           format: int64
-          description: The revision of the latest change to the service or its instances
+          description: The revision of the latest change to the service or its instances;
+            0 if it has neither instances nor settings
+        unhealthy:
+          type: integer
+          format: int64
+          description: "The number of instances that warn, fail or are kept, and that\
+            \ nobody has taken out"
+        name:
+          type: string
+          description: The service's name
+        passing:
+          type: integer
+          format: int64
+          description: "The number of instances that `health=passing` lists, which\
+            \ includes kept ones and those of weight 0"
         namespace:
           type: string
           description: The namespace's name
@@ -6251,6 +6274,19 @@ components:
       type:
       - string
       - "null"
+    OutageDismissed:
+      type: object
+      properties:
+        service:
+          type: string
+          description: The service's name
+        revision:
+          type: integer
+          format: int64
+          description: A revision at which no crashed instance is expected
+      required:
+      - service
+      - revision
     Overridden:
       type: object
       properties:
@@ -8822,6 +8858,101 @@ components:
           description: "Consumers also get other regions' instances while fewer than\
             \ this many of this region's are passing. The default is 1, and 0 never\
             \ fails over"
+    ServiceEvent:
+      type: object
+      properties:
+        atMillis:
+          type: integer
+          format: int64
+          description: "When the first of the events happened, in Unix milliseconds"
+        untilMillis:
+          type: integer
+          format: int64
+          description: When the last one happened
+        type:
+          type: string
+          description: "`arrived`, `left`, `serving` or `removed` for instances, and\
+            \ `degraded`, `restored` or `dismissed` for the service"
+        cause:
+          type: string
+          description: "Why the instances do not serve, or were removed; absent if\
+            \ they serve. See docs/reference/discovery.md#history"
+        summary:
+          type: string
+          description: "What happened and why, for people"
+        actor:
+          type: string
+          description: "The caller or bridge that caused it; absent if there is none,\
+            \ or if merged events had several"
+        count:
+          type: integer
+          format: int32
+          description: The number of events in this entry
+        instances:
+          type: object
+          additionalProperties:
+            type: string
+          description: "The address and port of each instance, by its id"
+        complete:
+          type: boolean
+          description: Whether `instances` names every instance of the events
+      required:
+      - atMillis
+      - untilMillis
+      - type
+      - summary
+      - count
+      - instances
+      - complete
+    ServiceHistory:
+      type: object
+      properties:
+        service:
+          type: string
+          description: The service's name
+        serving:
+          type: integer
+          format: int32
+          description: The number of serving instances
+        expected:
+          type: integer
+          format: int32
+          description: "The registered instances that have served and that nobody\
+            \ has taken out, and the crashed ones of the last hour that no new one\
+            \ has replaced"
+        degraded:
+          type: boolean
+          description: Whether fewer than half of at least three expected instances
+            have been serving for 20 seconds
+        lostMillis:
+          type: integer
+          format: int64
+          description: "When the last instance was removed after a crash, in Unix\
+            \ milliseconds; absent once another has registered, and after a day or\
+            \ a dismissal"
+        missing:
+          type: boolean
+          description: Whether `expected` includes instances that have been removed
+        samples:
+          type: array
+          items:
+            $ref: "#/components/schemas/ServiceSample"
+          description: "The counts after each change, oldest first. Where a long history\
+            \ has merged two, it keeps the lower one"
+        events:
+          type: array
+          items:
+            $ref: "#/components/schemas/ServiceEvent"
+          description: "The events of the last week, newest first. The leader writes\
+            \ them about a second after they happen"
+      required:
+      - service
+      - serving
+      - expected
+      - degraded
+      - missing
+      - samples
+      - events
     ServiceInstance:
       type: object
       properties:
@@ -8996,6 +9127,23 @@ components:
       required:
       - name
       - revision
+    ServiceSample:
+      type: object
+      properties:
+        atMillis:
+          type: integer
+          format: int64
+          description: "When these counts began to hold, in Unix milliseconds"
+        serving:
+          type: integer
+          format: int32
+          description: The number of serving instances
+        expected:
+          type: integer
+          format: int32
+          description: "The registered instances that have served and that nobody\
+            \ has taken out, and the crashed ones of the last hour that no new one\
+            \ has replaced"
     ServiceSummary:
       type: object
       properties:
@@ -9045,10 +9193,20 @@ components:
           $ref: "#/components/schemas/Protection"
           description: The service's active mass-failure protection; absent if there
             is none
+        degraded:
+          type: boolean
+          description: True if fewer than half of its expected instances have been
+            serving for 20 seconds; otherwise absent
+        lostMillis:
+          type: integer
+          format: int64
+          description: "When its last instance was removed after a crash, in Unix\
+            \ milliseconds; absent if it has instances, and after a day or a dismissal"
         revision:
           type: integer
           format: int64
-          description: The revision of the latest change to the service or its instances
+          description: The revision of the latest change to the service or its instances;
+            0 if it has neither instances nor settings
       required:
       - name
       - instances
@@ -23527,6 +23685,65 @@ paths:
           $ref: "#/components/responses/Status500"
         "503":
           $ref: "#/components/responses/Status503"
+  /api/v1/namespaces/{namespace}/services/{service}/history:
+    get:
+      summary: Read what has happened to a service's instances in the last week
+      operationId: getServiceHistory
+      tags:
+      - Services
+      parameters:
+      - name: namespace
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: service
+        in: path
+        required: true
+        schema:
+          type: string
+      - description: '`local` (default) reads this node''s state; `linearizable` includes
+          every acknowledged write'
+        name: consistency
+        in: query
+        schema:
+          type: string
+          enum:
+          - local
+          - linearizable
+      - description: "Returns only the events that name this instance, or that do\
+          \ not name all of theirs"
+        name: instance
+        in: query
+        schema:
+          type: string
+      - $ref: "#/components/parameters/MIN_REVISION"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ServiceHistory"
+          headers:
+            Muster-Revision:
+              $ref: "#/components/headers/Muster-Revision"
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Status400"
+        "401":
+          $ref: "#/components/responses/Status401"
+        "403":
+          $ref: "#/components/responses/Status403"
+        "404":
+          $ref: "#/components/responses/Status404"
+        "429":
+          $ref: "#/components/responses/Status429"
+        "500":
+          $ref: "#/components/responses/Status500"
+        "503":
+          $ref: "#/components/responses/Status503"
   /api/v1/namespaces/{namespace}/services/{service}/instances:
     get:
       summary: List or watch a service's instances
@@ -23669,6 +23886,8 @@ paths:
                   session: 7be1c04a9d52f368
                   ttlSeconds: 15
                   health: passing
+                  traffic:
+                    result: serving
                   address: 10.0.0.1
                   port: 8080
                   weight: 1
@@ -24226,6 +24445,54 @@ paths:
           $ref: "#/components/responses/Status413"
         "415":
           $ref: "#/components/responses/Status415"
+        "429":
+          $ref: "#/components/responses/Status429"
+        "500":
+          $ref: "#/components/responses/Status500"
+        "503":
+          $ref: "#/components/responses/Status503"
+        "507":
+          $ref: "#/components/responses/Status507"
+  /api/v1/namespaces/{namespace}/services/{service}/outage:
+    delete:
+      summary: "Stop expecting a service's crashed instances, and listing it for their\
+        \ sake"
+      operationId: dismissOutage
+      tags:
+      - Services
+      parameters:
+      - name: namespace
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: service
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OutageDismissed"
+          headers:
+            Muster-Revision:
+              $ref: "#/components/headers/Muster-Revision"
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Status400"
+        "401":
+          $ref: "#/components/responses/Status401"
+        "403":
+          $ref: "#/components/responses/Status403"
+        "404":
+          $ref: "#/components/responses/Status404"
+        "409":
+          $ref: "#/components/responses/Status409"
         "429":
           $ref: "#/components/responses/Status429"
         "500":

@@ -2063,6 +2063,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/services/{service}/history": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Read what has happened to a service's instances in the last week */
+        get: operations["getServiceHistory"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/services/{service}/instances": {
         parameters: {
             query?: never;
@@ -2134,6 +2151,23 @@ export interface paths {
         put: operations["renewLease"];
         post?: never;
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/services/{service}/outage": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** Stop expecting a service's crashed instances, and listing it for their sake */
+        delete: operations["dismissOutage"];
         options?: never;
         head?: never;
         patch?: never;
@@ -4417,6 +4451,8 @@ export interface components {
              * @description The number of subscribers that have not confirmed; absent unless draining
              */
             unconfirmedTotal?: number;
+            /** @description Says so if no instance of the service is serving now; otherwise absent */
+            warnings?: string[];
         };
         DriftedItem: {
             /** @description One of `added`, `modified` and `deleted`, compared with the commit */
@@ -5246,6 +5282,8 @@ export interface components {
              * @description The revision that removed the instance
              */
             revision: number;
+            /** @description Says so if no instance of the service is serving now; otherwise absent */
+            warnings?: string[];
         };
         InstanceTag: string;
         InstanceTraffic: {
@@ -5536,7 +5574,7 @@ export interface components {
              * @description The line number, starting at 1
              */
             line: number;
-            /** @description The line. Its `match` is empty if only the `key` matches */
+            /** @description The line, or `key=value` if the value matches only as an application reads it. Its `match` is empty if only the `key` matches */
             text: components["schemas"]["Excerpt"];
         };
         ListedProblem: {
@@ -6068,6 +6106,8 @@ export interface components {
             rollout: components["schemas"]["RolloutSummary"];
         };
         NamespacedService: {
+            /** @description True if fewer than half of its expected instances have been serving for 20 seconds; otherwise absent */
+            degraded?: boolean;
             /** @description A free-text description of the service, if set */
             description?: string;
             /**
@@ -6085,6 +6125,11 @@ export interface components {
              * @description The number of instances that pass only because of mass-failure protection
              */
             kept?: number;
+            /**
+             * Format: int64
+             * @description When its last instance was removed after a crash, in Unix milliseconds; absent if it has instances, and after a day or a dismissal
+             */
+            lostMillis?: number;
             /** @description The service's name */
             name: string;
             /** @description The namespace's name */
@@ -6105,7 +6150,7 @@ export interface components {
             remote?: number;
             /**
              * Format: int64
-             * @description The revision of the latest change to the service or its instances
+             * @description The revision of the latest change to the service or its instances; 0 if it has neither instances nor settings
              */
             revision: number;
             /**
@@ -6348,6 +6393,15 @@ export interface components {
         /** @enum {string} */
         OldPrimaryState: "unreachable" | "writable" | "superseded" | "resumed" | "following";
         OptionalZone: string | null;
+        OutageDismissed: {
+            /**
+             * Format: int64
+             * @description A revision at which no crashed instance is expected
+             */
+            revision: number;
+            /** @description The service's name */
+            service: string;
+        };
         Overridden: {
             /** @description The item that defines the property */
             item: string;
@@ -7899,6 +7953,64 @@ export interface components {
             /** @description Up to 16 rules, of which the first that matches overrides an instance's registered weight */
             weights?: components["schemas"]["Weight"][];
         };
+        ServiceEvent: {
+            /** @description The caller or bridge that caused it; absent if there is none, or if merged events had several */
+            actor?: string;
+            /**
+             * Format: int64
+             * @description When the first of the events happened, in Unix milliseconds
+             */
+            atMillis: number;
+            /** @description Why the instances do not serve, or were removed; absent if they serve. See docs/reference/discovery.md#history */
+            cause?: string;
+            /** @description Whether `instances` names every instance of the events */
+            complete: boolean;
+            /**
+             * Format: int32
+             * @description The number of events in this entry
+             */
+            count: number;
+            /** @description The address and port of each instance, by its id */
+            instances: {
+                [key: string]: string;
+            };
+            /** @description What happened and why, for people */
+            summary: string;
+            /** @description `arrived`, `left`, `serving` or `removed` for instances, and `degraded`, `restored` or `dismissed` for the service */
+            type: string;
+            /**
+             * Format: int64
+             * @description When the last one happened
+             */
+            untilMillis: number;
+        };
+        ServiceHistory: {
+            /** @description Whether fewer than half of at least three expected instances have been serving for 20 seconds */
+            degraded: boolean;
+            /** @description The events of the last week, newest first. The leader writes them about a second after they happen */
+            events: components["schemas"]["ServiceEvent"][];
+            /**
+             * Format: int32
+             * @description The registered instances that have served and that nobody has taken out, and the crashed ones of the last hour that no new one has replaced
+             */
+            expected: number;
+            /**
+             * Format: int64
+             * @description When the last instance was removed after a crash, in Unix milliseconds; absent once another has registered, and after a day or a dismissal
+             */
+            lostMillis?: number;
+            /** @description Whether `expected` includes instances that have been removed */
+            missing: boolean;
+            /** @description The counts after each change, oldest first. Where a long history has merged two, it keeps the lower one */
+            samples: components["schemas"]["ServiceSample"][];
+            /** @description The service's name */
+            service: string;
+            /**
+             * Format: int32
+             * @description The number of serving instances
+             */
+            serving: number;
+        };
         ServiceInstance: {
             /** @description The IP address or host name at which consumers reach the instance */
             address: string;
@@ -8007,7 +8119,26 @@ export interface components {
              */
             revision: number;
         };
+        ServiceSample: {
+            /**
+             * Format: int64
+             * @description When these counts began to hold, in Unix milliseconds
+             */
+            atMillis?: number;
+            /**
+             * Format: int32
+             * @description The registered instances that have served and that nobody has taken out, and the crashed ones of the last hour that no new one has replaced
+             */
+            expected?: number;
+            /**
+             * Format: int32
+             * @description The number of serving instances
+             */
+            serving?: number;
+        };
         ServiceSummary: {
+            /** @description True if fewer than half of its expected instances have been serving for 20 seconds; otherwise absent */
+            degraded?: boolean;
             /** @description A free-text description of the service, if set */
             description?: string;
             /**
@@ -8025,6 +8156,11 @@ export interface components {
              * @description The number of instances that pass only because of mass-failure protection
              */
             kept?: number;
+            /**
+             * Format: int64
+             * @description When its last instance was removed after a crash, in Unix milliseconds; absent if it has instances, and after a day or a dismissal
+             */
+            lostMillis?: number;
             /** @description The service's name */
             name: string;
             /** @description The team or person responsible for the service, if set */
@@ -8043,7 +8179,7 @@ export interface components {
             remote?: number;
             /**
              * Format: int64
-             * @description The revision of the latest change to the service or its instances
+             * @description The revision of the latest change to the service or its instances; 0 if it has neither instances nor settings
              */
             revision: number;
             /**
@@ -17501,6 +17637,46 @@ export interface operations {
             507: components["responses"]["Status507"];
         };
     };
+    getServiceHistory: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+                /** @description Returns only the events that name this instance, or that do not name all of theirs */
+                instance?: string;
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                namespace: string;
+                service: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ServiceHistory"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
     listInstances: {
         parameters: {
             query?: {
@@ -17574,6 +17750,9 @@ export interface operations {
                      *           "session": "7be1c04a9d52f368",
                      *           "ttlSeconds": 15,
                      *           "health": "passing",
+                     *           "traffic": {
+                     *             "result": "serving"
+                     *           },
                      *           "address": "10.0.0.1",
                      *           "port": 8080,
                      *           "weight": 1,
@@ -17997,6 +18176,40 @@ export interface operations {
             412: components["responses"]["Status412"];
             413: components["responses"]["Status413"];
             415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    dismissOutage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                namespace: string;
+                service: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OutageDismissed"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
             429: components["responses"]["Status429"];
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];

@@ -20,8 +20,12 @@ const COLUMNS: readonly Column<RatedApplication>[] = [
     width: "minmax(6rem, 1fr)",
     cell: ({ name }) => <Link to={encodePath(name)}>{name}</Link>,
   },
-  { name: "Health", width: "8.5rem", cell: (each) => <ApplicationHealth {...each} /> },
-  { name: "Config", width: "7.5rem", cell: ({ status }) => <ConfigStatus status={status} /> },
+  { name: "Health", width: "min(9.5rem, 22vw)", cell: (each) => <ApplicationHealth {...each} /> },
+  {
+    name: "Config",
+    width: "min(8rem, 29vw)",
+    cell: ({ status }) => <ConfigStatus status={status} />,
+  },
   { name: "Processes", width: "7rem", wideOnly: true, cell: ({ counts }) => counts.total },
   { name: "Profiles", wideOnly: true, cell: ({ profiles }) => profiles.join(", ") },
   {

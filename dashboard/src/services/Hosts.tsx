@@ -67,7 +67,7 @@ export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
                       <Td dataLabel="Since">
                         <RelativeTime at={host.since} />
                       </Td>
-                      <Td isActionCell>
+                      <Td modifier="fitContent" hasAction>
                         {canManage && (
                           <Button
                             variant="secondary"

@@ -99,9 +99,16 @@ function Editor({
         Add selector
       </Button>
       {draft.edited && traffic.takesAllOut && (
-<Alert isInline isPlain component="p" variant="warning" title="With these weights, no instance gets traffic" />
-)}
-<SaveBar draft={draft}
+        <Alert
+          isInline
+          isPlain
+          component="p"
+          variant="warning"
+          title="With these weights, no instance gets traffic"
+        />
+      )}
+      <SaveBar
+        draft={draft}
         saving={saving}
         disabled={weights.some(({ where }) => where === "") || traffic.problems.some(Boolean)}
         onSave={() =>
@@ -154,6 +161,10 @@ function useTraffic(
     shares: weights.map((_, index) => (isKnown ? parts[index] : undefined)),
     problems: weights.map(({ where }) => queries[selectors.indexOf(where)]?.error?.message),
     others: others.length,
-takesAllOut: isKnown && instances.some(isListed) && queries.every(({ data }) => data !== undefined) && parts.every((part) => part === 0),
+    takesAllOut:
+      isKnown &&
+      instances.some(isListed) &&
+      queries.every(({ data }) => data !== undefined) &&
+      parts.every((part) => part === 0),
   };
 }

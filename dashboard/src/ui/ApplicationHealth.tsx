@@ -18,7 +18,10 @@ export function useWorstFirst(namespace: string) {
   );
   return (applications: readonly ApplicationSummary[]): RatedApplication[] =>
     applications
-      .map((each) => ({ ...each, isHurt: each.services.some(({ service }) => hurt.has(service)) }))
+      .map((each) => ({
+        ...each,
+        isHurt: hurt.has(each.name) || each.services.some(({ service }) => hurt.has(service)),
+      }))
       .sort((one, other) => Number(other.isHurt) - Number(one.isHurt) || byStatus(one, other));
 }
 
@@ -30,7 +33,8 @@ export function ApplicationHealth({ services, isHurt }: RatedApplication) {
   if (instances === 0 && !isHurt) return null;
   return (
     <Label isCompact color={isHurt ? "red" : serving < instances ? "orange" : "green"}>
-      {formatNumber(serving)}/{formatNumber(instances)} serving
+      {formatNumber(serving)}/{formatNumber(instances)}
+      <span className="muster-wide"> serving</span>
     </Label>
   );
 }

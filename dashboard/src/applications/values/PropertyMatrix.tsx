@@ -18,8 +18,8 @@ import { ValueCell } from "./ValueCell";
 
 /** The keys and four profiles fit on a screen of 1,440 pixels. */
 const COLUMN_REM_MIN = 13;
-/** A column grows up to this width, so that the differences in it can be read. */
-const COLUMN_REM_MAX = 32;
+/** A column grows to show its differences, as long as the keys and two columns still fit. */
+const COLUMN_REM_MAX = 25;
 const PICK_REM = 3.5;
 /** The width of a character of a value, and of a cell's padding and edit button. */
 const CHAR_REM = 0.53;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.service.problem.ProblemKind;
@@ -89,7 +90,8 @@ class SuggestedCommandsTest extends CliFixture {
 
     ok("rollout", "start", "--steps", "10:1h,100", "--", item, file("3", "pool: 3"));
     ok("rollout", "halt", "--", item);
-    var resumeAndAbort = paste(exits(3, "rollout", "wait", "--", item).out());
+    ObjectNode status = exits(3, "rollout", "status", "--json", "--", item).json().deepCopy();
+    var resumeAndAbort = paste(ProgressText.of(namespace, status.put("state", "halted")));
     assertEquals(List.of(0, 0), resumeAndAbort.stream().map(Run::exit).toList());
     assertEquals(List.of(), given().get(api("/rollouts")).path("rollouts"));
   }

@@ -33,7 +33,10 @@ class ProblemViewTest {
         Stream.of(
                 ProblemKind.RESTART_NEEDED,
                 ProblemKind.TOKEN_EXPIRING,
+                ProblemKind.SERVICE_ENDED,
                 ProblemKind.SERVICE_DRAINED,
+                ProblemKind.SERVICE_LOST,
+                ProblemKind.SERVICE_DEGRADED,
                 ProblemKind.NO_HEALTHY_INSTANCE,
                 ProblemKind.MEMBER_UNREACHABLE)
             .map(kind -> kind.at("n", "a", ""))
@@ -42,7 +45,10 @@ class ProblemViewTest {
         List.of(
             "member-unreachable now critical",
             "no-healthy-instance now critical",
+            "service-degraded now warning",
+            "service-lost now warning",
             "service-drained now notice",
+            "service-ended now notice",
             "token-expiring soon warning",
             "restart-needed none notice"),
         view.list(all, true).problems().stream()
