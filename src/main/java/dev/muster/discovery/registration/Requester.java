@@ -66,12 +66,17 @@ public record Requester(
     return !LeaseOwner.hasDisplaced(instance, this) && hasExpectedRevision(instance);
   }
 
-  /** Throws the reason why the request may not change the instance, if there is one. */
-  void requireMayChange(InstanceKey key, Node instance) {
-    if (LeaseOwner.hasDisplaced(instance, this)) {
+  /** Throws if the sender has lost the id to this instance. Does nothing without an instance. */
+  public void requireNotDisplaced(InstanceKey key, @Nullable Node instance) {
+    if (instance != null && LeaseOwner.hasDisplaced(instance, this)) {
       throw DiscoveryErrors.takenOver(
           key, OriginMark.endpoint(StoredInstance.of(instance).instance()));
     }
+  }
+
+  /** Throws the reason why the request may not change the instance, if there is one. */
+  void requireMayChange(InstanceKey key, Node instance) {
+    requireNotDisplaced(key, instance);
     if (expectedRevision != null && !hasExpectedRevision(instance)) {
       throw DiscoveryErrors.conflict(
           "instance '" + key.id() + "'", expectedRevision, instance.stat().modifiedRevision());

@@ -98,7 +98,7 @@ public class DrainService {
             .flatMap(
                 drain ->
                     progress(drain, timeout, stopped::get)
-                        .flatMap(progress -> verifyStillDraining(drain, progress)));
+                        .flatMap(progress -> verifyStillDraining(drain, requester, progress)));
     if (timeout.isZero()) {
       return result;
     }
@@ -132,15 +132,19 @@ public class DrainService {
         .map(DrainProgress::of);
   }
 
-  /** Discards the progress if a linearizable read shows that the drain was cancelled meanwhile. */
-  private Uni<Versioned<DrainStatus>> verifyStillDraining(Drain drain, DrainProgress progress) {
+  /**
+   * Discards the progress if a linearizable read shows that the drain was cancelled meanwhile.
+   * Fails if another process has taken the id from the requester, as a later drain would.
+   */
+  private Uni<Versioned<DrainStatus>> verifyStillDraining(
+      Drain drain, Requester requester, DrainProgress progress) {
+    InstanceKey key = drain.key();
     return Uni.createFrom()
         .completionStage(store::linearizable)
+        .invoke(state -> requester.requireNotDisplaced(key, state.tree().find(key.path())))
         .map(
             state ->
-                drain.isInEffect(state)
-                    ? status(drain, progress)
-                    : status(find(state, drain.key()), null));
+                drain.isInEffect(state) ? status(drain, progress) : status(find(state, key), null));
   }
 
   private static Drain find(State state, InstanceKey key) {

@@ -77,6 +77,21 @@ class TakeoverTest {
   }
 
   @Test
+  void aDrainThatWaitsForACallerFailsAtTheTakeover() throws IOException {
+    register(OLD, "10.0.0.1");
+    given()
+        .header("Muster-Client", "slow")
+        .get(instance.replace("/cart-0", ""))
+        .then()
+        .statusCode(200);
+    try (Socket drain = request(OLD, "PUT", "/drain", "", "Prefer: wait=60")) {
+      Await.until("the drain", () -> given().get(instance + "/drain").path("draining"));
+      register(NEW, "10.0.0.2");
+      assertTakenOver(reply(drain));
+    }
+  }
+
+  @Test
   void aProblemNamesBothHostsUntilTheSuccessorLeaves() throws IOException {
     register(OLD, "10.0.0.1");
     register(NEW, "10.0.0.2");
@@ -219,14 +234,18 @@ class TakeoverTest {
   private Reply send(String source, String method, String suffix, String body, String... headers)
       throws IOException {
     try (Socket socket = request(source, method, suffix, body, headers)) {
-      String[] response =
-          new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-              .split("\r\n\r\n", 2);
-      return new Reply(
-          Integer.parseInt(response[0].substring(9, 12)),
-          response[0].replaceFirst("(?is).*?etag: (\"\\d+\").*", "$1"),
-          JsonPath.from(response[1]));
+      return reply(socket);
     }
+  }
+
+  private static Reply reply(Socket socket) throws IOException {
+    String[] response =
+        new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+            .split("\r\n\r\n", 2);
+    return new Reply(
+        Integer.parseInt(response[0].substring(9, 12)),
+        response[0].replaceFirst("(?is).*?etag: (\"\\d+\").*", "$1"),
+        JsonPath.from(response[1]));
   }
 
   private Socket request(
