@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -230,11 +229,7 @@ class NetworksIT {
 
   private JsonPath api(String path, String... options) throws IOException {
     String token = Files.readString(directory.resolve("data/admin-token")).strip();
-    List<String> curl = new ArrayList<>(List.of("curl", "-sS", "-m30", "--fail-with-body"));
-    curl.addAll(List.of("--cacert", "ca.crt", "--resolve", "muster.test:8443:127.0.0.1"));
-    curl.addAll(List.of("--oauth2-bearer", token, "https://muster.test:8443/api/v1/" + path));
-    curl.addAll(List.of(options));
-    return JsonPath.from(host.run(curl.toArray(String[]::new)));
+    return host.api(8443, token, path, options);
   }
 
   private void eventually(ThrowingRunnable assertion) {
