@@ -2,6 +2,7 @@ import { TestEnvironment } from "./environment";
 
 TestEnvironment.share({
   overview: () => import("./overview.suite"),
+  outages: () => import("./outages.suite"),
   requests: () => import("./requests.suite"),
   rollouts: () => import("./rollouts.suite"),
   delivery: () => import("./delivery.suite"),

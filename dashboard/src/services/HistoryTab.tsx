@@ -20,7 +20,9 @@ export function HistoryTab({ name }: { name: ServiceName }) {
   return (
     <Loaded query={history}>
       {(found) => {
-        const events = found.events.filter((event) => needle === "" || !event.complete || idsOf(event, needle).length > 0);
+        const events = found.events.filter(
+          (event) => needle === "" || !event.complete || idsOf(event, needle).length > 0,
+        );
         return (
           <>
             <SizeChart history={found} />
@@ -32,7 +34,12 @@ export function HistoryTab({ name }: { name: ServiceName }) {
             ) : (
               <ol className="services-events" aria-label="Events">
                 {events.map((event, index) => (
-                  <EventRow key={events.length - index} event={event} needle={needle} onSelect={setSearch} />
+                  <EventRow
+                    key={events.length - index}
+                    event={event}
+                    needle={needle}
+                    onSelect={setSearch}
+                  />
                 ))}
               </ol>
             )}
@@ -50,7 +57,15 @@ function idsOf(event: Event, needle: string): string[] {
     .map(([id]) => id);
 }
 
-function EventRow({ event, needle, onSelect }: { event: Event; needle: string; onSelect: (id: string) => void }) {
+function EventRow({
+  event,
+  needle,
+  onSelect,
+}: {
+  event: Event;
+  needle: string;
+  onSelect: (id: string) => void;
+}) {
   const ids = idsOf(event, needle);
   const hasMore = ids.length > NAMED_INSTANCES_MAX || !event.complete;
   return (
@@ -60,17 +75,26 @@ function EventRow({ event, needle, onSelect }: { event: Event; needle: string; o
       </time>
       <span className="services-event-instances">
         {ids.slice(0, NAMED_INSTANCES_MAX).map((id) => (
-          <Button key={id} variant="link" isInline title={event.instances[id]} onClick={() => onSelect(id)}>
+          <Button
+            key={id}
+            variant="link"
+            isInline
+            title={event.instances[id]}
+            onClick={() => onSelect(id)}
+          >
             {id}
           </Button>
         ))}
-        {hasMore && <span className="muster-subtle">{ids.length === 0 ? "not all named" : "and others"}</span>}
+        {hasMore && (
+          <span className="muster-subtle">{ids.length === 0 ? "not all named" : "and others"}</span>
+        )}
       </span>
       <span>
         {event.summary}
         <span className="muster-subtle">
           {event.actor !== undefined && ` by ${event.actor}`}
-          {event.count > 1 && ` · ${formatNumber(event.count)} times until ${TIME.format(event.untilMillis)}`}
+          {event.count > 1 &&
+            ` · ${formatNumber(event.count)} times until ${TIME.format(event.untilMillis)}`}
         </span>
       </span>
     </li>

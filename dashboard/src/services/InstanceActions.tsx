@@ -115,8 +115,12 @@ export function InstanceActions({
           <p>
             The instance is removed from discovery immediately, but a running process registers
             again on its next heartbeat. To remove it gracefully, drain it and then stop it.
-</p>
-{isLast && (<p><strong>It is the only instance of {name.service} that serves traffic.</strong></p>)}
+          </p>
+          {isLast && (
+            <p>
+              <strong>It is the only instance of {name.service} that serves traffic.</strong>
+            </p>
+          )}
           {isLast && <p>It is the only instance of {name.service} that serves traffic.</p>}
         </ConfirmByName>
       )}

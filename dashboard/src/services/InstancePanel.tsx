@@ -49,7 +49,11 @@ export function InstancePanel({
           <Button variant="plain" aria-label="Close" icon={<TimesIcon />} onClick={onClose} />
         </div>
         {isMissing ? (
-          <p>Instance not found. <Link to={`?tab=history&about=${encodeURIComponent(id)}`}>The history</Link> shows when and why it went.</p>
+          <p>
+            Instance not found.{" "}
+            <Link to={`?tab=history&about=${encodeURIComponent(id)}`}>The history</Link> shows when
+            and why it went.
+          </p>
         ) : (
           <Loaded query={instance}>
             {(detail) => <Detail name={name} instance={detail} onClose={onClose} />}

@@ -20,7 +20,9 @@ export function OutageAlert({ name }: { name: ServiceName }) {
   const lostMillis = list.instances.length === 0 ? history?.lostMillis : undefined;
   const isDown =
     lostMillis !== undefined ||
-    (list.complete && list.instances.length > 0 && !list.instances.some(({ traffic }) => traffic.result === "serving"));
+    (list.complete &&
+      list.instances.length > 0 &&
+      !list.instances.some(({ traffic }) => traffic.result === "serving"));
   if (!isDown && !history?.degraded) return null;
   return (
     <Alert
@@ -37,7 +39,12 @@ export function OutageAlert({ name }: { name: ServiceName }) {
         <>
           <Link to="?tab=history">Show the history</Link>
           {canWrite && (lostMillis !== undefined || history?.missing) && (
-            <Button variant="link" isInline isDisabled={dismiss.isPending} onClick={() => dismiss.mutate()}>
+            <Button
+              variant="link"
+              isInline
+              isDisabled={dismiss.isPending}
+              onClick={() => dismiss.mutate()}
+            >
               Dismiss the crashed instances
             </Button>
           )}

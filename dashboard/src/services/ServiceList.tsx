@@ -37,7 +37,7 @@ export function ServiceList({ namespace }: { namespace: string }) {
 /** Mirrors the API's `failing` filter. */
 function isFailing({ instances, serving, unhealthy = 0, ...service }: ServiceSummary): boolean {
   const isDown = serving === 0 && (instances > 0 || service.lostMillis !== undefined);
-return unhealthy > 0 || isDown || service.degraded === true || service.protected !== undefined;
+  return unhealthy > 0 || isDown || service.degraded === true || service.protected !== undefined;
 }
 
 function ServiceTable({ namespace, rows }: { namespace: string; rows: readonly ServiceSummary[] }) {
@@ -91,12 +91,16 @@ function columnsOf(namespace: string): readonly Column<ServiceSummary>[] {
         <>
           <Link to={serviceAddress(namespace, service.name)}>{service.name}</Link>{" "}
           {service.lostMillis !== undefined && (
-<Label isCompact color="red">down</Label>
-)}
-{service.degraded && service.lostMillis === undefined && (
-<Label isCompact color="orange">degraded</Label>
-)}
-{service.protected && (
+            <Label isCompact color="red">
+              down
+            </Label>
+          )}
+          {service.degraded && service.lostMillis === undefined && (
+            <Label isCompact color="orange">
+              degraded
+            </Label>
+          )}
+          {service.protected && (
             <Label isCompact color="orange">
               protected
             </Label>

@@ -36,13 +36,13 @@ function ServiceTabs({ name }: { name: ServiceName }) {
       actions={<RegisterInstance {...name} />}
     >
       <OutageAlert name={name} />
-{protection && <ProtectedAlert name={name} protection={protection} canEnd={canWrite} />}
+      {protection && <ProtectedAlert name={name} protection={protection} canEnd={canWrite} />}
       <UrlTabs
         label={`Service ${service}`}
         tabs={[
           { key: "instances", title: "Instances", content: () => <Instances name={name} /> },
           { key: "history", title: "History", content: () => <HistoryTab name={name} /> },
-{ key: "weights", title: "Weights", content: () => <Weights name={name} /> },
+          { key: "weights", title: "Weights", content: () => <Weights name={name} /> },
           { key: "subscribers", title: "Subscribers", content: () => <Subscribers name={name} /> },
           { key: "settings", title: "Settings", content: () => <SettingsTab name={name} /> },
         ]}

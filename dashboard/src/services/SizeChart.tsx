@@ -20,12 +20,21 @@ export function SizeChart({ history }: { history: History }) {
   return (
     <figure className="services-chart">
       <figcaption className="muster-bar">
-        <span className="services-key services-key-serving">{formatNumber(history.serving)} serving</span>
-        <span className="services-key services-key-expected">{formatNumber(history.expected)} expected</span>
+        <span className="services-key services-key-serving">
+          {formatNumber(history.serving)} serving
+        </span>
+        <span className="services-key services-key-expected">
+          {formatNumber(history.expected)} expected
+        </span>
         <span className="muster-spacer" />
         <ToggleGroup isCompact aria-label="Time range">
           {SPANS.map((each) => (
-            <ToggleGroupItem key={each.key} text={each.label} isSelected={each === span} onChange={() => setKey(each.key)} />
+            <ToggleGroupItem
+              key={each.key}
+              text={each.label}
+              isSelected={each === span}
+              onChange={() => setKey(each.key)}
+            />
           ))}
         </ToggleGroup>
       </figcaption>
@@ -35,8 +44,16 @@ export function SizeChart({ history }: { history: History }) {
             <span>{formatNumber(steps.top)}</span>
             <span>0</span>
           </div>
-          <svg role="img" aria-label="Serving and expected instances over time" viewBox="0 0 100 100" preserveAspectRatio="none">
-            <polygon className="services-area-expected" points={`0,100 ${steps.expected} 100,100`} />
+          <svg
+            role="img"
+            aria-label="Serving and expected instances over time"
+            viewBox="0 0 100 100"
+            preserveAspectRatio="none"
+          >
+            <polygon
+              className="services-area-expected"
+              points={`0,100 ${steps.expected} 100,100`}
+            />
             <polygon className="services-area-serving" points={`0,100 ${steps.serving} 100,100`} />
             <polyline points={steps.expected} />
           </svg>

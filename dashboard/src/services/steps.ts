@@ -12,10 +12,13 @@ export interface Steps {
 /** Draws the samples of the last `spanMillis` as steps. Each count holds until the next sample. */
 export function stepsOf(samples: History["samples"], spanMillis: number, nowMillis: number): Steps {
   const fromMillis = Math.max(nowMillis - spanMillis, samples[0]?.atMillis ?? 0);
-  const shown = samples.filter((_, index) => (samples[index + 1]?.atMillis ?? Infinity) > fromMillis);
+  const shown = samples.filter(
+    (_, index) => (samples[index + 1]?.atMillis ?? Infinity) > fromMillis,
+  );
   const toMillis = Math.max(nowMillis, (shown.at(-1)?.atMillis ?? 0) + 1_000);
   const top = Math.max(1, ...shown.flatMap(({ serving, expected }) => [serving, expected]));
-  const x = (atMillis: number) => (100 * (Math.max(atMillis, fromMillis) - fromMillis)) / (toMillis - fromMillis);
+  const x = (atMillis: number) =>
+    (100 * (Math.max(atMillis, fromMillis) - fromMillis)) / (toMillis - fromMillis);
   const line = (count: "serving" | "expected") =>
     shown
       .flatMap((sample, index) =>

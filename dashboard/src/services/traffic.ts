@@ -70,8 +70,8 @@ export interface Traffic {
   readonly problems: readonly (string | undefined)[];
   /** The number of serving instances that match no selector. */
   readonly others: number;
-/** Whether the weights would leave every healthy instance without traffic. */
-readonly takesAllOut: boolean;
+  /** Whether the weights would leave every healthy instance without traffic. */
+  readonly takesAllOut: boolean;
 }
 
 /**

@@ -4,6 +4,7 @@ import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.DisplayText;
 import dev.muster.config.effective.layer.LayerName;
+import dev.muster.error.SuggestedCommand;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.cluster.ClusterService;
@@ -142,6 +143,8 @@ public record ProblemView(Call call, State state) {
             at.namespace(),
             "subject",
             subject,
+            "operand",
+            SuggestedCommand.operand(subject),
             "detail",
             detail,
             "items",
