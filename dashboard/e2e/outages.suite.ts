@@ -47,7 +47,7 @@ test("most of a service fails, and the last instance of another one crashes", as
   await browser.go("/");
   await now.getByRole("link", { name: "Service mailer" }).click();
   await page.getByRole("link", { name: "Show the history" }).click();
-  await expect.poll(() => events.first().innerText()).toMatch(/mailer-1[^]*heartbeat/i);
+  await expect.poll(() => events.first().innerText()).toMatch(/mailer-1\s+Removed: .*expired/);
   await browser.checkAccessibility("service-lost");
   await page.getByRole("button", { name: "Dismiss the crashed instances" }).click();
   await page.getByText("Its last instance crashed").waitFor({ state: "hidden" });

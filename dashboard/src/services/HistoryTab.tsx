@@ -68,10 +68,11 @@ function EventRow({
 }) {
   const ids = idsOf(event, needle);
   const hasMore = ids.length > NAMED_INSTANCES_MAX || !event.complete;
+  const [from, until] = [TIME.format(event.atMillis), TIME.format(event.untilMillis)];
   return (
     <li>
       <time className="muster-subtle" dateTime={new Date(event.atMillis).toISOString()}>
-        {TIME.format(event.atMillis)}
+        {from}
       </time>
       <span className="services-event-instances">
         {ids.slice(0, NAMED_INSTANCES_MAX).map((id) => (
@@ -93,8 +94,8 @@ function EventRow({
         {event.summary}
         <span className="muster-subtle">
           {event.actor !== undefined && ` by ${event.actor}`}
-          {event.count > 1 &&
-            ` · ${formatNumber(event.count)} times until ${TIME.format(event.untilMillis)}`}
+          {event.count > 1 && ` · ${formatNumber(event.count)} times`}
+          {until !== from && ` until ${until}`}
         </span>
       </span>
     </li>

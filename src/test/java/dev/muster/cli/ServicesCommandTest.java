@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.muster.cluster.Await;
+import dev.muster.discovery.history.ServiceRecord;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A service's history and outage, from the leader's recorder to the command line. */
@@ -17,6 +21,14 @@ import org.junit.jupiter.api.Test;
 class ServicesCommandTest extends CliFixture {
   private static final List<String> DOWN =
       List.of("No instance of 'cart' is serving in this region now.");
+
+  @Inject ReplicatedStore store;
+
+  @BeforeEach
+  void awaitRecorder() {
+    Await.until(
+        "the new cluster records", () -> store.local().tree().find(ServiceRecord.ALL) != null);
+  }
 
   @Test
   void theHistorySaysWhyAnInstanceHasGoneAfterItsServiceHas() {
