@@ -41,7 +41,6 @@ export function Members({ status }: { status: ClusterStatus }) {
         <Thead noWrap>
           <Tr>
             <Th>Name</Th>
-            <Th>Address</Th>
             <Th>Role</Th>
             <Th>Lag</Th>
             <Th>Applied</Th>
@@ -64,9 +63,9 @@ export function Members({ status }: { status: ClusterStatus }) {
                     {member.name === status.node && (
                       <span className="muster-subtle">this node</span>
                     )}
+                    <small className="cluster-address muster-subtle">{member.address}</small>
                   </span>
                 </Td>
-                <Td dataLabel="Address">{member.address}</Td>
                 <Td dataLabel="Role">
                   <span>
                     <Role member={member} nodeStatus={nodeStatus} />
