@@ -68,6 +68,8 @@ test("a service that is down or drained comes first, and recent releases are lis
   await now.first().getByRole("link", { name: "Service cart" }).waitFor();
   await browser.checkMainView("overview");
 
+  await muster.call("PUT", "namespaces/shop/configs/cart.yaml", "a: 1");
+  await muster.call("PUT", "namespaces/shop/configs/billing.yaml", "a: 1");
   await browser.go("/ns/shop/applications");
   await page.getByRole("row").nth(1).getByRole("cell", { name: "0/2 serving" }).waitFor();
   await browser.checkMainView("applications");

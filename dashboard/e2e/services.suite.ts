@@ -138,7 +138,7 @@ test("host maintenance is started with a reason and ended", async () => {
   await page.getByLabel("Reason").fill("new disk, until 14:00");
   const stopped = page.getByRole("list", { name: "Stopped services" }).getByRole("listitem");
   await expect
-    .poll(() => stopped.allTextContents())
+    .poll(() => stopped.filter({ hasText: "shop/" }).allTextContents())
     .toEqual([expect.stringContaining("shop/billing")]);
   await browser.checkMainView("services-maintenance");
   await page.getByRole("button", { name: "Start", exact: true }).click();

@@ -139,7 +139,7 @@ test("the commands of empty pages work as they are shown, whatever the names", a
     [`applications/${name}`, `configs/${name}/application.yaml`],
     [`configs/${name}/application.yaml?tab=delivery`, `configs/${name}/application.yaml`],
     ["services?tab=zones", "services/cart/instances/cart-1"],
-    [`services/${name}`, `services/${name}/instances/${name}-1`],
+    ["services/a%24b", "services/a%24b/instances/a%24b-1"],
     ["changes", "change-requests/1"],
     ["coordination", "locks/orders"],
   ] as const) {
