@@ -106,7 +106,7 @@ public final class HostMaintenance {
    */
   private static boolean servesOnlyFrom(@Nullable Node service, List<String> ids) {
     ServiceSettings settings = ServiceSettings.of(Objects.requireNonNull(service));
-    var own = Failover.OWN.instances(service);
+    Map<String, Node> own = Failover.OWN.instances(service);
     List<TrafficStatus> hosted =
         ids.stream()
             .filter(own::containsKey)
