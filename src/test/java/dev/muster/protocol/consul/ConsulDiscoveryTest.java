@@ -91,7 +91,7 @@ class ConsulDiscoveryTest {
   @DisabledOnOs(value = OS.MAC, disabledReason = "127.0.0.2 is not a local address")
   void aReplacementKeepsItsTrafficUntilItsFirstProbeEnds() throws IOException {
     // The target answers only the first registration's probe.
-    try (var target = new ServerSocket(0, 8, InetAddress.getByName("127.0.0.1"))) {
+    try (var target = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
       target.setSoTimeout(30_000);
       String service =
           "{'ID':'w','Name':'web','Address':'127.0.0.1','Port':%d,'Check':{'HTTP':'/%s',"
