@@ -109,7 +109,7 @@ class RequestSignalTest {
                 "halted: cart .prod.: pod-\\S+ "
                     + verb
                     + sentence
-                    + ".*resume cart.yml --requests ignore"),
+                    + ".*resume --requests ignore cart.yml'."),
         fleet.outcome());
 
     assertTrue(exposedSeconds <= 30, exposedSeconds + " s");

@@ -80,7 +80,7 @@ class SourceSignalTest {
     assertOutcome(
         seconds * SECOND,
         "halted: cart .prod.: pod-\\S+ logged \\d+ errors from `PaymentAdvice` with the change,"
-            + " and none in the 10 minutes before.*resume cart.yml --requests ignore");
+            + " and none in the 10 minutes before.*resume --requests ignore cart.yml'.");
     fleet.update(
         plan ->
             plan.withChecks(plan.checks().ignoringRequests())
