@@ -45,8 +45,8 @@ class ProblemViewTest {
         List.of(
             "member-unreachable now critical",
             "no-healthy-instance now critical",
-            "service-degraded now warning",
             "service-lost now warning",
+            "service-degraded now warning",
             "service-drained now notice",
             "service-ended now notice",
             "token-expiring soon warning",
