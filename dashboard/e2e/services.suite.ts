@@ -321,7 +321,7 @@ test("draining the last serving instance needs a confirmation, and is never call
   const stored = await env.muster.call("GET", "namespaces/shop/services/mail/instances/mail-1");
   expect(stored.draining).toBeUndefined();
   await confirmDialog(page, "Drain anyway");
-  const warning = page.getByText("No instance of mail serves traffic");
+  const warning = page.getByText("No instance of mail is serving");
   await warning.waitFor();
   await page.getByText("Drained, but no other instance serves").waitFor({ timeout: 80_000 });
   await browser.checkAccessibility("service-drained");

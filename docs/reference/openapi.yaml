@@ -9144,6 +9144,10 @@ components:
           description: "The registered instances that have served and that nobody\
             \ has taken out, and the crashed ones of the last hour that no new one\
             \ has replaced"
+      required:
+      - atMillis
+      - serving
+      - expected
     ServiceSummary:
       type: object
       properties:

@@ -8124,17 +8124,17 @@ export interface components {
              * Format: int64
              * @description When these counts began to hold, in Unix milliseconds
              */
-            atMillis?: number;
+            atMillis: number;
             /**
              * Format: int32
              * @description The registered instances that have served and that nobody has taken out, and the crashed ones of the last hour that no new one has replaced
              */
-            expected?: number;
+            expected: number;
             /**
              * Format: int32
              * @description The number of serving instances
              */
-            serving?: number;
+            serving: number;
         };
         ServiceSummary: {
             /** @description True if fewer than half of its expected instances have been serving for 20 seconds; otherwise absent */

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -26,7 +25,7 @@ import org.pcollections.TreePMap;
  * @param samples the counts after each change, the oldest first
  */
 public record ServiceRecord(
-    long revision, ExpectedSize size, List<HistoryEntry> entries, List<Sample> samples) {
+    long revision, ExpectedSize size, List<HistoryEntry> entries, List<ServiceSample> samples) {
   /** The parent of all records. Its data is a revision up to which all of them are complete. */
   public static final Path ALL = Path.of("/muster/service-history");
 
@@ -36,8 +35,7 @@ public record ServiceRecord(
   private static final StoredJson<ServiceRecord> JSON = new StoredJson<>(ServiceRecord.class);
 
   /** The counts from a time until the next sample. */
-  @Schema(name = "ServiceSample")
-  public record Sample(long atMillis, int serving, int expected) {}
+  public record ServiceSample(long atMillis, int serving, int expected) {}
 
   /**
    * What is wrong with a service. It is stored in the attributes of the record's node, so that

@@ -101,7 +101,8 @@ final class ServiceUpdate {
       changes.addAll(Outbox.emit(state, event(isDegraded, counts.serving(), counted.expected())));
     }
     if (!timeline.entries.isEmpty()) {
-      timeline.add(new ServiceRecord.Sample(clock.millis(), counts.serving(), counted.expected()));
+      timeline.add(
+          new ServiceRecord.ServiceSample(clock.millis(), counts.serving(), counted.expected()));
     }
     timeline.forget(atMillis -> clock.ageMillis(atMillis) > HistoryLimits.RETENTION_MILLIS);
     timeline.fit(bytesMax);

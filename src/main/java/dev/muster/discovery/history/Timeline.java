@@ -21,9 +21,9 @@ final class Timeline {
   /** The oldest come first. */
   final List<HistoryEntry> entries;
 
-  final List<ServiceRecord.Sample> samples;
+  final List<ServiceRecord.ServiceSample> samples;
 
-  Timeline(List<HistoryEntry> entries, List<ServiceRecord.Sample> samples) {
+  Timeline(List<HistoryEntry> entries, List<ServiceRecord.ServiceSample> samples) {
     this.entries = new ArrayList<>(entries);
     this.samples = new ArrayList<>(samples);
   }
@@ -47,7 +47,7 @@ final class Timeline {
   }
 
   /** Adds a sample if the counts have changed. */
-  void add(ServiceRecord.Sample now) {
+  void add(ServiceRecord.ServiceSample now) {
     var last = samples.isEmpty() ? null : samples.get(samples.size() - 1);
     if (last == null || last.serving() != now.serving() || last.expected() != now.expected()) {
       samples.add(now);
@@ -110,7 +110,8 @@ final class Timeline {
     var second = samples.remove(best + 1);
     if (second.serving() < first.serving()) {
       samples.set(
-          best, new ServiceRecord.Sample(first.atMillis(), second.serving(), second.expected()));
+          best,
+          new ServiceRecord.ServiceSample(first.atMillis(), second.serving(), second.expected()));
     }
   }
 

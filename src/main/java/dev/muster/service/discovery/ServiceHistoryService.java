@@ -42,7 +42,7 @@ public class ServiceHistoryService {
       boolean degraded,
       @Nullable Long lostMillis,
       boolean missing,
-      List<ServiceRecord.Sample> samples,
+      List<ServiceRecord.ServiceSample> samples,
       List<ServiceEvent> events) {}
 
   public record ServiceEvent(

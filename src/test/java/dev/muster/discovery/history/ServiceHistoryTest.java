@@ -206,7 +206,11 @@ class ServiceHistoryTest extends HistoryFixture {
         history().contains("cart-3,cart-4 Removed: its lease or session expired"),
         history()::toString);
     assertEquals(
-        3, record().samples().stream().mapToInt(ServiceRecord.Sample::serving).min().orElseThrow());
+        3,
+        record().samples().stream()
+            .mapToInt(ServiceRecord.ServiceSample::serving)
+            .min()
+            .orElseThrow());
     assertEquals(
         302,
         record().entries().stream()
