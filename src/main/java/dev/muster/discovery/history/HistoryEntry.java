@@ -3,7 +3,7 @@ package dev.muster.discovery.history;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.List;
-import java.util.NavigableMap;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -24,7 +24,7 @@ public record HistoryEntry(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) String detail,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) String actor,
     int count,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) NavigableMap<String, String> instances,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, String> instances,
     boolean isComplete) {
   /** An instance has registered. It has a cause if it does not serve yet. */
   static final String ARRIVED = "arrived";
@@ -43,7 +43,7 @@ public record HistoryEntry(
   /** Returns an event of the service as a whole. */
   static HistoryEntry ofService(long atMillis, String type, String detail, String actor) {
     return new HistoryEntry(
-        atMillis, atMillis, type, "", detail, actor, 1, Collections.emptyNavigableMap(), true);
+        atMillis, atMillis, type, "", detail, actor, 1, Collections.emptySortedMap(), true);
   }
 
   boolean hasKindOf(HistoryEntry other) {
@@ -60,7 +60,7 @@ public record HistoryEntry(
 
   /** Returns one entry for this one and a later one of the same kind. */
   HistoryEntry plus(HistoryEntry later, int listedCharsMax) {
-    NavigableMap<String, String> both = new TreeMap<>();
+    SortedMap<String, String> both = new TreeMap<>();
     boolean listsAll = isComplete && later.isComplete;
     int chars = 0;
     for (var listed : List.of(instances, later.instances)) {

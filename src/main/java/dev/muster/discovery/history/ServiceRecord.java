@@ -10,7 +10,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -120,8 +120,8 @@ public record ServiceRecord(
   }
 
   /** Returns the conditions of a namespace's services by name, without those that are well. */
-  public static NavigableMap<String, Condition> conditions(State state, String namespace) {
-    NavigableMap<String, Condition> found = new TreeMap<>();
+  public static SortedMap<String, Condition> conditions(State state, String namespace) {
+    SortedMap<String, Condition> found = new TreeMap<>();
     state
         .tree()
         .children(ALL.child(namespace))

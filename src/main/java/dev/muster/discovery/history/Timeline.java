@@ -3,6 +3,7 @@ package dev.muster.discovery.history;
 import static dev.muster.discovery.history.HistoryLimits.LISTED_CHARS_MAX;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ final class Timeline {
         return;
       }
       // An instance's own events must stay in order.
-      if (event.instances().keySet().stream().anyMatch(earlier.instances()::containsKey)) {
+      if (!Collections.disjoint(event.instances().keySet(), earlier.instances().keySet())) {
         break;
       }
     }
