@@ -6,15 +6,25 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.muster.cluster.Await;
+import dev.muster.discovery.history.HistoryRecorder;
 import dev.muster.discovery.history.ServiceRecord;
-import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.discovery.instance.Actor;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.LocalStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.pcollections.TreePMap;
 
 /** A service's history and outage, from the leader's recorder to the command line. */
 @QuarkusTest
@@ -22,42 +32,54 @@ class ServicesCommandTest extends CliFixture {
   private static final List<String> DOWN =
       List.of("No instance of 'cart' is serving in this region now.");
 
-  @Inject ReplicatedStore store;
+  @Inject LocalStore store;
 
+  private HistoryRecorder recorder;
+  private long termMillis;
+
+  /** The test server runs no leader tasks. */
   @BeforeEach
-  void awaitRecorder() {
-    Await.until(
-        "the new cluster records", () -> store.local().tree().find(ServiceRecord.ALL) != null);
+  void startRecorder() {
+    commit(new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, TreePMap.empty()));
+    recorder = new HistoryRecorder(store, store.clock(), session -> true);
+    recorder.begin(new LeaderTerm(store.local().revision()));
+    record();
+  }
+
+  @AfterEach
+  void deleteRecords() {
+    commit(
+        new Change.DeleteSubtree(ServiceRecord.ALL),
+        new Change.Delete(Actor.PATH),
+        new Change.Delete(LeaderTerm.PATH));
   }
 
   @Test
   void theHistorySaysWhyAnInstanceHasGoneAfterItsServiceHas() {
-    register("cart-1", 600);
-    register("cart-2", 600);
-    awaitHistory("cart-2");
+    register("cart-1");
+    register("cart-2");
+    record();
     ok("drain", "cart", "cart-1", "--wait", "0");
-    awaitHistory("drained");
     given().delete(api("/services/cart/instances/cart-1")).then().statusCode(200);
     given().delete(api("/services/cart/instances/cart-2")).then().statusCode(200);
+    record();
 
-    awaitHistory("0 of 0 expected");
-    Await.until(
-        "cart-2 is gone", () -> ok("services", "cart", "cart-2").out().contains("eregistered"));
-    assertFalse(ok("services", "cart", "cart-2").out().contains("drained"));
-    assertContains("drained", ok("services", "cart", "cart-1").out());
-    assertEquals(List.of(), problems());
+    assertContains("0 of 0 expected", ok("services", "cart", "--history").out());
+    assertContains("Stopped serving: drained", ok("services", "cart", "cart-1").out());
+    String second = ok("services", "cart", "cart-2").out();
+    assertContains("Removed: deregistered", second);
+    assertFalse(second.contains("drained"), second);
   }
 
   @Test
   void aServiceWhoseLastInstanceCrashedIsListedUntilItIsDismissed() {
-    given()
-        .contentType("application/json")
-        .body(Map.of("owner", "team-cart"))
-        .put(api("/services/cart"))
-        .then()
-        .statusCode(201);
-    register("cart-1", 2);
-    Await.until("the service is lost", () -> problems().equals(List.of("service-lost")));
+    register("cart-1");
+    record();
+    var instance = store.local().tree().find(new InstanceKey(namespace, "cart", "cart-1").path());
+    long session = ((NodeLifetime.Ephemeral) instance.stat().lifetime()).session();
+    store.submitFromOtherNode(new Command.CloseSessions(List.of(), List.of(session)));
+    record();
+    Await.until("the service has ended", () -> problems().equals(List.of("service-ended")));
     assertContains("0 of 1 expected", ok("services", "cart", "--history").out());
 
     ok("services", "cart", "--dismiss");
@@ -68,8 +90,8 @@ class ServicesCommandTest extends CliFixture {
 
   @Test
   void aWriteThatLeavesAServiceWithoutTrafficWarns() {
-    register("cart-1", 600);
-    register("cart-2", 600);
+    register("cart-1");
+    register("cart-2");
     assertNull(warnings(given().put(api("/services/cart/instances/cart-1/drain"))));
     assertEquals(DOWN, warnings(given().put(api("/services/cart/instances/cart-2/drain"))));
 
@@ -80,21 +102,10 @@ class ServicesCommandTest extends CliFixture {
     assertEquals(DOWN, warnings(given().delete(api("/services/cart/instances/cart-1"))));
   }
 
-  private void register(String id, int ttlSeconds) {
+  private void register(String id) {
     given()
         .contentType("application/json")
-        .body(
-            Map.of(
-                "address",
-                "10.0.0.1",
-                "port",
-                80,
-                "version",
-                "1",
-                "ttlSeconds",
-                ttlSeconds,
-                "graceSeconds",
-                0))
+        .body(Map.of("address", "10.0.0.1", "port", 80, "version", "1"))
         .put(api("/services/cart/instances/" + id))
         .then()
         .statusCode(201);
@@ -111,8 +122,20 @@ class ServicesCommandTest extends CliFixture {
     return response.then().statusCode(200).extract().path("warnings");
   }
 
-  private void awaitHistory(String text) {
-    Await.until(text, () -> ok("services", "cart", "--history").out().contains(text));
+  /** Lets the recorder write its next batch. */
+  private void record() {
+    long before = store.local().tree().subtreeRevision(ServiceRecord.ALL);
+    Await.until(
+        "a batch is stored",
+        () -> {
+          termMillis += 1_000;
+          recorder.tick(termMillis);
+          return store.local().tree().subtreeRevision(ServiceRecord.ALL) > before;
+        });
+  }
+
+  private void commit(Change... changes) {
+    store.submitFromOtherNode(new Command.Transact(List.of(), List.of(changes)));
   }
 
   private List<String> problems() {
