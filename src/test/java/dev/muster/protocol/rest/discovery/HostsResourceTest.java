@@ -116,12 +116,12 @@ class HostsResourceTest {
 
   @Test
   void matchesEquivalentAddressForms() {
-    register("cart", "six", "2001:0db8:0:0:0:0:0:7");
+    register("cart", "six", "2001:0db8:7:0:0:0:0:7");
     register("cart", "name", "Cart-7.Example");
-    beginMaintenance("2001:db8::7", "why not").statusCode(200).body("instances", equalTo(1));
+    beginMaintenance("2001:db8:7::7", "why not").statusCode(200).body("instances", equalTo(1));
     beginMaintenance("cart-7.example", "why not").statusCode(200).body("instances", equalTo(1));
     passing("cart").body("instances.id", empty());
-    given().delete("/api/v1/hosts/2001:db8:0::7/maintenance").then().statusCode(200);
+    given().delete("/api/v1/hosts/2001:db8:7:0::7/maintenance").then().statusCode(200);
     given().delete("/api/v1/hosts/CART-7.example/maintenance").then().statusCode(200);
     passing("cart").body("instances.id", contains("name", "six"));
   }
