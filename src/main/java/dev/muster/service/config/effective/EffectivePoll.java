@@ -169,7 +169,8 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>> {
 
   private Observation<Resolved<R>> observation(
       CallerView caller, SharedSearch search, Layers layers) {
-    long version = search.version(caller);
+    // A caller that has searched again for a secret may have seen a newer revision.
+    long version = Math.max(search.version(caller), layers.revision());
     String fingerprint = search.fingerprint(caller);
     if (confirm(search, version, fingerprint)) {
       return Observation.unchanged(version);

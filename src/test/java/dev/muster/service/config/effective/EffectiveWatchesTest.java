@@ -75,6 +75,12 @@ class EffectiveWatchesTest {
     runHistory(seed, world::startNode);
   }
 
+  /** In this history, a client's own search for a secret is newer than the shared one. */
+  @Test
+  void aClientWithASecretIsNotSentTheSameConfigurationForever() {
+    runHistory(75, world::startNode);
+  }
+
   @Test
   void controlANodeThatSeesNoEventsMissesAChange() {
     try (var silent = new LocalStore()) {
