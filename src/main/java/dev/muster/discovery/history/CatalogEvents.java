@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CatalogEvents {
   /** The causes of a removal that mean a crash. */
-  private static final List<String> CRASHES = List.of("expired", "disconnected", "failed");
+  static final List<String> CRASHES = List.of("expired", "disconnected", "failed");
 
   interface Listener {
     /**
@@ -187,7 +187,7 @@ final class CatalogEvents {
         && ExpectedSize.isExpected(node, TrafficStatus.of(settings, path.name(), node))) {
       var session = before == null ? null : InstanceLifetime.sessionOf(node, before);
       long silentSince = ExpectedSize.silentSinceMillis(node, session, nowMillis);
-      update.add(new ExpectedSize.Missing(silentSince, 1), nowMillis);
+      update.add(new ExpectedSize.Missing(silentSince, 1));
     }
   }
 

@@ -52,12 +52,13 @@ final class ServiceUpdate {
 
   void add(HistoryEntry entry) {
     happened.add(entry);
-    crashMillis = entry.type().equals(HistoryEntry.REMOVED) ? null : crashMillis;
+    if (entry.type().equals(HistoryEntry.REMOVED)) {
+      crashMillis = CatalogEvents.CRASHES.contains(entry.cause()) ? entry.atMillis() : null;
+    }
   }
 
-  void add(ExpectedSize.Missing instance, long nowMillis) {
+  void add(ExpectedSize.Missing instance) {
     crashed = crashed.plus(instance);
-    crashMillis = nowMillis;
   }
 
   /**
@@ -83,7 +84,9 @@ final class ServiceUpdate {
         counted.expected() >= DEGRADED_SIZE_MIN && 2 * counts.serving() < counted.expected();
     boolean isDegraded = isBelowHalf && (hasLasted || was.degraded() != null);
     String share = counts.serving() + " of " + counted.expected();
-    Long lostMillis = crashMillis != null ? crashMillis : was.lostMillis();
+    // The last one to go may be a drained instance, whose crash alone is no loss.
+    Long lostMillis =
+        crashMillis != null && !size.missing().isEmpty() ? crashMillis : was.lostMillis();
     boolean isLost =
         counts.instances() == 0
             && lostMillis != null

@@ -184,6 +184,17 @@ class ExpectedSizeTest extends HistoryFixture {
   }
 
   @Test
+  void aServiceIsLostEvenIfADrainedInstanceOutlivesThoseThatCrash() {
+    start(1, 2);
+    drains.begin(key(1), ANN).join();
+    crash(2, 2);
+    advance(5_000);
+    crash(1, 1);
+    advance(REMOVAL_MILLIS);
+    assertEquals(List.of("SERVICE_ENDED cart"), problems());
+  }
+
+  @Test
   void anOperatorDismissesAnOutage() {
     start(1, 3);
     crash(1, 3);
