@@ -1,7 +1,6 @@
 package dev.muster.backup;
 
-import dev.muster.file.Platform;
-import dev.muster.store.raft.log.AtomicFile;
+import dev.muster.file.StagedFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -28,17 +27,14 @@ public final class BackupFiles {
    * after it has been fsynced and its checksum verified.
    */
   public static void save(Path file, Source source) throws IOException {
-    Path partial = Platform.createPrivateSibling(file, PARTIAL);
-    try {
+    try (var partial = new StagedFile(file, PARTIAL)) {
       try (FileChannel channel =
-          FileChannel.open(partial, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+          FileChannel.open(partial.path(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
         source.writeTo(Channels.newOutputStream(channel));
         channel.force(true);
         BackupFormat.verifyChecksum(Channels.newInputStream(channel.position(0)), channel.size());
       }
-      AtomicFile.rename(partial, file);
-    } finally {
-      Files.deleteIfExists(partial);
+      partial.replace();
     }
   }
 

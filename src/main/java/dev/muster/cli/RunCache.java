@@ -2,12 +2,11 @@ package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.file.Platform;
+import dev.muster.file.StagedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -48,17 +47,11 @@ final class RunCache {
   /** Replaces the file atomically, since the copies of a program on one host share it. */
   void write(EffectiveResponse response) throws IOException {
     Platform.createPrivateDirectory(directory);
-    Path temporary = Platform.createPrivateSibling(file, ".tmp");
-    try {
-      Files.write(
-          temporary,
+    try (var staged = new StagedFile(file)) {
+      staged.write(
           ApiClient.JSON.writeValueAsBytes(
-              Map.of("cluster", response.cluster(), "body", response.body())),
-          StandardOpenOption.WRITE,
-          StandardOpenOption.DSYNC);
-      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(temporary);
+              Map.of("cluster", response.cluster(), "body", response.body())));
+      staged.replace();
     }
   }
 }

@@ -2,12 +2,11 @@ package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.file.Platform;
+import dev.muster.file.StagedFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -64,15 +63,18 @@ record TokenCommands(ConnectionOptions connection, Terminal terminal) {
     if (Files.exists(file) && !Files.isRegularFile(file)) {
       throw new IOException(file + " is not a regular file.");
     }
-    Path staged = Platform.createPrivateSibling(file, ".tmp");
-    try {
+    try (var staged = new StagedFile(file)) {
       var created = (ObjectNode) connection.open().json(request);
       String line = created.required("token").asText() + "\n";
-      Files.writeString(staged, line, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-      Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE);
+      try {
+        staged.write(line.getBytes(StandardCharsets.UTF_8));
+        staged.replace();
+      } catch (IOException failure) {
+        throw new CliException(
+            "The token was created, but saving it failed. Revoke it, and create it again. "
+                + Cli.describe(failure).getMessage());
+      }
       return created.without("token");
-    } finally {
-      Files.deleteIfExists(staged);
     }
   }
 

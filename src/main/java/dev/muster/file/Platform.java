@@ -80,7 +80,7 @@ public final class Platform {
   /**
    * Creates an empty private file that is named after another: {@code NAME.NUMBER} and a suffix.
    */
-  public static Path createPrivateSibling(Path file, String suffix) throws IOException {
+  static Path createPrivateSibling(Path file, String suffix) throws IOException {
     Path sibling =
         Files.createTempFile(file.toAbsolutePath().getParent(), file.getFileName() + ".", suffix);
     if (IS_WINDOWS) {

@@ -2,6 +2,7 @@ package dev.muster.setup;
 
 import dev.muster.certificate.Certificates;
 import dev.muster.file.Platform;
+import dev.muster.file.StagedFile;
 import dev.muster.file.TextFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,8 +10,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -124,19 +123,14 @@ public final class SetupFiles {
       } catch (FileAlreadyExistsException occupied) {
         throw new IOException(parent + " is not a directory.", occupied);
       }
-      Path staged = Platform.createPrivateSibling(file, ".tmp");
-      try {
-        Files.writeString(
-            staged, each.getValue().text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+      try (var staged = new StagedFile(file)) {
+        staged.write(each.getValue().text.getBytes(StandardCharsets.UTF_8));
         if (each.getValue().replaces) {
-          Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE);
+          staged.replace();
         } else {
-          Files.move(staged, file);
+          staged.create();
         }
-      } finally {
-        Files.deleteIfExists(staged);
       }
-      Platform.syncDirectory(parent);
     }
   }
 }

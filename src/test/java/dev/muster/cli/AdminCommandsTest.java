@@ -1,5 +1,6 @@
 package dev.muster.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
@@ -204,6 +206,33 @@ class AdminCommandsTest extends CliFixture {
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     ok("config", "list", "--token-file", file.toString());
     ok("token", "revoke", name);
+  }
+
+  @Test
+  void saysThatATokenExistsIfSavingItFails() throws IOException {
+    Path file = Files.createDirectory(directory.resolve("tokens")).resolve("lost.token");
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          Files.createDirectories(file);
+          exchange.sendResponseHeaders(201, 0);
+          exchange.getResponseBody().write("{\"token\": \"secret\"}".getBytes(UTF_8));
+          exchange.close();
+        });
+    server.start();
+    try {
+      String address = "http://127.0.0.1:" + server.getAddress().getPort();
+      Run failed =
+          exits(1, "token", "create", "a", "--role", "b", "--save", "" + file, "--url", address);
+      assertContains("Revoke it", failed.err());
+    } finally {
+      server.stop(0);
+    }
+    try (Stream<Path> left = Files.list(file.getParent())) {
+      assertEquals(List.of(file), left.toList());
+    }
   }
 
   @Test
