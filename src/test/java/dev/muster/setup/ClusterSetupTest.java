@@ -248,6 +248,22 @@ class ClusterSetupTest {
   }
 
   @Test
+  void theAdviceForAMistypedAddressCorrectsAnAddedNode() throws Exception {
+    run(THREE);
+    run("n4@10.0.0.44");
+    assertRefused("delete that node's directory and its entry in nodes.properties", "n4@10.0.0.4");
+
+    Files.move(directory.resolve("n4"), directory.resolve("discarded"));
+    Files.writeString(
+        directory.resolve("nodes.properties"),
+        read("nodes.properties").replace("n4@10.0.0.44:7800", ""));
+    run("n4@10.0.0.4");
+
+    assertEquals(List.of("10.0.0.4"), hosts("n4"));
+    assertTrue(read("n4/muster.env").contains(MEMBERS + ",n4@10.0.0.4:7800\n"));
+  }
+
+  @Test
   void aFirstRunNeedsOneToSevenNodes() throws Exception {
     assertRefused("has no cluster yet", "");
     assertRefused("at most 7", "a@a b@b c@c d@d e@e f@f g@g h@h");
