@@ -178,10 +178,7 @@ class ReleasedClientsIT {
     await("the canary loses its change", () -> assertEquals(WITHDRAWN, application.values()));
   }
 
-  /**
-   * Waits until the recovered canary has failed again. The release did not record that the other
-   * clients were well, so the leader first waits for two calm minutes.
-   */
+  /** Waits until the recovered canary has failed again, which halts the rollout. */
   private void assertRetestHalts(ReleasedApplication application) throws IOException {
     Await.that("the retest ends")
         .atMost(Duration.ofMinutes(5))
