@@ -90,12 +90,12 @@ class ConsulDiscoveryTest {
   @Test
   @DisabledOnOs(value = OS.MAC, disabledReason = "127.0.0.2 is not a local address")
   void aReplacementKeepsItsTrafficUntilItsFirstProbeEnds() throws IOException {
-    // The target answers only the first registration's probe.
+    // The target answers only the first probe. The others hang until the test has ended.
     try (var target = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
       target.setSoTimeout(30_000);
       String service =
           "{'ID':'w','Name':'web','Address':'127.0.0.1','Port':%d,'Check':{'HTTP':'/%s',"
-              + "'Interval':'60s','Timeout':'60s'}}";
+              + "'Interval':'1s','Timeout':'60s'}}";
       putFromSecondHost(REGISTER, service.formatted(target.getLocalPort(), "first"));
       try (Socket probe = target.accept()) {
         Http.readUntil(probe, "\r\n\r\n");
