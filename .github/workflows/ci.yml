@@ -38,7 +38,7 @@ jobs:
           - name: browser
             command: ./verify build; .ci/extended browser
           - name: slow-unit-and-upgrade
-            command: ./verify build; .ci/extended slow-unit simulations profiles release upgrade
+            command: ./verify build; .ci/extended slow-unit simulations profiles released-data release upgrade
     env:
       LC_ALL: C.UTF-8
     steps:
