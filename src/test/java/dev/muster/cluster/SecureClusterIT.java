@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import javax.net.ssl.HttpsURLConnection;
 import org.junit.jupiter.api.AfterEach;
@@ -160,8 +161,13 @@ class SecureClusterIT {
                 null,
                 another.issue(directory.resolve("another"), CertificateSpec.MEMBER, another, ca),
                 ca.issue(directory.resolve("program"), program, ca));
-        for (MemberTlsFiles files : presented) {
-          assertEquals(NonMemberProcess.ALONE, runOutsider(host, hosts, files));
+        List<FutureTask<String>> outsiders =
+            presented.stream()
+                .map(files -> new FutureTask<>(() -> runOutsider(host, hosts, files)))
+                .toList();
+        outsiders.forEach(outsider -> new Thread(outsider).start());
+        for (FutureTask<String> outsider : outsiders) {
+          assertEquals(NonMemberProcess.ALONE, outsider.get());
         }
         writes.awaitProgress();
         assertEquals(List.of(), writes.failures());

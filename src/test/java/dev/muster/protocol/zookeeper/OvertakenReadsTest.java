@@ -100,7 +100,8 @@ class OvertakenReadsTest {
     long session = client.getSessionId();
     server.store.holdBack();
     write(client, "/a");
-    CompletableFuture<Void> closed = CompletableFuture.runAsync(this::closeClient);
+    Thread closing = new Thread(this::closeClient);
+    closing.start();
     Await.until(
         "all requests are outstanding",
         () -> WireClient.fourLetterCommand(server.address(), "srvr").contains("Outstanding: 2"));
@@ -112,7 +113,8 @@ class OvertakenReadsTest {
     Await.until(
         "the session close is applied",
         () -> !server.store.local().sessions().containsKey(session));
-    closed.get(60, TimeUnit.SECONDS);
+    closing.interrupt(); // The client may not notice its closed socket before its read timeout.
+    closing.join();
   }
 
   private void closeClient() {

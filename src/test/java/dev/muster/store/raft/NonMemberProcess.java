@@ -42,7 +42,7 @@ public final class NonMemberProcess {
             "stranger",
             List.of("stranger", "n1", "n2"),
             arguments[0],
-            7800,
+            0,
             List.of(arguments[2].split(",")),
             Path.of(arguments[1]),
             RaftConfig.SNAPSHOT_LOG_BYTES,
