@@ -207,7 +207,8 @@ class SecureClusterIT {
 
   private String runOutsider(PodNetwork host, String hosts, MemberTlsFiles files) throws Exception {
     Path data = Files.createTempDirectory(directory, "stranger");
-    List<String> arguments = new ArrayList<>(List.of(host.remoteAddress(), data.toString(), hosts));
+    String address = host.remoteAddress() + ":" + Ports.free();
+    List<String> arguments = new ArrayList<>(List.of(address, data.toString(), hosts));
     if (files != null) {
       arguments.addAll(
           List.of(files.certificate().toString(), files.key().toString(), files.ca().toString()));

@@ -27,8 +27,8 @@ public final class NonMemberProcess {
   /**
    * Tries to join.
    *
-   * @param arguments the bind address, the data directory, the members as comma-separated {@code
-   *     host:port}, and optionally a certificate, its key and a CA
+   * @param arguments its own {@code host:port}, the data directory, the members as comma-separated
+   *     {@code host:port}, and optionally a certificate, its key and a CA
    */
   public static void main(String... arguments) throws Exception {
     @Nullable MemberTlsFiles tls =
@@ -36,13 +36,14 @@ public final class NonMemberProcess {
             ? null
             : new MemberTlsFiles(
                 Path.of(arguments[3]), Path.of(arguments[4]), Path.of(arguments[5]), null);
+    String[] address = arguments[0].split(":", 2);
     RaftConfig config =
         new RaftConfig(
             RaftConfig.CLUSTER,
             "stranger",
             List.of("stranger", "n1", "n2"),
-            arguments[0],
-            0,
+            address[0],
+            Integer.parseInt(address[1]),
             List.of(arguments[2].split(",")),
             Path.of(arguments[1]),
             RaftConfig.SNAPSHOT_LOG_BYTES,
