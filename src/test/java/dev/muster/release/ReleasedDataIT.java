@@ -30,7 +30,7 @@ class ReleasedDataIT {
    */
   private static final String RETAINED_COPY = "/namespaces/bridged/services/old/instances ";
 
-  /** Only the snapshot stores this delivery. In the log, the test's own read soon adds it. */
+  /** Only the snapshot stores this delivery. Some logs' responses count the recorder's own read. */
   private static final String OWN_DELIVERY = "/namespaces/shop/rollouts/canary.yaml /received";
 
   private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
