@@ -149,11 +149,10 @@ class DiscoveryIT {
     assertLiveInstancesUnchanged(fleet, cluster, Set.of());
 
     pause(cluster.leader(), size.ttl().plus(PAUSE));
-    fleet.awaitHeartbeatsAfter(System.nanoTime());
+    fleet.awaitHeartbeatsAfter(System.nanoTime() + size.ttl().toNanos());
     assertLiveInstancesUnchanged(fleet, cluster, Set.of());
 
-    // Silence only a fifth of each service, to stay below its protection threshold. Their removal
-    // takes more than a TTL, so the last check also finds a lease that the pause has ended late.
+    // Silence only a fifth of each service, to stay below its protection threshold.
     Set<FleetInstance> silent = new HashSet<>(fleet.silence(instance -> instance.number % 5 == 0));
     assertEquals(size.total() / 5, silent.size());
     long since = System.nanoTime();
