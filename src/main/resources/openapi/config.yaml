@@ -428,6 +428,7 @@ TimelinePage:
   changes: The changes, newest first
 
 TimelineChange:
+  allowed: The harms that the change was allowed to do, such as `break`; absent if there are none
   revision: The revision that published or aborted the change, or that started its running canary
   at: When that happened
   canaryRevision: The revision that started its canary, which tells it from the change that has replaced it; absent if it had no canary

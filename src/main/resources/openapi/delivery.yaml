@@ -88,6 +88,7 @@ RequestWritten:
   warnings: The applications that a publication breaks or locks out; absent if there are none
 
 RequestSummary:
+  allowed: The harms that the request may do, such as `break`; absent if there are none
   state: One of `open`, `scheduled`, `published`, `rejected` and `withdrawn`
   outcome: "What became of the published request: `rolling-out` (perhaps paused or halted), `promoted`, `untried` (published before every affected application had received it), `aborted` or `rolled-back`; absent without a rollout or rollback"
   version: The version to pass when approving or rejecting; an edit or a rebase increases it
@@ -117,7 +118,14 @@ RequestComment:
 RequestDetail, NamespacedRequest:
   request: The change request, without its contents
 
+RefusedHarm:
+  harm: One of `break`, `empty`, `delete`, `shared`, `secret` and `overwrite`
+  detail: What the change would do
+  items: The first 100 items that cause the harm or suffer it
+  applications: The first 100 applications that suffer it, as far as the caller may know of them
+
 RequestDetail:
+  harms: The harms that publishing the request now would do, and that it does not allow; absent if there are none
   changes: The proposed state of each item on this page
   next: The `after` parameter for the next page of `changes`, which has no `applications` or `warnings`; absent on the last page
   comments: The comments on all versions of the request

@@ -107,7 +107,7 @@ class ArchitectureTest {
       audit store.core store.hash store.leader store.replicated
       subscription access.permission store.core store.hash store.memory store.replicated
       access certificate audit store.core store.hash store.memory store.namespace store.replicated
-      config certificate audit format outbox store.core store.hash store.leader store.memory store.namespace \
+      config certificate access audit format outbox store.core store.hash store.leader store.memory store.namespace \
       store.replicated store.watch
       supervision audit config format outbox store.core store.leader store.memory store.namespace \
       store.replicated
@@ -151,7 +151,7 @@ class ArchitectureTest {
       SERVICES.or(resideInAPackage(in("compat")));
 
   /** The server's classes, without tests and libraries. */
-  private static final JavaClasses MAIN =
+  static final JavaClasses MAIN =
       new ClassFileImporter()
           .importUrl(State.class.getProtectionDomain().getCodeSource().getLocation());
 
@@ -245,6 +245,20 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(in("config.change"), in("config.label"))
+        .check(MAIN);
+  }
+
+  /** The check must know what a process may read. Nothing else in the domain knows of access. */
+  @Test
+  void onlyTheCheckUsesAccessInTheConfigurationDomain() {
+    noClasses()
+        .that()
+        .resideInAPackage(in("config"))
+        .and()
+        .resideOutsideOfPackages(in("config.check"), in("config.rights"))
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(in("access"))
         .check(MAIN);
   }
 

@@ -133,6 +133,7 @@ public enum ErrorCode {
   ROLLOUT_UNDER_WAY(409, "Rollout in progress"),
   REVIEW_NEEDED(409, "Review required"),
   CANARY_NEEDED(409, "Canary required"),
+  HARMFUL_CHANGE(409, "Harmful change"),
   FROZEN(409, "Namespace frozen"),
   BASE_MOVED(409, "Change request out of date"),
   CHANGE_REQUEST_ENDED(409, "Change request closed"),
@@ -166,6 +167,7 @@ public enum ErrorCode {
 
   // The cluster
   REVISION_NOT_REACHED(503, "Revision not reached"),
+  CHECK_INCOMPLETE(503, "Change not checked"),
   UNAVAILABLE(503, "Cluster unavailable"),
   INTERNAL_ERROR(500, "Internal error");
 

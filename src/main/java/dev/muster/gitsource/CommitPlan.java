@@ -241,7 +241,7 @@ final class CommitPlan {
           .filter(Objects::nonNull)
           .forEach(layerWarnings::add);
       layerWarnings.addAll(analysis.encodingWarnings());
-      layerWarnings.addAll(CommitProblem.requireNoLockout(plan.state(), plan, analysis));
+
       if (!analysis.isComplete()) {
         layerWarnings.add(ChangeAnalysis.INCOMPLETE);
       }

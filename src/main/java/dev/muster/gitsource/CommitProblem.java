@@ -1,17 +1,11 @@
 package dev.muster.gitsource;
 
 import dev.muster.config.DisplayText;
-import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.application.ChangeAnalysis.Failure;
 import dev.muster.config.change.Blocker;
-import dev.muster.config.change.Plan;
-import dev.muster.config.change.PlanReaders;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceStatus.FileProblem;
-import dev.muster.service.config.denial.Lockouts;
-import dev.muster.store.core.State;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -71,28 +65,6 @@ record CommitProblem(String item, String cause, String detail) {
     boolean mayQuoteSecret = layers.stream().anyMatch(secrets::contains);
     return new CommitProblem(
         item, fails + cause, fails + (mayQuoteSecret ? cause : error.detail()));
-  }
-
-  /**
-   * Throws a {@link SyncException} if a plan locks a running process out of its configuration.
-   *
-   * @return the warnings about processes that are locked out already, or could not be checked
-   */
-  static List<String> requireNoLockout(State state, Plan plan, ChangeAnalysis analysis) {
-    var edits = plan.changedSteps().stream().map(PlanReaders::edit).toList();
-    var lockouts =
-        Lockouts.of(state, plan.namespace(), analysis, edits, ChangeAnalysis.SecretReader.NONE);
-    var readers = analysis.readers();
-    List<CommitProblem> problems = new ArrayList<>();
-    for (var lockout : lockouts.found().stream().filter(Lockouts.Lockout::isNew).toList()) {
-      var blamed =
-          edits.stream()
-              .filter(
-                  at -> readers.getOrDefault(at.item(), Set.of()).contains(lockout.application()));
-      problems.add(of(blamed.findFirst().orElse(edits.get(0)).item(), lockout.message()));
-    }
-    requireNone(problems);
-    return lockouts.warnings(application -> true);
   }
 
   /** Throws a {@link SyncException} that names the first cause, if there is any problem. */

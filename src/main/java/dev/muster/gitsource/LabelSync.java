@@ -9,9 +9,13 @@ import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.Plan;
+import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.Planner;
+import dev.muster.config.check.BreakCheck;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.harm.Refusal;
+import dev.muster.config.harm.RefusalReader;
 import dev.muster.config.item.Publication;
 import dev.muster.config.label.LabelView;
 import dev.muster.config.label.SharedLabel;
@@ -203,7 +207,9 @@ final class LabelSync {
       throw new SyncException(
           "Nothing was published. " + ChangeAnalysis.INCOMPLETE, List.of(), false);
     }
-    warnings.addAll(CommitProblem.requireNoLockout(state, plan, analysis));
+    var planned = plan.changedSteps().stream().map(PlanReaders::edit).toList();
+    var running = new BreakCheck(state, namespace, planned, secrets).run(rollout -> false);
+    Refusal.throwUnlessAllowed(running.findings(), Set.of(), RefusalReader.NONE);
     edits.stream()
         .filter(edit -> edit.content() != null)
         .map(edit -> LayerName.misspelling(edit.item()))

@@ -22,7 +22,7 @@ public final class Addresses {
   }
 
   public static Address item(String namespace, String name) {
-    return concat(name.split("/", -1), TreeAddresses.NAMESPACES, namespace, TreeAddresses.CONFIGS);
+    return TreeAddresses.ofItem(namespace, name);
   }
 
   private static Address concat(String[] children, String... parents) {

@@ -4,6 +4,7 @@ import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.audit.AuditedOperation;
+import dev.muster.config.harm.Harm;
 import dev.muster.config.item.Publication;
 import dev.muster.config.label.LabelView;
 import dev.muster.coordination.sync.Fence;
@@ -22,6 +23,7 @@ import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -44,6 +46,7 @@ public final class Call {
   private String message = "";
   private boolean skipsBake;
   private volatile boolean skipsCanary;
+  private volatile Set<Harm> allowedHarms = Set.of();
   private List<Fence> fences = List.of();
   private UnaryOperator<Address> checkedAs = UnaryOperator.identity();
   private volatile @Nullable ServiceOperation operation;
@@ -152,6 +155,16 @@ public final class Call {
 
   public boolean skipsCanary() {
     return skipsCanary;
+  }
+
+  /** Lets the change that this call writes do some harms. The audit event records them. */
+  public Call allowing(Set<Harm> harms) {
+    allowedHarms = Harm.union(allowedHarms, harms);
+    return this;
+  }
+
+  public Set<Harm> allowedHarms() {
+    return allowedHarms;
   }
 
   /** Makes writes fail unless these locks are still held with the given fencing tokens. */
@@ -419,7 +432,7 @@ public final class Call {
 
   /** Returns the validated author and message for a release. */
   public Publication publication() {
-    return new Publication(author(), message, skipsBake).validated();
+    return new Publication(author(), message, skipsBake, allowedHarms).validated();
   }
 
   /** Creates a record for the replicated audit trail, and adds its details to the audit event. */

@@ -5,6 +5,7 @@ import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditOutcome;
+import dev.muster.config.harm.Harm;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -175,6 +176,9 @@ public final class ServiceOperation {
     Map<String, String> details = new TreeMap<>(call.auditDetails());
     if (call.skipsCanary()) {
       details.put("steps", "none");
+    }
+    if (!call.allowedHarms().isEmpty()) {
+      details.put("allow", Harm.join(call.allowedHarms()));
     }
     if (outcome == AuditOutcome.REFUSED && error != null) {
       details.put("why", error.detail()); // A denial names permissions, never content.

@@ -2,6 +2,7 @@ package dev.muster.access.permission;
 
 import dev.muster.store.namespace.Segments;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -32,6 +33,13 @@ public final class TreeAddresses {
   public static Address outsideNamespaces(List<String> path) {
     List<String> address = new ArrayList<>(List.of("tree"));
     address.addAll(path);
+    return new Address(address);
+  }
+
+  /** Returns the address of an item. Does not validate the names. */
+  public static Address ofItem(String namespace, String item) {
+    List<String> address = new ArrayList<>(List.of(NAMESPACES, namespace, CONFIGS));
+    Collections.addAll(address, item.split("/", -1));
     return new Address(address);
   }
 

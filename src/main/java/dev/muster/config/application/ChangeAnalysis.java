@@ -12,10 +12,8 @@ import dev.muster.config.effective.merge.PartialConfig;
 import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.effective.parse.SpringItems;
-import dev.muster.config.effective.search.Footprint;
 import dev.muster.config.effective.search.LayerSearch;
 import dev.muster.config.item.Content;
-import dev.muster.config.rollout.Rollout;
 import dev.muster.config.secret.SecretException;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -23,7 +21,6 @@ import dev.muster.format.diff.MovedEntries;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -108,52 +105,24 @@ public final class ChangeAnalysis {
   }
 
   private final PreviewedChange change;
-  private final ApplicationIndex indexBefore;
-  private final List<IndexedApplication> candidates;
-  private final boolean seesAll;
   private final WorkBudget budget = new WorkBudget();
+  private @Nullable AffectedEntries affected;
 
   /** Analyzes edits to distinct items that have not been written. */
   public static ChangeAnalysis of(State state, String namespace, List<Preview.Edit> edits) {
     return new ChangeAnalysis(PreviewedChange.of(state, namespace, edits));
   }
 
-  /** Analyzes items that have been written, deleted or put into a canary. */
-  public static ChangeAnalysis ofWritten(State state, String namespace, Set<String> items) {
-    return new ChangeAnalysis(PreviewedChange.ofWritten(state, namespace, items));
+  private ChangeAnalysis(PreviewedChange change) {
+    this.change = change;
   }
 
-  private ChangeAnalysis(PreviewedChange change) {
-    String namespace = change.namespace();
-    this.change = change;
-    indexBefore = ApplicationIndex.of(change.before(), namespace);
-    ApplicationIndex indexAfter = indexBefore.updated(new IndexUpdate(change.after(), namespace));
-    seesAll =
-        change.isApplied() && !indexBefore.lacksApplications() && !indexAfter.lacksApplications();
-
-    Footprint write = Footprint.ofItems(change.items());
-    SortedMap<String, IndexedApplication> found = new TreeMap<>();
-    for (ApplicationIndex index : List.of(indexBefore, indexAfter)) {
-      index.entries().values().stream()
-          .filter(entry -> entry.mayBeAffectedBy(write))
-          .forEach(entry -> found.put(entry.name(), entry));
+  /** A caller that only {@linkplain #compare compares} known clients never needs the index. */
+  private AffectedEntries affected() {
+    if (affected == null) {
+      affected = AffectedEntries.of(change);
     }
-    if (found.isEmpty()) {
-      // The index cannot see which items a secret includes.
-      indexAfter.entries().values().stream()
-          .filter(IndexedApplication::hasSecret)
-          .forEach(entry -> found.put(entry.name(), entry));
-    }
-    found.replaceAll(
-        (name, entry) ->
-            indexBefore
-                .entries()
-                .getOrDefault(name, entry)
-                .union(indexAfter.entries().getOrDefault(name, entry)));
-    candidates =
-        found.values().stream()
-            .sorted(Comparator.comparing(entry -> !isEdited(entry.application().items())))
-            .toList();
+    return affected;
   }
 
   /** Returns the state after the change, in which the edited secrets are empty. */
@@ -164,7 +133,7 @@ public final class ChangeAnalysis {
   /** Returns whether every edit, application and configuration so far has been examined. */
   public boolean isComplete() {
     return hasCheckedCandidates()
-        && indexBefore.entries().values().stream().noneMatch(this::lacksReads);
+        && affected().index().entries().values().stream().noneMatch(this::lacksReads);
   }
 
   /**
@@ -172,9 +141,9 @@ public final class ChangeAnalysis {
    * An application with too many reads to record may use one too.
    */
   public boolean hasCheckedCandidates() {
-    return seesAll
+    return affected().isExhaustive()
         && !budget.hasRefused()
-        && candidates.stream()
+        && affected().entries().stream()
             .allMatch(
                 entry ->
                     entry.footprint() != null
@@ -189,7 +158,7 @@ public final class ChangeAnalysis {
   /** Returns the applications that may be affected, those whose own items change first. */
   public Iterable<Candidate> candidates() {
     return () ->
-        candidates.stream()
+        affected().entries().stream()
             .map(entry -> new Candidate(entry.application(), entry.clients(), entry.labelSets()))
             .iterator();
   }
@@ -200,8 +169,9 @@ public final class ChangeAnalysis {
    */
   public Map<String, Set<String>> readers() {
     Map<String, Set<String>> readers = new TreeMap<>();
-    for (IndexedApplication entry : seesAll ? candidates : indexBefore.entries().values()) {
-      boolean isKnown = seesAll && entry.footprint() != null;
+    for (IndexedApplication entry :
+        affected().isExhaustive() ? affected().entries() : affected().index().entries().values()) {
+      boolean isKnown = affected().isExhaustive() && entry.footprint() != null;
       for (String item : isKnown ? entry.application().files() : change.items()) {
         if (change.items().contains(item)) {
           readers.computeIfAbsent(item, first -> new TreeSet<>()).add(entry.name());
@@ -213,13 +183,13 @@ public final class ChangeAnalysis {
 
   /** Returns the names of the services that have instances. */
   public Set<String> registered() {
-    return indexBefore.registered();
+    return affected().index().registered();
   }
 
   /** Warns of each changed item whose characters a Spring application will read as other ones. */
   public List<String> encodingWarnings() {
     Set<String> items = new TreeSet<>();
-    for (IndexedApplication entry : candidates) {
+    for (IndexedApplication entry : affected().entries()) {
       // A Spring application has no known loader before its first read, or a week after its last.
       Loader loader = entry.application().loader();
       if (loader == Loader.SPRING || loader == Loader.UNKNOWN) {
@@ -246,7 +216,7 @@ public final class ChangeAnalysis {
    * not the change is their cause.
    */
   public List<Failure> failures(SecretReader secrets) {
-    return failures(candidates, secrets, false);
+    return failures(affected().entries(), secrets, false);
   }
 
   /**
@@ -255,7 +225,9 @@ public final class ChangeAnalysis {
    */
   public List<Failure> regressions() {
     return failures(
-        candidates.stream().filter(entry -> indexBefore.find(entry.name()) != null).toList(),
+        affected().entries().stream()
+            .filter(entry -> affected().index().find(entry.name()) != null)
+            .toList(),
         SecretReader.NONE,
         true);
   }
@@ -291,8 +263,7 @@ public final class ChangeAnalysis {
       return null;
     }
     boolean failedBefore =
-        change.before() == change.after()
-            || new Side(change.before(), client, secrets, Map.of(), items).check() != null;
+        new Side(change.before(), client, secrets, Map.of(), items).check() != null;
     return isEdited(items) && !(onlyNew && failedBefore) ? new Failure(client, error, items) : null;
   }
 
@@ -414,17 +385,7 @@ public final class ChangeAnalysis {
 
     /** Resolves the references, and returns why the configuration fails, or null. */
     @Nullable MusterException check() {
-      try {
-        config.check();
-      } catch (EffectiveException e) {
-        problem = e;
-        if (e.code() == ErrorCode.EFFECTIVE_TOO_LARGE) {
-          // Resolving may have run up to its limit before it failed.
-          budget.merged(new ConfigSize(0, 0, EffectiveLimits.RESOLVED_CHARS_MAX, 0));
-        }
-      }
-      budget.merged(config.processed());
-      return problem;
+      return problem != null ? problem : budget.check(config);
     }
 
     @Override
@@ -435,11 +396,6 @@ public final class ChangeAnalysis {
     @Override
     public void checkRead(String item) {
       items.add(item);
-    }
-
-    @Override
-    public boolean receives(Rollout rollout) {
-      return change.canaries().stream().anyMatch(rollout::sharesPlanWith);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.config.application;
 
+import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.Section;
 import dev.muster.config.effective.search.ActiveProfiles;
@@ -26,7 +27,7 @@ import java.util.TreeMap;
  * @param labelSets the labels that its documents require
  * @param dependsOnValues whether a placeholder selects an import or a profile
  */
-record Outline(
+public record Outline(
     String item,
     boolean isSpring,
     String structure,
@@ -75,9 +76,16 @@ record Outline(
   }
 
   /** Returns whether a key names profiles or imports. */
-  static boolean selectsLayers(String key) {
+  public static boolean selectsLayers(String key) {
     return key.startsWith(ActiveProfiles.PREFIX)
         || key.startsWith("spring.config.import")
         || ProfileParents.KEYS.contains(key);
+  }
+
+  /** Returns whether a section has only ordinary keys, which select no other layers. */
+  public static boolean hasOnlyValues(Section section) {
+    return section.includes().isEmpty()
+        && section.properties().keySet().stream()
+            .noneMatch(key -> key.length() > EffectiveLimits.KEY_CHARS_MAX || selectsLayers(key));
   }
 }

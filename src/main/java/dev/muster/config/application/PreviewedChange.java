@@ -3,13 +3,9 @@ package dev.muster.config.application;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
-import dev.muster.config.rollout.ChangeRollout;
-import dev.muster.config.rollout.Rollout;
-import dev.muster.config.rollout.Rollouts;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param items the names of the changed items
  * @param secrets those that are secret on either side. They are empty in {@code after}
- * @param canaries the rollouts whose content counts as published
  * @param isApplied false if the state machine has rejected an edit, which {@code after} then lacks
  */
 record PreviewedChange(
@@ -31,7 +26,6 @@ record PreviewedChange(
     State after,
     Set<String> items,
     SortedSet<String> secrets,
-    List<Rollout> canaries,
     boolean isApplied) {
   static PreviewedChange of(State state, String namespace, List<Preview.Edit> edits) {
     Set<String> items = new HashSet<>();
@@ -52,24 +46,12 @@ record PreviewedChange(
       isApplied &= result.rejection() == null;
       after = result.state();
     }
-    return new PreviewedChange(namespace, state, after, items, secrets, List.of(), isApplied);
-  }
-
-  static PreviewedChange ofWritten(State state, String namespace, Set<String> items) {
-    List<Rollout> canaries =
-        ChangeRollout.list(state, namespace).stream()
-            .filter(rollout -> !Collections.disjoint(items, rollout.itemNames()))
-            .map(ChangeRollout::first)
-            .filter(rollout -> !rollout.isHalted())
-            .toList();
-    return new PreviewedChange(namespace, state, state, items, new TreeSet<>(), canaries, true);
+    return new PreviewedChange(namespace, state, after, items, secrets, isApplied);
   }
 
   /** Returns an item's content after the change, or null if it is deleted. */
   @Nullable Content newContent(String item) {
-    Rollout rollout = canaries.isEmpty() ? null : Rollouts.find(after, namespace, item);
-    Node node =
-        rollout == null ? Configs.find(after, namespace, item) : Configs.asItem(rollout.content());
+    Node node = Configs.find(after, namespace, item);
     return node == null ? null : Content.of(node);
   }
 }

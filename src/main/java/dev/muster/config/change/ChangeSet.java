@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     result would confirm a guess
  * @param reviewStatus the approval that the changes have
  * @param request the number of the change request that is published, or 0
+ * @param terms how its plan is checked
  */
 public record ChangeSet(
     String namespace,
@@ -33,7 +34,8 @@ public record ChangeSet(
     Origin origin,
     Predicate<String> mayReveal,
     ReviewStatus reviewStatus,
-    long request) {
+    long request,
+    CheckTerms terms) {
 
   public ChangeSet {
     changes =
@@ -43,31 +45,66 @@ public record ChangeSet(
   }
 
   public ChangeSet(String namespace, List<ItemChange> changes, Publication publication) {
-    this(namespace, changes, publication, Origin.DIRECT, item -> false, ReviewStatus.NONE, 0);
+    this(
+        namespace,
+        changes,
+        publication,
+        Origin.DIRECT,
+        item -> false,
+        ReviewStatus.NONE,
+        0,
+        CheckTerms.DEFAULT);
   }
 
   public ChangeSet withOrigin(Origin other) {
-    return new ChangeSet(namespace, changes, publication, other, mayReveal, reviewStatus, request);
+    return new ChangeSet(
+        namespace, changes, publication, other, mayReveal, reviewStatus, request, terms);
   }
 
   public ChangeSet withPublication(Publication other) {
-    return new ChangeSet(namespace, changes, other, origin, mayReveal, reviewStatus, request);
+    return new ChangeSet(
+        namespace, changes, other, origin, mayReveal, reviewStatus, request, terms);
   }
 
   public ChangeSet withReveal(Predicate<String> other) {
-    return new ChangeSet(namespace, changes, publication, origin, other, reviewStatus, request);
+    return new ChangeSet(
+        namespace, changes, publication, origin, other, reviewStatus, request, terms);
   }
 
   public ChangeSet withReviewStatus(ReviewStatus other) {
-    return new ChangeSet(namespace, changes, publication, origin, mayReveal, other, request);
+    return new ChangeSet(namespace, changes, publication, origin, mayReveal, other, request, terms);
   }
 
   public ChangeSet withRequest(long number) {
-    return new ChangeSet(namespace, changes, publication, origin, mayReveal, reviewStatus, number);
+    return new ChangeSet(
+        namespace, changes, publication, origin, mayReveal, reviewStatus, number, terms);
+  }
+
+  public ChangeSet withInitiator(Initiator other) {
+    return withTerms(new CheckTerms(other, terms.rule(), terms.isExempt()));
+  }
+
+  /** Returns a copy whose check also finds the harms of a rule. */
+  public ChangeSet withRule(HarmRule rule) {
+    return withTerms(new CheckTerms(terms.initiator(), terms.rule().and(rule), terms.isExempt()));
+  }
+
+  /**
+   * Returns a copy that passes the check whatever it does. That is for Muster's own changes, which
+   * nobody could allow, and for other products' protocols, whose clients cannot send {@code allow}.
+   */
+  public ChangeSet unchecked() {
+    return withTerms(new CheckTerms(terms.initiator(), terms.rule(), true));
+  }
+
+  private ChangeSet withTerms(CheckTerms other) {
+    return new ChangeSet(
+        namespace, changes, publication, origin, mayReveal, reviewStatus, request, other);
   }
 
   public ChangeSet withChanges(List<ItemChange> other) {
-    return new ChangeSet(namespace, other, publication, origin, mayReveal, reviewStatus, request);
+    return new ChangeSet(
+        namespace, other, publication, origin, mayReveal, reviewStatus, request, terms);
   }
 
   /**

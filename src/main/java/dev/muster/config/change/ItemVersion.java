@@ -3,6 +3,8 @@ package dev.muster.config.change;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Stat;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -35,6 +37,11 @@ public record ItemVersion(
 
   public ItemVersion withMetadata(ItemMetadata other) {
     return new ItemVersion(content, other, origin, validation, inPlace);
+  }
+
+  /** Returns this version as the node of an item. A secret's data may still be plain text. */
+  public Node toNode() {
+    return Node.assemble(content.data(), attributes(), Stat.ROOT, TreePMap.empty());
   }
 
   PSortedMap<String, String> attributes() {

@@ -40,16 +40,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Publishes, edits, rolls back and deletes single items, through the {@link Planner}. */
+/** Publishes, edits, rolls back and deletes single items. Each is a plan with one step. */
 @Singleton
 public class ItemWriter {
   private final ReplicatedStore store;
   private final OptimisticWriter edits;
   private final Planner planner;
-  private final boolean mayReveal;
-  private final Consumer<Plan> check;
+  private final UnaryOperator<ChangeSet> asCaller;
+  private final Consumer<Plan> policy;
 
   @Inject
   public ItemWriter(ReplicatedStore store, Secrets secrets) {
@@ -57,7 +58,7 @@ public class ItemWriter {
         store,
         new OptimisticWriter(store, new WriteQueues()),
         new Planner(secrets),
-        false,
+        UnaryOperator.identity(),
         plan -> {});
   }
 
@@ -70,28 +71,34 @@ public class ItemWriter {
       ReplicatedStore store,
       OptimisticWriter edits,
       Planner planner,
-      boolean mayReveal,
-      Consumer<Plan> check) {
+      UnaryOperator<ChangeSet> asCaller,
+      Consumer<Plan> policy) {
     this.edits = edits;
     this.store = store;
     this.planner = planner;
-    this.mayReveal = mayReveal;
-    this.check = check;
+    this.asCaller = asCaller;
+    this.policy = policy;
   }
 
   /** Returns a copy that writes through another store, such as one tied to a leader term. */
   public ItemWriter withStore(ReplicatedStore other) {
-    return new ItemWriter(other, edits, planner, mayReveal, check);
+    return new ItemWriter(other, edits, planner, asCaller, policy);
+  }
+
+  /** Returns a copy that adjusts each change set to its caller. */
+  public ItemWriter with(UnaryOperator<ChangeSet> more) {
+    return new ItemWriter(
+        store, edits, planner, changeSet -> more.apply(asCaller.apply(changeSet)), policy);
   }
 
   /** Returns a copy for a caller with the reveal permission; see {@link ChangeSet}. */
   public ItemWriter withRevealPermission() {
-    return new ItemWriter(store, edits, planner, true, check);
+    return with(changeSet -> changeSet.withReveal(any -> true));
   }
 
-  /** Returns a copy that passes each valid plan to a check that may throw. */
-  public ItemWriter withCheck(Consumer<Plan> other) {
-    return new ItemWriter(store, edits, planner, mayReveal, other);
+  /** Returns a copy that passes each valid plan to a policy that may throw. */
+  public ItemWriter withPolicy(Consumer<Plan> other) {
+    return new ItemWriter(store, edits, planner, asCaller, other);
   }
 
   /**
@@ -227,7 +234,7 @@ public class ItemWriter {
         ConfigWrites.CHANGE_ATTEMPTS_MAX,
         state -> {
           Preconditions.requireItem(state, namespace, item);
-          return planner.planOne(state, deletion, check);
+          return prepare(state, deletion);
         });
   }
 
@@ -264,13 +271,39 @@ public class ItemWriter {
     Supplier<CompletableFuture<WriteResult>> write =
         () ->
             ConfigWrites.runAsync(
-                store,
-                ConfigWrites.CHANGE_ATTEMPTS_MAX,
-                state -> planner.planOne(state, changeSet, check));
+                store, ConfigWrites.CHANGE_ATTEMPTS_MAX, state -> prepare(state, changeSet));
     // Of concurrent edits of the content only one succeeds, so this node's edits take turns.
     return edit.dependsOnContent()
         ? edits.enqueue(Configs.path(namespace, item), write)
         : write.get();
+  }
+
+  /** Plans and checks a change. A small and obviously harmless one stays on the calling thread. */
+  private CompletableFuture<PlannedWrite> prepare(State state, ChangeSet changeSet) {
+    Preconditions.requireNamespace(state, changeSet.namespace());
+    Supplier<Optional<PlannedWrite>> quick =
+        () ->
+            planner.isSlow(state, changeSet)
+                ? Optional.empty()
+                : CheckedPlan.ifQuick(plan(state, changeSet)).map(ItemWriter::toWrite);
+    Supplier<PlannedWrite> slow = () -> toWrite(CheckedPlan.forPublication(plan(state, changeSet)));
+    return ParseExecutor.run(false, quick)
+        .thenCompose(
+            write ->
+                write
+                    .map(CompletableFuture::completedFuture)
+                    .orElseGet(() -> ParseExecutor.run(true, slow)));
+  }
+
+  private Plan plan(State state, ChangeSet changeSet) {
+    Plan plan = planner.plan(state, changeSet);
+    Blocker.throwFirst(plan.itemBlockers());
+    policy.accept(plan);
+    return plan;
+  }
+
+  private static PlannedWrite toWrite(CheckedPlan checked) {
+    return checked.toWrite().withResult(checked.plan().steps().get(0)::result);
   }
 
   private ChangeSet changeSet(
@@ -280,6 +313,6 @@ public class ItemWriter {
       Publication publication,
       Precondition precondition) {
     ItemChange change = new ItemChange(item, edit).withPrecondition(precondition);
-    return new ChangeSet(namespace, List.of(change), publication).withReveal(any -> mayReveal);
+    return asCaller.apply(new ChangeSet(namespace, List.of(change), publication));
   }
 }

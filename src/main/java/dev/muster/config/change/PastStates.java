@@ -38,22 +38,15 @@ public final class PastStates {
       past.want(
           step.item(), equalTo(after == null ? null : past.release(step.item(), after.origin())));
     }
-    return past.mixed(PlanReaders.of(rollback).readers(), Long.MAX_VALUE);
+    return past.mixed(PlanReaders.of(rollback).readers());
   }
 
-  /** Like {@link #mixedBy(Plan)}, for the rollback of one item that a revision has published. */
-  public static Set<String> mixedBy(State state, String namespace, String item, long revision) {
-    var past = new PastStates(state, namespace);
-    past.want(item, equalTo(Releases.createdBy(state, namespace, item, revision)));
-    return past.mixed(PlanReaders.of(state, namespace, List.of(item)), revision);
-  }
-
-  private Set<String> mixed(Map<String, Set<String>> changedReaders, long untilRevision) {
+  private Set<String> mixed(Map<String, Set<String>> changedReaders) {
     Map<String, Set<String>> readers = new HashMap<>(changedReaders);
     readers.putAll(PlanReaders.of(state, namespace, wantOthersUnchanged()));
     Map<String, Set<String>> items = PlanReaders.byApplication(readers);
     items.keySet().retainAll(PlanReaders.names(changedReaders));
-    items.values().removeIf(own -> lastEnd(own, untilRevision).isPresent());
+    items.values().removeIf(own -> lastEnd(own).isPresent());
     return items.keySet();
   }
 
@@ -88,14 +81,11 @@ public final class PastStates {
     return others;
   }
 
-  /**
-   * Returns the latest revision, up to a limit, that ended a time in which all items were as
-   * wanted.
-   */
-  Optional<Long> lastEnd(Set<String> items, long untilRevision) {
+  /** Returns the latest revision that ended a time in which all items were as wanted. */
+  Optional<Long> lastEnd(Set<String> items) {
     List<NavigableMap<Long, Boolean>> all = items.stream().map(matches::get).toList();
     return all.stream()
-        .flatMap(byRevision -> byRevision.subMap(0L, false, untilRevision, true).keySet().stream())
+        .flatMap(byRevision -> byRevision.tailMap(0L, false).keySet().stream())
         .filter(revision -> all.stream().allMatch(each -> each.lowerEntry(revision).getValue()))
         .max(Long::compare);
   }

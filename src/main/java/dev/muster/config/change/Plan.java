@@ -15,6 +15,7 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Feature;
+import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
@@ -83,6 +84,19 @@ public final class Plan {
           && !after.content().equals(Content.of(before));
     }
 
+    /** Returns whether the step leaves an item that has content with none, or with white space. */
+    boolean empties() {
+      return replacesContent()
+          && after != null
+          && before != null
+          && isBlank(after.content())
+          && !isBlank(Content.of(before));
+    }
+
+    private static boolean isBlank(Content content) {
+      return !content.isEncrypted() && content.isBlank();
+    }
+
     /** Returns the step that requires the item to stay as it was planned. */
     private Step pinned() {
       Precondition same =
@@ -109,6 +123,10 @@ public final class Plan {
           Releases.numberOf(release.name()),
           after.inPlace());
     }
+  }
+
+  Planner planner() {
+    return planner;
   }
 
   public State state() {
@@ -203,14 +221,6 @@ public final class Plan {
         .stream()
         .map(rejection -> Blocker.of(null, rejection))
         .toList();
-  }
-
-  /** Returns the transaction that publishes all steps, or throws the first blocker. */
-  public PlannedWrite toWrite() {
-    Blocker.throwFirst(itemBlockers());
-    PlanTransaction transaction = PlanTransaction.of(planner, this);
-    Blocker.throwFirst(transaction.blockers());
-    return transaction.write();
   }
 
   /** Throws a {@link LimitExceededException} unless one transaction fits this and more changes. */

@@ -1,6 +1,5 @@
 package dev.muster.config.change;
 
-import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.application.process.EnvFileReaders;
 import dev.muster.config.change.ItemVersion.Validation;
@@ -13,7 +12,6 @@ import dev.muster.config.schema.ContentValidator;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
-import dev.muster.config.write.PlannedWrite;
 import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.Format;
@@ -27,8 +25,6 @@ import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,22 +66,14 @@ public final class Planner {
     return new Plan(this, state, changeSet, steps, problems);
   }
 
-  /** Plans the write of a change set with one item, on a worker only if the edit is slow. */
-  CompletableFuture<PlannedWrite> planOne(State state, ChangeSet changeSet, Consumer<Plan> check) {
-    Preconditions.requireNamespace(state, changeSet.namespace());
+  /** Returns whether planning a change set with one item takes too long for an event loop. */
+  boolean isSlow(State state, ChangeSet changeSet) {
     ItemChange change = changeSet.changes().get(0);
-    CurrentItem current = new CurrentItem(state, changeSet, secrets, change.item());
-    return ParseExecutor.run(
-        change.edit().isSlow(current),
-        () -> {
-          List<Step> steps = new ArrayList<>(1);
-          List<Blocker> problems =
-              Blocker.from(change.item(), () -> steps.add(step(current, change)));
-          Plan plan = new Plan(this, state, changeSet, steps, problems);
-          PlannedWrite write = plan.toWrite();
-          check.accept(plan);
-          return write.withResult(done -> plan.steps().get(0).result(done));
-        });
+    return change.edit().isSlow(new CurrentItem(state, changeSet, secrets, change.item()));
+  }
+
+  Secrets secrets() {
+    return secrets;
   }
 
   /** Returns whether publishing an item needs a worker, as for a schema check or encryption. */

@@ -94,7 +94,7 @@ final class Revert {
     for (var application : PlanReaders.byApplication(readers).entrySet()) {
       Set<String> together = new HashSet<>(application.getValue());
       together.addAll(companions.getOrDefault(application.getKey(), Set.of()));
-      Optional<Long> end = past.lastEnd(together, Long.MAX_VALUE);
+      Optional<Long> end = past.lastEnd(together);
       if (end.isEmpty() || !ranBefore(application.getKey(), application.getValue(), end.get())) {
         return false;
       }

@@ -56,10 +56,11 @@ public class RolloutWriter {
   private final ReplicatedStore store;
   private final Planner planner;
   private final Consumer<String> authorizer;
+  private final Initiator initiator;
 
   @Inject
   public RolloutWriter(ReplicatedStore store, Secrets secrets) {
-    this(store, new Planner(secrets), item -> {});
+    this(store, new Planner(secrets), item -> {}, Initiator.NONE);
   }
 
   /** Creates an instance without master keys. */
@@ -67,7 +68,9 @@ public class RolloutWriter {
     this(store, new Secrets(MasterKeys.NONE));
   }
 
-  private RolloutWriter(ReplicatedStore store, Planner planner, Consumer<String> authorizer) {
+  private RolloutWriter(
+      ReplicatedStore store, Planner planner, Consumer<String> authorizer, Initiator initiator) {
+    this.initiator = initiator;
     this.store = store;
     this.planner = planner;
     this.authorizer = authorizer;
@@ -75,14 +78,18 @@ public class RolloutWriter {
 
   /** Returns a copy that writes through another store, such as one tied to a leader term. */
   public RolloutWriter withStore(ReplicatedStore other) {
-    return new RolloutWriter(other, planner, authorizer);
+    return new RolloutWriter(other, planner, authorizer, initiator);
   }
 
   /**
    * Returns a copy that passes each item of a rollout that it changes to a check that may throw.
    */
   public RolloutWriter withAuthorizer(Consumer<String> other) {
-    return new RolloutWriter(store, planner, other);
+    return new RolloutWriter(store, planner, other, initiator);
+  }
+
+  public RolloutWriter withInitiator(Initiator other) {
+    return new RolloutWriter(store, planner, authorizer, other);
   }
 
   /**
@@ -109,7 +116,8 @@ public class RolloutWriter {
                     : new Precondition.Modified(baseRevision))
             .withCanary(plan)
             .replacingRollout();
-    ChangeSet changeSet = new ChangeSet(namespace, List.of(change), publication);
+    ChangeSet changeSet =
+        new ChangeSet(namespace, List.of(change), publication).withInitiator(initiator);
     return ConfigWrites.runOnWorker(
         store,
         ConfigWrites.CHANGE_ATTEMPTS_MAX,
@@ -122,8 +130,7 @@ public class RolloutWriter {
           Preconditions.checkRollout(precondition, item, rollout);
           var effect = rollout == null ? WriteResult.Effect.CREATED : WriteResult.Effect.REPLACED;
           PlannedWrite write =
-              planner
-                  .plan(state, changeSet)
+              CheckedPlan.forPublication(planner.plan(state, changeSet))
                   .toWrite()
                   .withResult(done -> PlannedWrite.written(done, effect, 0, true));
           return reportingHalt(write, namespace, item, rollout, plan);
@@ -277,10 +284,11 @@ public class RolloutWriter {
                 rollout.namespace(),
                 changes,
                 publication.withDefaultsFrom(rollout.first().publication()))
-            .withOrigin(RolloutEnd.origin(state, rollout));
+            .withOrigin(RolloutEnd.origin(state, rollout))
+            .withInitiator(initiator)
+            .unchecked(); // It was checked before its canary started.
     Path history = Releases.path(rollout.namespace(), item);
-    return planner
-        .plan(state, changeSet)
+    return CheckedPlan.forPublication(planner.plan(state, changeSet))
         .toWrite()
         .with(List.of(), notePromotion(state, rollout))
         .with(List.of(), RolloutNotes.ofBaselines(state, rollout))

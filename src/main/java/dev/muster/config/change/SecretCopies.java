@@ -69,13 +69,14 @@ public final class SecretCopies {
           new ChangeSet(namespace, List.of(change), publication)
               // Neither an edit by hand nor a change of the source.
               .withOrigin(Origin.of(Origin.Kind.UNKNOWN))
-              .withReviewStatus(ChangeRule.ReviewStatus.FORCED);
+              .withReviewStatus(ChangeRule.ReviewStatus.FORCED)
+              .unchecked();
       var planner = new Planner(secrets);
       requireDone(
           ConfigWrites.runOnWorker(
                   store,
                   ConfigWrites.ATTEMPTS_MAX,
-                  state -> planner.plan(state, changeSet).toWrite())
+                  state -> CheckedPlan.forPublication(planner.plan(state, changeSet)).toWrite())
               .join());
     }
   }

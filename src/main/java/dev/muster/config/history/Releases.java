@@ -1,6 +1,7 @@
 package dev.muster.config.history;
 
 import dev.muster.config.ListPage;
+import dev.muster.config.harm.Harm;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
@@ -38,6 +39,7 @@ public final class Releases {
   private static final String AUTHOR = "author";
   private static final String MESSAGE = "message";
   private static final String SKIPS_BAKE = "skips-bake";
+  private static final String ALLOWED = "allowed";
   private static final String ORIGIN = "origin";
 
   /** Holds the kind of the release's change and its number of items, as in "GIT 3". */
@@ -318,6 +320,7 @@ public final class Releases {
   public static PSortedMap<String, String> with(
       PSortedMap<String, String> attributes, Publication publication) {
     var all = publication.skipsBake() ? attributes.plus(SKIPS_BAKE, "") : attributes;
+    all = with(all, ALLOWED, Harm.join(publication.allowed()));
     return with(with(all, AUTHOR, publication.author()), MESSAGE, publication.message());
   }
 
@@ -377,7 +380,8 @@ public final class Releases {
     return new Publication(
         attributes.getOrDefault(AUTHOR, ""),
         attributes.getOrDefault(MESSAGE, ""),
-        attributes.containsKey(SKIPS_BAKE));
+        attributes.containsKey(SKIPS_BAKE),
+        Harm.parse(attributes.getOrDefault(ALLOWED, "")));
   }
 
   /** Returns whether a history, which must not be empty, ends with the item's deletion. */

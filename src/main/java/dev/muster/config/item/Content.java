@@ -1,5 +1,6 @@
 package dev.muster.config.item;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -60,7 +61,8 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
    */
   private static final Pattern GENERIC_CONF = Pattern.compile("(?!application[-+.]).*\\.(?i:conf)");
 
-  private static final Pattern BLANK = Pattern.compile("\\uFEFF?[ \\t\\r\\n]*");
+  /** Matches bytes that are read as ISO-8859-1, so the byte order mark has three chars. */
+  private static final Pattern BLANK = Pattern.compile("(?:\\xEF\\xBB\\xBF)?[ \\t\\r\\n]*");
 
   public Content(String type, Bytes data) {
     this(type, data, false);
@@ -174,7 +176,7 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
   }
 
   public boolean isBlank() {
-    return BLANK.matcher(data.utf8()).matches();
+    return BLANK.matcher(new String(data.array(), ISO_8859_1)).matches();
   }
 
   /**

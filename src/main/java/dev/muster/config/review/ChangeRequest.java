@@ -3,6 +3,7 @@ package dev.muster.config.review;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.ListPage;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.harm.Harm;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.Lineage;
 import dev.muster.config.history.Origin;
@@ -443,6 +444,12 @@ public record ChangeRequest(
     return plan != null && publication().skipsBake()
         ? plan.withChecks(plan.checks().withoutBake())
         : plan;
+  }
+
+  /** Returns a copy that allows further harms. Its attributes differ from the stored ones. */
+  public ChangeRequest allowing(Set<Harm> more) {
+    var attributes = Releases.with(node.attributes(), publication.allowing(more));
+    return read(name(number), Node.assemble(node.data(), attributes, node.stat(), node.children()));
   }
 
   public PSortedMap<String, String> approved(String user, long millis) {

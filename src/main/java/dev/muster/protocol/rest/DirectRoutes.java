@@ -6,6 +6,7 @@ import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.HttpResultWriter;
 import dev.muster.protocol.http.RequestGate;
+import dev.muster.protocol.rest.binding.AllowParam;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.DirectWriteParams;
 import dev.muster.protocol.rest.binding.Endpoint;
@@ -79,7 +80,8 @@ class DirectRoutes {
     this.endpoints = endpoints;
     var metadata = new MetadataParams(null, null, null, null);
     var publication =
-        new DirectWriteParams(new PublicationParams(new Attribution(null, null), null), null);
+        new DirectWriteParams(
+            new PublicationParams(new Attribution(null, null), new AllowParam(null), null), null);
     var noStream = new StreamParams(null);
     add(items, "get", READ, uri -> items.get(item(uri), null, null, null, poll(uri), noStream));
     add(items, "put", ITEM, uri -> json(items.put(item(uri), metadata, publication)));

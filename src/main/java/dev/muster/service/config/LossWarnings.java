@@ -29,7 +29,7 @@ public final class LossWarnings {
   /**
    * Returns the warnings about edits that {@code before} does not have yet. Call it on a worker.
    */
-  static List<String> of(
+  public static List<String> of(
       Call call,
       State before,
       String namespace,

@@ -11,21 +11,25 @@ import dev.muster.service.Call;
 import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
+import dev.muster.subscription.Protocols;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
-/** Writes configuration items. Results warn about effective configurations that a write breaks. */
+/** Writes single configuration items. A write through the REST API is checked for harm first. */
 @Singleton
 public class PublishService {
-  private final ItemWriter configs;
-  private final ItemWrites writes;
+  private final ReplicatedStore store;
+  private final ItemWriter items;
+  private final PublishWarnings warnings;
 
-  PublishService(ItemWriter configs, ItemWrites writes) {
-    this.configs = configs;
-    this.writes = writes;
+  PublishService(ReplicatedStore store, ItemWriter items, PublishWarnings warnings) {
+    this.store = store;
+    this.items = items;
+    this.warnings = warnings;
   }
 
   /** Creates or replaces an item. For {@link Content#TYPE_DEFAULT}, the name decides the type. */
@@ -41,8 +45,8 @@ public class PublishService {
         Action.CONFIG_PUT,
         key,
         false,
-        () ->
-            writer(call, key)
+        writer ->
+            revealing(call, key, writer)
                 .put(
                     key.namespace(),
                     key.name(),
@@ -60,8 +64,8 @@ public class PublishService {
         Action.CONFIG_PUT,
         key,
         true,
-        () ->
-            writer(call, key)
+        writer ->
+            revealing(call, key, writer)
                 .patch(key.namespace(), key.name(), patch, line, call.publication(), precondition));
   }
 
@@ -72,8 +76,8 @@ public class PublishService {
         Action.PROPERTY_PUT,
         key,
         false,
-        () ->
-            writer(call, key)
+        writer ->
+            revealing(call, key, writer)
                 .setProperty(
                     key.namespace(),
                     key.name(),
@@ -91,8 +95,8 @@ public class PublishService {
         Action.PROPERTY_DELETE,
         key,
         false,
-        () ->
-            writer(call, key)
+        writer ->
+            revealing(call, key, writer)
                 .removeProperty(
                     key.namespace(), key.name(), name, line, call.publication(), precondition));
   }
@@ -104,36 +108,61 @@ public class PublishService {
         Action.METADATA_PUT,
         key,
         false,
-        () ->
-            fenced(call)
-                .setMetadata(
-                    key.namespace(), key.name(), metadata, call.publication(), precondition));
+        writer ->
+            writer.setMetadata(
+                key.namespace(), key.name(), metadata, call.publication(), precondition));
+  }
+
+  /** Publishes an earlier release as a new one. */
+  public Uni<Versioned<ItemWritten>> rollBack(
+      Call call, ItemKey key, long release, Precondition precondition) {
+    return write(
+        call,
+        Action.CONFIG_RESTORE,
+        key,
+        false,
+        writer ->
+            revealing(call, key, writer)
+                .rollback(key.namespace(), key.name(), release, call.publication(), precondition));
   }
 
   public Uni<Versioned<Deleted>> delete(Call call, ItemKey key, Precondition precondition) {
-    Supplier<CompletionStage<WriteResult>> delete =
-        () -> fenced(call).delete(key.namespace(), key.name(), call.publication(), precondition);
+    WriteReport report = report(call, key);
     return call.perform(Action.CONFIG_DELETE, key.address())
-        .run(() -> writes.delete(call, key, delete));
+        .submit(
+            () ->
+                writer(call, report)
+                    .delete(key.namespace(), key.name(), call.publication(), precondition),
+            result -> report.deleted(key, result));
   }
 
   private Uni<Versioned<ItemWritten>> write(
       Call call,
       Action action,
       ItemKey key,
-      boolean patch,
-      Supplier<CompletionStage<WriteResult>> write) {
-    return call.perform(action, key.address()).run(() -> writes.publish(call, key, write, patch));
+      boolean isPatch,
+      Function<ItemWriter, CompletionStage<WriteResult>> write) {
+    WriteReport report = report(call, key);
+    return call.perform(action, key.address())
+        .submit(
+            () -> write.apply(writer(call, report)),
+            result -> report.written(key, result, isPatch));
   }
 
-  private ItemWriter fenced(Call call) {
-    ItemWriter fenced = call.fenced(configs, configs::withStore);
-    return call.skipsCanary() ? fenced : fenced.withCheck(RequiredCanary::checkDirectWrite);
+  private WriteReport report(Call call, ItemKey key) {
+    return new WriteReport(call, store.local(), key.namespace(), warnings);
   }
 
-  /** Returns a writer that checks the call's fences and discloses only what the caller may see. */
-  private ItemWriter writer(Call call, ItemKey key) {
-    ItemWriter fenced = fenced(call);
-    return SecretAccess.tryReveal(call, key) ? fenced.withRevealPermission() : fenced;
+  /** Returns a writer with the call's fences. Other products' clients cannot allow a harm. */
+  private ItemWriter writer(Call call, WriteReport report) {
+    boolean isChecked = call.protocol().equals(Protocols.REST);
+    ItemWriter writer =
+        call.fenced(items, items::withStore)
+            .with(changeSet -> isChecked ? changeSet.withInitiator(report) : changeSet.unchecked());
+    return call.skipsCanary() ? writer : writer.withPolicy(RequiredCanary::checkDirectWrite);
+  }
+
+  private static ItemWriter revealing(Call call, ItemKey key, ItemWriter writer) {
+    return SecretAccess.tryReveal(call, key) ? writer.withRevealPermission() : writer;
   }
 }

@@ -28,14 +28,9 @@ public class SecretEnvFiles {
     this.secrets = secrets;
   }
 
-  /**
-   * Returns the edited secret env files that the caller may reveal. Call it on a worker.
-   *
-   * @param before a state without the edits
-   * @param latest the same state or a later one, which has the data keys of encrypted edits
-   */
+  /** Returns the edited secret env files that the caller may reveal. Call it on a worker. */
   public RevealedEnvFiles reveal(
-      Call call, State before, State latest, String namespace, List<Preview.Edit> edits) {
+      Call call, State before, String namespace, List<Preview.Edit> edits) {
     Map<String, ParsedItem> oldFiles = new HashMap<>();
     Map<String, ParsedItem> newFiles = new HashMap<>();
     for (Preview.Edit edit : edits) {
@@ -46,8 +41,8 @@ public class SecretEnvFiles {
         Node node = Configs.find(before, namespace, item);
         try {
           oldFiles.put(
-              item, parse(latest, namespace, item, node == null ? null : Content.of(node)));
-          newFiles.put(item, parse(latest, namespace, item, edit.content()));
+              item, parse(before, namespace, item, node == null ? null : Content.of(node)));
+          newFiles.put(item, parse(before, namespace, item, edit.content()));
         } catch (SecretException unreadable) {
           oldFiles.remove(item); // It counts as empty, as it does for other callers.
         }

@@ -34,7 +34,7 @@ public final class SourceWarnings {
   }
 
   /** Returns the warning for an edit in a namespace that follows another region. */
-  static List<String> ofStandby(State state, String namespace) {
+  public static List<String> ofStandby(State state, String namespace) {
     String warning =
         "This namespace is a standby. An edit here does not reach the primary, and its item is not"
             + " followed until "
@@ -53,7 +53,7 @@ public final class SourceWarnings {
   }
 
   /** Names a few visible applications and counts the others, as in "'cart', 'pay' and 3 more". */
-  public static String names(Set<String> applications, VisibleApplications visible) {
+  private static String names(Set<String> applications, VisibleApplications visible) {
     List<String> names =
         applications.stream()
             .filter(visible::includes)

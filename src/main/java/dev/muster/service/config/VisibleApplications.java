@@ -9,8 +9,11 @@ import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,14 +31,22 @@ public final class VisibleApplications {
   private final State state;
   private final String namespace;
 
-  /** Null if the caller sees everything. */
-  private final @Nullable ApplicationIndex index;
+  private final boolean isLimited;
+  private @Nullable ApplicationIndex index;
 
   public VisibleApplications(Call call, State state, String namespace) {
     this.call = call;
     this.state = state;
     this.namespace = namespace;
-    this.index = isLimited(call, namespace) ? ApplicationIndex.of(state, namespace) : null;
+    this.isLimited = isLimited(call, namespace);
+  }
+
+  /** The index costs in proportion to the namespace's applications, so it is found when needed. */
+  private ApplicationIndex index() {
+    if (index == null) {
+      index = ApplicationIndex.of(state, namespace);
+    }
+    return index;
   }
 
   public static boolean isLimited(Call call, String namespace) {
@@ -52,20 +63,25 @@ public final class VisibleApplications {
    * lack. That takes one of its own items, because every consumer may read its service.
    */
   public boolean includesCredentials(String name) {
-    if (index == null || name.equals(LayerName.DEFAULTS)) {
+    if (!isLimited || name.equals(LayerName.DEFAULTS)) {
+      return true;
+    }
+    List<String> usual =
+        Stream.of(".yml", ".yaml", ".properties", ".json")
+            .map(name::concat)
+            .filter(this::includesItem)
+            .toList();
+    Map<String, Node> files = state.tree().children(NamespaceNodes.configs(namespace));
+    if (usual.stream().anyMatch(files::containsKey)) {
       return true;
     }
     // An application whose first file is pending, or whose last is deleted, is not in the index.
-    Application known = index.find(name);
-    List<String> items =
-        known == null
-            ? Stream.of(".yml", ".yaml", ".properties", ".json").map(name::concat).toList()
-            : known.items();
-    return items.stream().anyMatch(this::includesItem);
+    Application known = index().find(name);
+    return known == null ? !usual.isEmpty() : known.items().stream().anyMatch(this::includesItem);
   }
 
   public boolean includesItem(String item) {
-    return index == null || call.isAllowed(Verb.READ, Addresses.item(namespace, item));
+    return !isLimited || call.isAllowed(Verb.READ, Addresses.item(namespace, item));
   }
 
   /** Returns the words of a reason, as far as the caller may see them. */
@@ -98,7 +114,7 @@ public final class VisibleApplications {
    * Returns a stored reason, or a general one if it names a hidden application or one of its files.
    */
   public String redact(String reason) {
-    ApplicationIndex all = index;
+    ApplicationIndex all = isLimited ? index() : null;
     // The namespace in a suggested command may also be the name of an application.
     boolean reveals =
         all != null

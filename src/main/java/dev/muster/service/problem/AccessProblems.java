@@ -8,8 +8,9 @@ import dev.muster.config.application.process.ContestedNames;
 import dev.muster.config.application.process.Credential;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.rights.ProcessAccess;
+import dev.muster.config.rights.ProcessCredentials;
 import dev.muster.service.config.denial.Denials;
-import dev.muster.service.config.denial.ProcessCredentials;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.State;
 import dev.muster.store.core.Timeline;
@@ -54,7 +55,7 @@ final class AccessProblems {
     var denials = new Denials(state, namespace, configs, nowMillis);
     Map<Token, Set<String>> users = new HashMap<>();
     List<ClientProcess> all = Processes.of(state, namespace, new RegisteredInstances()).all();
-    for (var group : Denials.judged(all.stream()).entrySet()) {
+    for (var group : ProcessAccess.judged(all.stream()).entrySet()) {
       String name = group.getKey();
       for (String reason : new TreeSet<>(denials.of(group.getValue()).values())) {
         found.add(ProblemKind.APPLICATION_DENIED.at(namespace, name, reason));

@@ -13,13 +13,13 @@ import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.RestartRecord.Stage;
 import dev.muster.config.restart.Restarts;
 import dev.muster.config.restart.Target;
+import dev.muster.config.rights.ProcessAccess;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Visibility;
 import dev.muster.service.config.VisibleApplications;
-import dev.muster.service.config.denial.Denials;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.State;
 import dev.muster.supervision.run.Overrides;
@@ -197,7 +197,7 @@ final class AdoptionCheck {
   /** Returns the processes that changed items may affect, without mere readers such as laptops. */
   private List<ProcessStatus> rows(String application, Set<String> changed) {
     Set<String> judged =
-        Denials.judged(processes.ofApplication(application).stream()).values().stream()
+        ProcessAccess.judged(processes.ofApplication(application).stream()).values().stream()
             .flatMap(List::stream)
             .map(ClientProcess::client)
             .collect(Collectors.toSet());

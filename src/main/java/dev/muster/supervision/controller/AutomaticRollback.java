@@ -5,6 +5,7 @@ import dev.muster.audit.AuditedOperation;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.CheckedPlan;
 import dev.muster.config.change.Planner;
 import dev.muster.config.change.Rollback;
 import dev.muster.config.item.Publication;
@@ -101,8 +102,9 @@ public final class AutomaticRollback {
                 trial.namespace(),
                 new Rollback(state, trial.namespace()).undo(trial.revision()),
                 publication)
-            .withReviewStatus(ReviewStatus.FORCED);
-    return planner.plan(state, changeSet).toWrite();
+            .withReviewStatus(ReviewStatus.FORCED)
+            .unchecked();
+    return CheckedPlan.forPublication(planner.plan(state, changeSet)).toWrite();
   }
 
   /** Returns why the rollback was refused. Throws if the store was unavailable. */

@@ -49,7 +49,9 @@ class ConfigEventsTest {
   private WriteResult publish(ItemChange... changes) {
     var changeSet = new ChangeSet("shop", List.of(changes), ANN);
     var planner = new Planner(new Secrets(MasterKeys.NONE));
-    return ConfigWrites.run(store, state -> planner.plan(state, changeSet).toWrite()).join();
+    return ConfigWrites.run(
+            store, state -> CheckedPlan.of(planner.plan(state, changeSet)).toWrite())
+        .join();
   }
 
   private static ItemChange put(String item, int bytes) {

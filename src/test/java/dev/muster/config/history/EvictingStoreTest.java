@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.CheckedPlan;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdit;
 import dev.muster.config.change.ItemEdits;
@@ -177,7 +178,9 @@ class EvictingStoreTest {
 
     assertInstanceOf(
         WriteResult.Published.class,
-        await(ConfigWrites.run(evicting, state -> planner.plan(state, changeSet).toWrite())));
+        await(
+            ConfigWrites.run(
+                evicting, state -> CheckedPlan.of(planner.plan(state, changeSet)).toWrite())));
   }
 
   @Test

@@ -11,7 +11,7 @@ import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.application.process.Reading;
 import dev.muster.config.effective.layer.ClientSpec;
-import dev.muster.service.config.denial.ProcessCredentials;
+import dev.muster.config.rights.ProcessCredentials;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Reply;

@@ -3,6 +3,7 @@ package dev.muster.compat.consul.kv;
 import dev.muster.config.RejectedWriteException;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.CheckedPlan;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdit;
 import dev.muster.config.change.ItemEdits;
@@ -111,9 +112,9 @@ final class KeyWrites {
     if (items.isEmpty()) { // A plan guards the namespace only if it has items.
       guards.add(ChangeRule.unchanged(state, namespace));
     }
-    Plan plan = planner.plan(state, new ChangeSet(namespace, items, publication));
+    Plan plan = planner.plan(state, new ChangeSet(namespace, items, publication).unchecked());
     try {
-      PlannedWrite write = plan.toWrite().with(guards, changes);
+      PlannedWrite write = CheckedPlan.forPublication(plan).toWrite().with(guards, changes);
       Command.Transact command = write.toCommand(state);
       RequiredCanary.check(plan);
       Limits.check(command);

@@ -13,21 +13,22 @@ import org.pcollections.TreePSet;
  * Finds the names of clients by a key of their processes, such as an item that they read.
  * Immutable.
  */
-record ClientIndex<K>(
+public record ClientIndex<K>(
     Function<ClientProcess, Stream<K>> keys, PMap<K, PSortedSet<String>> clients) {
   private static final PSortedSet<String> NONE = TreePSet.empty();
 
-  ClientIndex(Function<ClientProcess, Stream<K>> keys) {
+  public ClientIndex(Function<ClientProcess, Stream<K>> keys) {
     this(keys, HashTreePMap.empty());
   }
 
   /** Returns a sorted set, which stays the same object until one of its clients is updated. */
-  Set<String> get(K key) {
+  public Set<String> get(K key) {
     return clients.getOrDefault(key, NONE);
   }
 
   /** Returns a copy in which a client's processes are replaced. */
-  ClientIndex<K> update(String client, List<ClientProcess> before, List<ClientProcess> after) {
+  public ClientIndex<K> update(
+      String client, List<ClientProcess> before, List<ClientProcess> after) {
     PMap<K, PSortedSet<String>> next = clients;
     for (K key : before.stream().flatMap(keys).toList()) {
       PSortedSet<String> rest = next.getOrDefault(key, NONE).minus(client);

@@ -6,6 +6,7 @@ import dev.muster.config.application.ChangeAnalysis.ValueChange;
 import dev.muster.config.application.RevealedEnvFiles;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.item.Configs;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
@@ -109,12 +110,9 @@ public record LostKeys(Set<Loss> found, boolean isComplete) {
     return new LostKeys(found, true);
   }
 
-  /** Returns false if a write has obviously removed nothing. Fast enough for an event loop. */
-  public static boolean arePossible(State before, State after, String namespace, String item) {
-    return hasProcesses(before, namespace)
-        && (EnvFileReaders.isEnvFile(before, namespace, item)
-            || Shrinkage.isPossible(
-                item, Configs.find(before, namespace, item), Configs.find(after, namespace, item)));
+  /** Returns whether an edit obviously takes nothing from the readers of its item. */
+  public static boolean areImpossible(ParsedItem before, ParsedItem after) {
+    return Shrinkage.keepsValues(before, after);
   }
 
   /** A way in which running processes read an item: alone, or as a layer of a client. */

@@ -2,22 +2,22 @@ package dev.muster.config.application.process;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.config.ChangedChildren;
 import dev.muster.config.ProcessNodes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -41,7 +41,7 @@ public final class ProcessIndex {
   /** Stands for the unknown items of a partial record. No item has this name. */
   private static final String ANY_ITEM = "";
 
-  static final ProcessIndex EMPTY = new ProcessIndex();
+  public static final ProcessIndex EMPTY = new ProcessIndex();
 
   private final Map<String, Node> records;
   private final PSortedMap<String, List<ClientProcess>> byClient;
@@ -93,10 +93,13 @@ public final class ProcessIndex {
 
   /** Returns the index of another state, which may be older or newer. */
   ProcessIndex at(State state, String namespace) {
+    return isOf(state, namespace) ? this : new ProcessIndex(this, state, namespace);
+  }
+
+  /** Returns whether a state has the records of this index. Fast enough for an event loop. */
+  public boolean isOf(State state, String namespace) {
     Map<String, Node> other = records(state, namespace);
-    return other == records || (other.isEmpty() && records.isEmpty())
-        ? this
-        : new ProcessIndex(this, state, namespace);
+    return other == records || (other.isEmpty() && records.isEmpty());
   }
 
   private static Map<String, Node> records(State state, String namespace) {
@@ -104,27 +107,14 @@ public final class ProcessIndex {
   }
 
   /** Returns the clients whose records differ in another index. */
-  Set<String> changedClients(ProcessIndex other) {
+  public Set<String> changedClients(ProcessIndex other) {
     return other == this ? Set.of() : changedClients(other.records, records);
   }
 
-  /** Walks two sorted maps side by side, and compares only the references to their nodes. */
   private static Set<String> changedClients(Map<String, Node> before, Map<String, Node> after) {
-    Set<String> clients = new HashSet<>();
-    Queue<Map.Entry<String, Node>> old = new ArrayDeque<>(before.entrySet());
-    after.forEach(
-        (name, node) -> {
-          while (!old.isEmpty() && old.element().getKey().compareTo(name) < 0) {
-            clients.add(ProcessNodes.client(old.remove().getKey()));
-          }
-          if (!old.isEmpty() && old.element().getValue() == node) {
-            old.remove();
-          } else {
-            clients.add(ProcessNodes.client(name));
-          }
-        });
-    old.forEach(each -> clients.add(ProcessNodes.client(each.getKey())));
-    return clients;
+    return ChangedChildren.between(before, after).stream()
+        .map(ProcessNodes::client)
+        .collect(Collectors.toSet());
   }
 
   /** Decodes the records of one client, which are sorted by application. */
@@ -162,7 +152,7 @@ public final class ProcessIndex {
     return byClient.keySet();
   }
 
-  List<ClientProcess> ofClient(String client) {
+  public List<ClientProcess> ofClient(String client) {
     return byClient.getOrDefault(client, List.of());
   }
 

@@ -1,6 +1,6 @@
 package dev.muster.config.application.process;
 
-import dev.muster.config.application.HarmlessWrites;
+import dev.muster.config.application.Outline;
 import dev.muster.config.application.RevealedEnvFiles;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ConfigSize;
@@ -71,20 +71,6 @@ record Shrinkage(
     return after.error() == null ? between(before, after) : null;
   }
 
-  /** Returns false if a write has obviously removed nothing. Fast enough for an event loop. */
-  static boolean isPossible(String item, @Nullable Node old, @Nullable Node written) {
-    if (written == null || !hasKeys(item, Content.of(old == null ? written : old))) {
-      return old != null && (written == null || written.data().isEmpty());
-    }
-    try {
-      var reader = ParsedItemCache.SHARED.inlineReader();
-      return !keepsValues(
-          old == null ? NO_KEYS : reader.read(item, old), reader.read(item, written));
-    } catch (ParsedItemCache.NeedsWorkerException e) {
-      return true;
-    }
-  }
-
   private static Shrinkage between(ParsedItem before, ParsedItem after) {
     Set<String> removed = new TreeSet<>();
     before.forEach((key, property) -> removed.add(key));
@@ -114,12 +100,12 @@ record Shrinkage(
    * Returns whether each section keeps its condition and its keys, selects no other layer, and gets
    * no empty value.
    */
-  private static boolean keepsValues(ParsedItem before, ParsedItem after) {
+  static boolean keepsValues(ParsedItem before, ParsedItem after) {
     return before.error() == null
         && before.sections().stream()
             .allMatch(
                 old ->
-                    HarmlessWrites.isHarmless(old)
+                    Outline.hasOnlyValues(old)
                         && after.sections().stream().anyMatch(next -> keepsKeys(old, next)))
         && after.sections().stream().noneMatch(next -> addsEmptyValue(before, next));
   }

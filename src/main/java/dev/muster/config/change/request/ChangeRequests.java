@@ -6,9 +6,13 @@ import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.CheckedPlan;
+import dev.muster.config.change.Initiator;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.Planner;
+import dev.muster.config.harm.HarmFinding;
+import dev.muster.config.harm.Refusal;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
@@ -53,17 +57,19 @@ public class ChangeRequests {
   private final ReplicatedStore store;
   private final Planner planner;
   private final RequestContents contents;
+  private final Initiator initiator;
 
   @Inject
   public ChangeRequests(ReplicatedStore store, Secrets secrets) {
-    this(store, new Planner(secrets));
+    this(store, new Planner(secrets), Initiator.NONE);
   }
 
   ChangeRequests(ReplicatedStore store) {
     this(store, new Secrets(MasterKeys.NONE));
   }
 
-  private ChangeRequests(ReplicatedStore store, Planner planner) {
+  private ChangeRequests(ReplicatedStore store, Planner planner, Initiator initiator) {
+    this.initiator = initiator;
     this.store = store;
     this.planner = planner;
     this.contents = new RequestContents(planner);
@@ -71,7 +77,11 @@ public class ChangeRequests {
 
   /** Returns a copy that writes through another store, such as one tied to a leader term. */
   public ChangeRequests withStore(ReplicatedStore other) {
-    return new ChangeRequests(other, planner);
+    return new ChangeRequests(other, planner, initiator);
+  }
+
+  public ChangeRequests withInitiator(Initiator other) {
+    return new ChangeRequests(store, planner, other);
   }
 
   ReplicatedStore store() {
@@ -106,7 +116,8 @@ public class ChangeRequests {
 
   /** Plans the publication of an open request. Validates contents, so it can be slow. */
   public Plan plan(State state, String namespace, ChangeRequest request) {
-    Plan plan = planner.plan(state, RequestContents.changeSet(namespace, request));
+    Plan plan =
+        planner.plan(state, RequestContents.changeSet(namespace, request).withInitiator(initiator));
     return request.origin().kind().isSource()
         ? RequestContents.checkNoRollbackSince(request, plan)
         : plan;
@@ -133,7 +144,8 @@ public class ChangeRequests {
    */
   public CompletableFuture<WriteResult> create(
       String namespace, List<Proposal> proposals, String author, Publication publication) {
-    ChangeSet changeSet = Proposal.changeSet(namespace, proposals, publication);
+    ChangeSet changeSet =
+        Proposal.changeSet(namespace, proposals, publication).withInitiator(initiator);
     return ConfigWrites.runOnWorker(
         store,
         ConfigWrites.ATTEMPTS_MAX,
@@ -141,7 +153,7 @@ public class ChangeRequests {
           Preconditions.requireNamespace(state, namespace);
           return RequestWrites.planVersion(
               contents,
-              planner.plan(state, changeSet),
+              CheckedPlan.of(planner.plan(state, changeSet)).plan(),
               Proposal.bases(proposals),
               null,
               author,
@@ -157,7 +169,9 @@ public class ChangeRequests {
       String author,
       Publication publication) {
     Preconditions.requireNamespace(state, namespace);
-    Plan plan = planner.plan(state, Proposal.changeSet(namespace, proposals, publication));
+    Plan plan =
+        planner.plan(
+            state, Proposal.changeSet(namespace, proposals, publication).withInitiator(initiator));
     var route = new ChangePipeline.Route(ChangePipeline.ReviewMode.ALWAYS, null, author, 0);
     return new Submission(this, route, plan, plan);
   }
@@ -169,7 +183,8 @@ public class ChangeRequests {
       List<Proposal> proposals,
       Actor actor,
       Publication publication) {
-    ChangeSet changeSet = Proposal.changeSet(namespace, proposals, publication);
+    ChangeSet changeSet =
+        Proposal.changeSet(namespace, proposals, publication).withInitiator(initiator);
     return update(
         namespace,
         number,
@@ -178,7 +193,7 @@ public class ChangeRequests {
         (state, request) ->
             RequestWrites.planVersion(
                 contents,
-                planner.plan(state, changeSet),
+                CheckedPlan.of(planner.plan(state, changeSet)).plan(),
                 Proposal.bases(proposals),
                 request,
                 actor.name(),
@@ -199,9 +214,12 @@ public class ChangeRequests {
           Path path = ChangeRequest.path(namespace, number);
           List<Guard> guards = new ArrayList<>();
           List<Change> changes = new ArrayList<>();
+          List<HarmFinding> overwrites = new ArrayList<>();
           for (Item item : request.items()) {
-            contents.rebase(state, namespace, path, item, guards, changes);
+            overwrites.addAll(contents.rebase(state, namespace, path, item, guards, changes));
           }
+          // What an earlier rebase has allowed does not cover the values published since.
+          Refusal.throwUnlessAllowed(overwrites, initiator.allowed(), initiator);
           if (changes.isEmpty() && request.resolution() == null) {
             return RequestWrites.planUpdate(
                 namespace, request, request.node().attributes(), null, null);
@@ -210,7 +228,7 @@ public class ChangeRequests {
               ChangeRequest.versionAttributes(
                   request.version() + 1,
                   request.editors(),
-                  request.publication(),
+                  request.publication().allowing(initiator.allowed()),
                   request.origin());
           return RequestWrites.planUpdate(namespace, request, next, null, ReviewEvent.UPDATED)
               .with(guards, changes);
@@ -249,7 +267,13 @@ public class ChangeRequests {
         (state, request) -> {
           List<Change> audit =
               auditEvent == null ? List.of() : AuditEvents.record(state, auditEvent);
-          return planPublication(state, namespace, request, reviewStatus, List.of(), audit);
+          return planPublication(
+              state,
+              namespace,
+              request.allowing(initiator.allowed()),
+              reviewStatus,
+              List.of(),
+              audit);
         });
   }
 
@@ -260,11 +284,14 @@ public class ChangeRequests {
         namespace,
         number,
         actor,
-        (state, request) -> {
+        (state, stored) -> {
+          ChangeRequest request = stored.allowing(initiator.allowed());
           Rejected.throwIfPresent(missingApprovals(state, namespace, request));
-          Blocker.throwFirst(plan(state, namespace, request).itemBlockers());
+          Plan plan = plan(state, namespace, request);
+          Blocker.throwFirst(plan.itemBlockers());
           Rejected.throwIfPresent(
               ChangeRule.of(state, namespace).freezeRejection(namespace, atMillis));
+          CheckedPlan.of(plan);
           boolean isNew = atMillis != request.scheduledAtMillis();
           return RequestWrites.planUpdate(
               namespace,
@@ -335,8 +362,8 @@ public class ChangeRequests {
       List<Guard> extraGuards,
       List<Change> audit) {
     Rejected.throwIfPresent(missingApprovals(state, namespace, request));
-    Plan plan = plan(state, namespace, request);
-    PlannedWrite items = plan.toWrite().with(extraGuards, audit);
+    Plan plan = plan(state, namespace, request).withReviewStatus(reviewStatus);
+    PlannedWrite items = CheckedPlan.forPublication(plan).toWrite().with(extraGuards, audit);
     if (request.origin().kind().isSource()) {
       items = items.with(List.of(ChangeRecord.noneAdded(state, namespace)), List.of());
     }

@@ -111,7 +111,8 @@ final class ItemMerge {
         && merged.repeatedKeys(name).size() <= current.repeatedKeys(name).size();
   }
 
-  private static @Nullable Set<String> changedKeys(String name, Content before, Content after) {
+  /** Returns the keys whose values differ, or null if the contents have no keys. */
+  static @Nullable Set<String> changedKeys(String name, @Nullable Content before, Content after) {
     List<KeyChange> keys = ContentDiff.between(name, before, after).keys();
     return keys == null ? null : keys.stream().map(KeyChange::key).collect(Collectors.toSet());
   }

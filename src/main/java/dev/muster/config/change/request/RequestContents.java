@@ -16,6 +16,7 @@ import dev.muster.config.change.Plan;
 import dev.muster.config.change.Plan.Step;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.Planner;
+import dev.muster.config.harm.HarmFinding;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -63,7 +64,8 @@ final class RequestContents {
         new Publication(
             request.publication().author(),
             request.releaseMessage(),
-            request.publication().skipsBake());
+            request.publication().skipsBake(),
+            request.publication().allowed());
     return new ChangeSet(namespace, changes, publication)
         .withOrigin(request.origin())
         .withReviewStatus(ReviewStatus.APPROVED)
@@ -175,15 +177,18 @@ final class RequestContents {
   /**
    * Adds the change, if any, that rebases an item: it gets the edits that were published since its
    * base, and is encrypted if the item became secret.
+   *
+   * @return the published values that this discards
    */
-  void rebase(
+  List<HarmFinding> rebase(
       State state,
       String namespace,
       Path request,
       Item item,
       List<Guard> guards,
       List<Change> changes) {
-    Item rebased = ItemMerge.of(planner, state, namespace, item).rebased(state, namespace);
+    Item merged = ItemMerge.of(planner, state, namespace, item);
+    Item rebased = merged.rebased(state, namespace);
     Content content = rebased.content();
     if (content != null && rebased.becameSecret(state, namespace)) {
       Content encrypted = planner.encrypt(state, namespace, item.name(), content, guards, changes);
@@ -192,6 +197,7 @@ final class RequestContents {
     if (!rebased.equals(item)) {
       changes.add(rebased.put(request));
     }
+    return Overwrites.of(planner, state, namespace, merged);
   }
 
   /**

@@ -46,6 +46,7 @@ final class RequestWrites {
       @Nullable ChangeRequest replaced,
       String editor,
       LongFunction<List<Change>> alongside) {
+
     String namespace = plan.namespace();
     Publication publication = plan.changeSet().publication();
     Origin origin = plan.changeSet().origin();

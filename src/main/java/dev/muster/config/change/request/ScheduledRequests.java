@@ -6,6 +6,7 @@ import dev.muster.audit.AuditedOperation;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.request.ChangeRequests.Actor;
+import dev.muster.config.harm.Harm;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.review.ReviewEvent;
@@ -211,6 +212,9 @@ public final class ScheduledRequests implements LeaderTask {
   private static AuditedOperation auditEvent(
       Scheduled due, ChangeRequest request, Map<String, String> extraFacts) {
     Map<String, String> facts = new HashMap<>(extraFacts);
+    if (!request.publication().allowed().isEmpty()) {
+      facts.put("allow", Harm.join(request.publication().allowed()));
+    }
     facts.put("scheduled", Instant.ofEpochMilli(due.atMillis).toString());
     return new AuditedOperation(
         "change-request.publish",

@@ -3,6 +3,7 @@ package dev.muster.config.change.request;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.Blocker;
+import dev.muster.config.change.CheckedPlan;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.Plan.Step;
 import dev.muster.config.change.request.ChangePipeline.ReviewMode;
@@ -38,6 +39,7 @@ public final class Submission {
   private final Plan changes;
 
   private @Nullable List<Blocker> blockers;
+  private @Nullable CheckedPlan checked;
   private List<Blocker> missingCanary = List.of();
 
   /**
@@ -85,7 +87,17 @@ public final class Submission {
             || (route.review() == ReviewMode.AUTO && rule().approvals() > 0));
   }
 
-  /** Returns why {@link #run} would fail now. */
+  /**
+   * Returns the changes once they have passed the check, or throws as {@link CheckedPlan#of} does.
+   */
+  public CheckedPlan check() {
+    if (checked == null) {
+      checked = CheckedPlan.of(changes);
+    }
+    return checked;
+  }
+
+  /** Returns why {@link #run} would fail now, apart from the {@link #check}. */
   public List<Blocker> blockers() {
     if (blockers == null) {
       blockers = findBlockers();
@@ -145,7 +157,7 @@ public final class Submission {
   public CompletableFuture<Outcome> run(LongFunction<List<Change>> alongside) {
     if (opensRequest()) {
       Blocker.throwFirst(missingCanary);
-      return submit(changes, true, planned -> planRequest(planned, alongside))
+      return submit(check(), true, planned -> planRequest(planned.plan(), alongside))
           .thenApply(
               result -> {
                 if (result instanceof Rejected rejected) {
@@ -156,12 +168,13 @@ public final class Submission {
               });
     }
     Blocker.throwFirstWithItem(blockers());
+    CheckedPlan whole = check();
     List<Change> last = alongside.apply(0);
     Outcome nothing = new Outcome(plan.state().revision(), 0, Map.of(), null);
     var outcome = CompletableFuture.completedFuture(nothing);
     List<Plan> batches = hasChanges() || !last.isEmpty() ? split(changes, last) : List.of();
     for (int i = 0; i < batches.size(); i++) {
-      Plan batch = batches.get(i);
+      CheckedPlan batch = whole.batch(batches.get(i).steps());
       List<Change> more = i == batches.size() - 1 ? last : List.of();
       outcome = outcome.thenCompose(earlier -> publish(batch, more, earlier));
     }
@@ -226,7 +239,8 @@ public final class Submission {
         .toList();
   }
 
-  private CompletableFuture<Outcome> publish(Plan batch, List<Change> more, Outcome earlier) {
+  private CompletableFuture<Outcome> publish(
+      CheckedPlan batch, List<Change> more, Outcome earlier) {
     if (earlier.rejection != null) {
       return CompletableFuture.completedFuture(earlier);
     }
@@ -239,23 +253,23 @@ public final class Submission {
               }
               long revision = ((WriteResult.Published) result).revision();
               Map<String, Long> published = new HashMap<>(earlier.published);
-              batch.steps().forEach(step -> published.put(step.item(), revision));
+              batch.plan().steps().forEach(step -> published.put(step.item(), revision));
               return new Outcome(revision, 0, published, null);
             });
   }
 
   /** Submits a plan as it is if it is still current, and plans it again after a conflict. */
   private CompletableFuture<WriteResult> submit(
-      Plan planned, boolean isCurrent, Function<Plan, PlannedWrite> toWrite) {
+      CheckedPlan planned, boolean isCurrent, Function<CheckedPlan, PlannedWrite> toWrite) {
     ReplicatedStore store = requests.store();
     Function<State, PlannedWrite> replan =
         state -> {
-          Preconditions.requireNamespace(state, planned.namespace());
-          return toWrite.apply(requests.planner().plan(state, planned.changeSet()));
+          Preconditions.requireNamespace(state, plan.namespace());
+          return toWrite.apply(planned.replannedIn(state));
         };
     CompletableFuture<@Nullable WriteResult> first =
         isCurrent
-            ? ConfigWrites.submit(store, planned.state(), toWrite.apply(planned))
+            ? ConfigWrites.submit(store, plan.state(), toWrite.apply(planned))
             : CompletableFuture.completedFuture(null);
     return first.thenCompose(
         result ->

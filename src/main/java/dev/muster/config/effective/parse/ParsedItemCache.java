@@ -8,6 +8,7 @@ import dev.muster.config.item.Content;
 import dev.muster.format.Format;
 import dev.muster.format.parse.Document;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.memory.Heap;
 import java.util.List;
@@ -49,6 +50,12 @@ public final class ParsedItemCache {
     }
   }
 
+  /** Compares content by value. An item's name can decide its format. */
+  private record EqualContent(String item, Content content, Rules rules) {}
+
+  /** An {@link #inlineReader} for each set of rules. */
+  public record InlineReaders(Reader muster, Reader spring) {}
+
   /** Supplies the parsed form of an item. */
   public interface Reader {
     ParsedItem read(String item, Node node);
@@ -66,6 +73,19 @@ public final class ParsedItemCache {
   /** A minimum weight also bounds the number of entries. */
   private static final long WEIGHT_MIN =
       EffectiveLimits.PARSED_BYTES_MAX / EffectiveLimits.PARSED_ENTRIES_MAX;
+
+  /**
+   * The latest results by their content. The check parses a content before it is written, and the
+   * polls then find the result for the copy that the log delivers.
+   */
+  private static final Cache<EqualContent, ParsedItem> RECENT =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .weakValues()
+          .maximumWeight(2L * Limits.NODE_DATA_BYTES_MAX)
+          .weigher(
+              (EqualContent key, ParsedItem item) -> (int) WEIGHT_MIN + key.content.data().length())
+          .build();
 
   /** One cache for the process, because its limit is a share of the heap. */
   public static final ParsedItemCache SHARED = new ParsedItemCache();
@@ -152,12 +172,21 @@ public final class ParsedItemCache {
     };
   }
 
+  public InlineReaders inlineReaders() {
+    return new InlineReaders(forSpring(false).inlineReader(), forSpring(true).inlineReader());
+  }
+
   public ParsedItem get(String item, Node node) {
     ParsedItem cached = getIfCached(item, node);
     if (cached != null) {
       return cached;
     }
-    ParsedItem parsed = parse(item, Content.of(node));
+    var equal = new EqualContent(item, Content.of(node), rules(item));
+    ParsedItem parsed = RECENT.getIfPresent(equal);
+    if (parsed == null) {
+      parsed = parse(item, equal.content);
+      RECENT.put(equal, parsed);
+    }
     cache.put(Key.of(item, node, rules(item)), parsed);
     return parsed;
   }

@@ -51,9 +51,14 @@ public final class Footprint {
   public static Footprint ofItems(Collection<String> items) {
     return new Footprint(
         items.stream()
-            .flatMap(item -> stemsOf(item, SEPARATORS).stream())
+            .flatMap(item -> stemsOf(item).stream())
             .mapToInt(String::hashCode)
             .toArray());
+  }
+
+  /** Returns the stems that cover an item. */
+  public static List<String> stemsOf(String item) {
+    return stemsOf(item, SEPARATORS);
   }
 
   /** Returns an item's name and its parts before each separator, in its own folder and in any. */

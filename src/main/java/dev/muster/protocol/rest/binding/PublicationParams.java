@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The parameters of a write that creates releases. */
 public record PublicationParams(
     @BeanParam Attribution attribution,
+    @BeanParam AllowParam allow,
     @Parameter(
             description =
                 "`0s` declines the namespace's bake time, so that the change is never rolled back automatically")
@@ -18,6 +19,7 @@ public record PublicationParams(
         @Nullable String bake) {
 
   public Call call() {
-    return bake == null ? attribution.call() : attribution.call().withoutBake();
+    Call call = allow.applyTo(attribution.call());
+    return bake == null ? call : call.withoutBake();
   }
 }

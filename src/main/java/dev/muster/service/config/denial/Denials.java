@@ -11,18 +11,15 @@ import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.label.LabelView;
+import dev.muster.config.rights.ProcessAccess;
+import dev.muster.config.rights.ProcessCredentials;
 import dev.muster.service.Addresses;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
-import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,25 +37,6 @@ public final class Denials {
     this.namespace = namespace;
     this.nowMillis = nowMillis;
     this.access = ProcessAccess.ofPublished(state, namespace, configs);
-  }
-
-  /**
-   * Groups processes by application, or else by client. If some may register their application, its
-   * other readers are left out: a laptop or another team must not raise its alerts or stop its
-   * commits.
-   */
-  public static Map<String, List<ClientProcess>> judged(Stream<ClientProcess> processes) {
-    Map<String, List<ClientProcess>> groups = new TreeMap<>();
-    for (ClientProcess each : processes.toList()) {
-      String name = Objects.requireNonNullElse(each.application(), each.client());
-      groups.computeIfAbsent(name, any -> new ArrayList<>()).add(each);
-    }
-    for (List<ClientProcess> group : groups.values()) {
-      if (group.stream().anyMatch(each -> !each.isEnded() && each.identity().isRegistrar())) {
-        group.removeIf(each -> !each.identity().triesToRegister() && each.identity().isReader());
-      }
-    }
-    return groups;
   }
 
   /** Returns why each denied process of one application is denied. */
@@ -102,7 +80,7 @@ public final class Denials {
       }
       boolean exists =
           credential.certificate() != null || ProcessCredentials.token(state, credential) != null;
-      return describe(credential, exists ? "has expired" : "has been revoked");
+      return ProcessCredentials.describe(credential, exists ? "has expired" : "has been revoked");
     }
     Set<String> missing = access.missing(process, credential, caller);
     String service = credential.refusedService();
@@ -110,7 +88,9 @@ public final class Denials {
         && !access.allows(caller, Verb.REGISTER, in -> Addresses.service(in, service))) {
       missing.add("register:" + Addresses.service(namespace, service));
     }
-    return missing.isEmpty() ? null : describe(credential, "lacks " + String.join(", ", missing));
+    return missing.isEmpty()
+        ? null
+        : ProcessCredentials.describe(credential, "lacks " + String.join(", ", missing));
   }
 
   /**
@@ -138,10 +118,5 @@ public final class Denials {
             : Processes.lastChange(state, NamespaceNodes.configs(namespace));
     return record.stat().modifiedRevision()
         > Math.max(changed, Processes.lastChange(state, Roles.PATH));
-  }
-
-  static String describe(Credential credential, String fault) {
-    String kind = Identity.Kind.valueOf(credential.kind()).text();
-    return "The %s '%s' %s.".formatted(kind, credential.name(), fault);
   }
 }

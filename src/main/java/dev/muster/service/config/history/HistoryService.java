@@ -2,10 +2,12 @@ package dev.muster.service.config.history;
 
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
+import dev.muster.config.change.HarmRule;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdits;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.Rollback;
+import dev.muster.config.change.RollbackHarms;
 import dev.muster.config.history.Histories;
 import dev.muster.config.history.Origin;
 import dev.muster.config.history.Point;
@@ -22,9 +24,6 @@ import dev.muster.service.Deleted;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
-import dev.muster.service.config.ItemWrites;
-import dev.muster.service.config.ItemWritten;
-import dev.muster.service.config.SecretAccess;
 import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.config.WriteResults;
 import dev.muster.service.config.transfer.ChangeOptions;
@@ -54,19 +53,16 @@ public class HistoryService {
   private final ItemWriter writer;
   private final BlockingQueries queries;
   private final NamespaceQueries lists;
-  private final ItemWrites writes;
+
   private final ChangeService changes;
 
   HistoryService(
-      ItemWriter writer,
-      BlockingQueries queries,
-      NamespaceQueries lists,
-      ItemWrites writes,
-      ChangeService changes) {
+      ItemWriter writer, BlockingQueries queries, NamespaceQueries lists, ChangeService changes) {
+
     this.writer = writer;
     this.queries = queries;
     this.lists = lists;
-    this.writes = writes;
+
     this.changes = changes;
   }
 
@@ -155,24 +151,6 @@ public class HistoryService {
         .run(() -> queries.poll(call, options, WatchPoint.subtree(path), query));
   }
 
-  /** Publishes an earlier release as a new one. */
-  public Uni<Versioned<ItemWritten>> rollBack(
-      Call call, ItemKey key, long release, Precondition precondition) {
-    return call.perform(Action.CONFIG_RESTORE, key.address())
-        .run(
-            () -> {
-              ItemWriter fenced = call.fenced(writer, writer::withStore);
-              ItemWriter allowed =
-                  SecretAccess.tryReveal(call, key) ? fenced.withRevealPermission() : fenced;
-              return writes.rollBack(
-                  call,
-                  key,
-                  () ->
-                      allowed.rollback(
-                          key.namespace(), key.name(), release, call.publication(), precondition));
-            });
-  }
-
   /** Previews a rollback or submits it for review. The result discloses the item's content. */
   public Uni<Versioned<Transfer>> rollBack(
       Call call, ItemKey key, long release, Precondition precondition, ChangeOptions options) {
@@ -181,7 +159,15 @@ public class HistoryService {
             new ItemChange(key.name(), ItemEdits.rollback(release)).withPrecondition(precondition));
     return call.perform(rollbackAction(options), key.address())
         .requiring(Verb.READ, key.address())
-        .run(() -> submit(call, key.namespace(), state -> rollback, "release " + release, options));
+        .run(
+            () ->
+                submit(
+                    call,
+                    key.namespace(),
+                    state -> rollback,
+                    HarmRule.NONE,
+                    "release " + release,
+                    options));
   }
 
   /**
@@ -194,6 +180,7 @@ public class HistoryService {
         call,
         namespace,
         rollback -> rollback.undo(revision),
+        RollbackHarms.ofUndo(),
         "the state before revision " + revision,
         "Ask someone who may read and publish all items of this change to roll it back.",
         options);
@@ -217,6 +204,7 @@ public class HistoryService {
         call,
         namespace,
         rollback -> rollback.to(point, application, withShared),
+        RollbackHarms.toPoint(application),
         "the state at " + point,
         "The rollback covers every file that has changed since that point, including shared ones."
             + " Leave those as they are with --no-shared ('shared=false'), roll back only your own"
@@ -236,6 +224,7 @@ public class HistoryService {
       Call call,
       String namespace,
       Function<Rollback, List<ItemChange>> target,
+      HarmRule rule,
       String origin,
       String advice,
       ChangeOptions options) {
@@ -267,6 +256,7 @@ public class HistoryService {
                                 namespace,
                                 authorizer,
                                 new VisibleApplications(call, state, namespace)::includes)),
+                    rule,
                     origin,
                     options));
   }
@@ -279,6 +269,7 @@ public class HistoryService {
       Call call,
       String namespace,
       Function<State, List<ItemChange>> rollback,
+      HarmRule rule,
       String origin,
       ChangeOptions options) {
     Function<State, Uni<Versioned<Transfer>>> work =
@@ -292,6 +283,7 @@ public class HistoryService {
                     rollback.apply(state),
                     Origin.Kind.DIRECT,
                     origin,
+                    rule,
                     options),
                 Transfer.Source.of(origin),
                 options);

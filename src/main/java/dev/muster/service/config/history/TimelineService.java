@@ -8,6 +8,7 @@ import dev.muster.config.change.ChangeTimeline;
 import dev.muster.config.change.ChangeTimeline.Entry;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.harm.Harm;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.ItemDiff;
 import dev.muster.config.history.ItemDiff.Gap;
@@ -86,6 +87,7 @@ public class TimelineService {
       @Nullable BakeStatus bake,
       List<String> authors,
       String message,
+      @Nullable List<String> allowed,
       List<Origin.GitCommit> commits,
       @Nullable Long request,
       List<String> applications,
@@ -244,6 +246,7 @@ public class TimelineService {
               .distinct()
               .toList(),
           record.publication().message(),
+          Harm.names(record.publication().allowed()),
           origin.commits(),
           record.request() == 0 ? null : record.request(),
           affected.stream().filter(applications::includes).sorted().limit(ITEMS_MAX).toList(),

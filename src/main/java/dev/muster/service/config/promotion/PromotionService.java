@@ -1,5 +1,6 @@
 package dev.muster.service.config.promotion;
 
+import dev.muster.config.change.HarmRule;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.history.Origin;
 import dev.muster.config.promotion.Pick;
@@ -48,6 +49,7 @@ public class PromotionService {
                   promotion.changes(),
                   Origin.Kind.PROMOTION,
                   source.origin(),
+                  HarmRule.NONE,
                   change);
           return changes.submit(call, submission, source, change);
         });

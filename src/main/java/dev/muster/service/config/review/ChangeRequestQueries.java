@@ -4,8 +4,11 @@ import dev.muster.access.permission.Verb;
 import dev.muster.config.ListPage;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.Blocker;
+import dev.muster.config.change.CheckedPlan;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.harm.Refusal;
+import dev.muster.config.harm.RefusedHarm;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -21,6 +24,7 @@ import dev.muster.service.Errors;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.Visibility;
+import dev.muster.service.config.CallInitiator;
 import dev.muster.service.config.impact.Impact;
 import dev.muster.service.config.transfer.PlanEffects;
 import dev.muster.service.namespace.NamespaceQueries;
@@ -38,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and reads change requests. */
@@ -86,6 +91,7 @@ public class ChangeRequestQueries {
       List<RequestComment> comments,
       @Nullable String blocked,
       @Nullable String why,
+      @Nullable List<RefusedHarm> harms,
       List<Impact.ApplicationChange> applications,
       boolean applicationsTruncated,
       List<String> warnings) {}
@@ -193,12 +199,21 @@ public class ChangeRequestQueries {
   private RequestDetail detail(
       Call call, State state, String namespace, long number, String after) {
     ChangeRequest request = require(call, state, namespace, number);
-    Plan plan = request.resolution() == null ? requests.plan(state, namespace, request) : null;
+    Plan plan =
+        request.resolution() == null
+            ? requests
+                .withInitiator(new CallInitiator(call, state, namespace))
+                .plan(state, namespace, request)
+            : null;
     Map<String, Rejected> problems = new HashMap<>();
     Rejected blocked = null;
+    List<Blocker> refusal =
+        plan == null || !plan.problems().isEmpty()
+            ? List.of()
+            : Blocker.from(null, () -> CheckedPlan.of(plan));
     if (plan != null) {
       blocked = ChangeRequests.missingApprovals(state, namespace, request);
-      for (Blocker blocker : plan.blockers()) {
+      for (Blocker blocker : Stream.concat(plan.blockers().stream(), refusal.stream()).toList()) {
         MusterException error = Errors.of(blocker.error());
         Rejected rejection = new Rejected(error.code(), error.detail(), error.members());
         blocked = blocked == null ? rejection : blocked;
@@ -207,7 +222,12 @@ public class ChangeRequestQueries {
     }
     ListPage<ChangeRequest.Item> page = page(state, namespace, request, after);
     PlanEffects.Effects found =
-        plan == null || !after.isEmpty() ? PlanEffects.Effects.NONE : effects.of(call, plan);
+        plan == null || !after.isEmpty()
+            ? PlanEffects.Effects.NONE
+            : effects.of(
+                call, plan, refusal.isEmpty() ? PlanEffects.Depth.ALL : PlanEffects.Depth.VALUES);
+    List<RefusedHarm> harms =
+        refusal.isEmpty() ? List.of() : Refusal.harmsOf(refusal.get(0).error());
     return new RequestDetail(
         namespace,
         RequestSummary.of(state, namespace, request),
@@ -220,6 +240,7 @@ public class ChangeRequestQueries {
         request.comments().stream().map(RequestComment::of).toList(),
         blocked == null ? null : blocked.code().text(),
         blocked == null ? null : blocked.detail(),
+        harms.isEmpty() ? null : harms,
         found.impact().applications(),
         found.impact().truncated(),
         found.warnings());

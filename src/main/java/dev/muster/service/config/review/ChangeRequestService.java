@@ -12,7 +12,6 @@ import dev.muster.config.change.request.ChangeReviews;
 import dev.muster.config.change.request.Proposal;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.item.Configs;
-import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.error.MusterException;
@@ -21,9 +20,10 @@ import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
-import dev.muster.service.Workers;
+import dev.muster.service.config.CallInitiator;
 import dev.muster.service.config.PublishWarnings;
 import dev.muster.service.config.ReviewIdentity;
+import dev.muster.service.config.WriteReport;
 import dev.muster.service.config.WriteResults;
 import dev.muster.service.config.transfer.ChangeOptions;
 import dev.muster.service.config.transfer.ChangeService;
@@ -37,7 +37,6 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -96,13 +95,14 @@ public class ChangeRequestService {
     return call.perform(action, Addresses.configs(NamespaceChecks.requireName(namespace)))
         .submit(
             () ->
-                requests.create(
-                    namespace,
-                    authorize(call, namespace, changes),
-                    ReviewIdentity.of(call),
-                    call.publication()),
+                requestsOf(call, namespace)
+                    .create(
+                        namespace,
+                        authorize(call, namespace, changes),
+                        ReviewIdentity.of(call),
+                        call.publication()),
             writeResult -> {
-              Versioned<RequestWritten> result = written(namespace, writeResult);
+              Versioned<RequestWritten> result = written(namespace, writeResult, null);
               call.recordAuditDetails(
                   action, ChangeRequests.auditSubject(namespace, result.get().number), Map.of());
               return result.createdIf(true);
@@ -117,12 +117,13 @@ public class ChangeRequestService {
         state -> {
           changes.forEach(each -> call.require(Verb.READ, Addresses.item(namespace, each.item())));
           Submission submission =
-              requests.preview(
-                  state,
-                  namespace,
-                  authorize(call, namespace, changes),
-                  ReviewIdentity.of(call),
-                  call.publication());
+              requestsOf(call, namespace)
+                  .preview(
+                      state,
+                      namespace,
+                      authorize(call, namespace, changes),
+                      ReviewIdentity.of(call),
+                      call.publication());
           return previews.submit(call, submission, Transfer.Source.of(""), options);
         };
     return call.perform(Action.BROWSE, Addresses.configs(NamespaceChecks.requireName(namespace)))
@@ -136,12 +137,13 @@ public class ChangeRequestService {
         Action.CHANGE_REQUEST_PUT,
         ref,
         () ->
-            requests.revise(
-                ref.namespace,
-                ref.number,
-                authorize(call, ref.namespace, changes),
-                publisher(call, ref),
-                call.publication()));
+            requestsOf(call, ref.namespace)
+                .revise(
+                    ref.namespace,
+                    ref.number,
+                    authorize(call, ref.namespace, changes),
+                    publisher(call, ref),
+                    call.publication()));
   }
 
   public Uni<Versioned<RequestWritten>> withdraw(Call call, RequestRef ref) {
@@ -157,7 +159,9 @@ public class ChangeRequestService {
         call,
         Action.CHANGE_REQUEST_REBASE,
         ref,
-        () -> requests.rebase(ref.namespace, ref.number, publisher(call, ref)));
+        () ->
+            requestsOf(call, ref.namespace)
+                .rebase(ref.namespace, ref.number, publisher(call, ref)));
   }
 
   /** Records a review with the call's message. */
@@ -168,25 +172,22 @@ public class ChangeRequestService {
   /** Publishes all items atomically. A namespace administrator can force this during a freeze. */
   public Uni<Versioned<RequestWritten>> publish(Call call, RequestRef ref, boolean force) {
     Action action = force ? Action.CHANGE_REQUEST_FORCE_PUBLISH : Action.CHANGE_REQUEST_PUBLISH;
-    State before = store.local();
+    var report = new WriteReport(call, store.local(), ref.namespace, warnings);
     Address address = force ? Addresses.namespace(ref.namespace) : Addresses.configs(ref.namespace);
     return call.perform(action, address)
         .submit(
             () -> {
               AuditedOperation override =
                   force ? call.recordAuditDetails(action, subject(ref), Map.of()) : null;
-              return requests.publish(ref.namespace, ref.number, publisher(call, ref), override);
+              return requests
+                  .withInitiator(report)
+                  .publish(ref.namespace, ref.number, publisher(call, ref), override);
             },
-            writeResult -> written(ref.namespace, writeResult))
-        .flatMap(result -> Workers.offload(() -> result.map(at -> withWarnings(call, before, at))));
+            writeResult -> written(ref.namespace, writeResult, report.warnings()));
   }
 
-  private RequestWritten withWarnings(Call call, State before, RequestWritten at) {
-    State state = store.local();
-    ChangeRequest request = ChangeRequest.find(state, at.namespace, at.number);
-    List<String> items = request == null ? List.of() : request.itemNames().toList();
-    List<String> found = warnings.ofWritten(call, before, state, at.namespace, Set.copyOf(items));
-    return new RequestWritten(at.namespace, at.number, at.revision, found.isEmpty() ? null : found);
+  private ChangeRequests requestsOf(Call call, String namespace) {
+    return requests.withInitiator(new CallInitiator(call, store.local(), namespace));
   }
 
   public Uni<Versioned<RequestWritten>> schedule(Call call, RequestRef ref, Instant at) {
@@ -202,8 +203,8 @@ public class ChangeRequestService {
           }
           call.recordAuditDetails(
               Action.CHANGE_REQUEST_SCHEDULE, subject(ref), Map.of("at", at.toString()));
-          return requests.schedule(
-              ref.namespace, ref.number, at.toEpochMilli(), publisher(call, ref));
+          return requestsOf(call, ref.namespace)
+              .schedule(ref.namespace, ref.number, at.toEpochMilli(), publisher(call, ref));
         });
   }
 
@@ -239,14 +240,15 @@ public class ChangeRequestService {
   private static Uni<Versioned<RequestWritten>> write(
       Call call, Action action, RequestRef ref, Supplier<CompletionStage<WriteResult>> write) {
     return call.perform(action, Addresses.configs(ref.namespace))
-        .submit(write, writeResult -> written(ref.namespace, writeResult));
+        .submit(write, writeResult -> written(ref.namespace, writeResult, null));
   }
 
-  private static Versioned<RequestWritten> written(String namespace, WriteResult writeResult) {
+  private static Versioned<RequestWritten> written(
+      String namespace, WriteResult writeResult, @Nullable List<String> warnings) {
     var request = (WriteResult.RequestUpdated) WriteResults.accepted(writeResult);
     return Versioned.at(
         request.revision(),
-        new RequestWritten(namespace, request.number(), request.revision(), null));
+        new RequestWritten(namespace, request.number(), request.revision(), warnings));
   }
 
   private static String subject(RequestRef ref) {

@@ -1,5 +1,6 @@
 package dev.muster.service.config.review;
 
+import dev.muster.config.harm.Harm;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.store.core.State;
 import java.time.Instant;
@@ -19,6 +20,7 @@ public record RequestSummary(
     String author,
     String message,
     @Nullable String bake,
+    @Nullable List<String> allowed,
     List<String> items,
     int itemCount,
     List<Approval> approvals,
@@ -47,6 +49,7 @@ public record RequestSummary(
         request.publication().author(),
         request.publication().message(),
         request.publication().skipsBake() ? "0s" : null,
+        Harm.names(request.publication().allowed()),
         request.itemNames().limit(ITEMS_MAX).toList(),
         request.node().children().size(),
         request.approvals().entrySet().stream()

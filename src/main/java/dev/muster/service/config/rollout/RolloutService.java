@@ -26,10 +26,11 @@ import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
 import dev.muster.service.Visibility;
 import dev.muster.service.config.ItemKey;
-import dev.muster.service.config.ItemWrites;
 import dev.muster.service.config.ItemWritten;
+import dev.muster.service.config.PublishWarnings;
 import dev.muster.service.config.SecretAccess;
 import dev.muster.service.config.VisibleApplications;
+import dev.muster.service.config.WriteReport;
 import dev.muster.service.config.WriteResults;
 import dev.muster.service.namespace.NamespaceQueries;
 import dev.muster.service.watch.BlockingQueries;
@@ -57,6 +58,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +75,7 @@ public class RolloutService {
   private final NamespaceQueries lists;
   private final ClusterSubscriptions listeners;
   private final SecretAccess secrets;
-  private final ItemWrites writes;
+  private final PublishWarnings warnings;
   private final ClusterClock clock;
 
   RolloutService(
@@ -83,7 +85,7 @@ public class RolloutService {
       NamespaceQueries lists,
       ClusterSubscriptions listeners,
       SecretAccess secrets,
-      ItemWrites writes,
+      PublishWarnings warnings,
       ClusterClock clock) {
     this.store = store;
     this.rollouts = rollouts;
@@ -91,7 +93,7 @@ public class RolloutService {
     this.lists = lists;
     this.listeners = listeners;
     this.secrets = secrets;
-    this.writes = writes;
+    this.warnings = warnings;
     this.clock = clock;
   }
 
@@ -208,15 +210,15 @@ public class RolloutService {
         Action.ROLLOUT_PUT,
         key,
         spec.count() != null,
-        watchers -> {
+        (writer, watchers) -> {
           Publication publication = call.publication();
           RolloutPlan fallback = DefaultRollout.of(store.local(), key.namespace());
           if (fallback == null && !spec.hasTargets()) {
             throw noTargets();
           }
           RolloutPlan plan = spec.initialPlan(fallback, watchers, publication.message());
-          return writer(call, key)
-              .put(key.namespace(), key.name(), content, plan, base, publication, precondition);
+          return writer.put(
+              key.namespace(), key.name(), content, plan, base, publication, precondition);
         });
   }
 
@@ -231,13 +233,12 @@ public class RolloutService {
         Action.ROLLOUT_CHANGE,
         key,
         spec.count() != null,
-        watchers ->
-            writer(call, key)
-                .updatePlan(
-                    key.namespace(),
-                    key.name(),
-                    plan -> spec.applyTo(plan, watchers, message),
-                    precondition));
+        (writer, watchers) ->
+            writer.updatePlan(
+                key.namespace(),
+                key.name(),
+                plan -> spec.applyTo(plan, watchers, message),
+                precondition));
   }
 
   public Uni<Versioned<ItemWritten>> promote(Call call, ItemKey key, Precondition precondition) {
@@ -246,14 +247,13 @@ public class RolloutService {
         Action.ROLLOUT_PROMOTE,
         key,
         false,
-        unused ->
-            writer(call, key)
-                .promote(
-                    key.namespace(),
-                    key.name(),
-                    call.publication(),
-                    precondition,
-                    CanaryProgress.trialCheck(new RegisteredInstances())));
+        (writer, unused) ->
+            writer.promote(
+                key.namespace(),
+                key.name(),
+                call.publication(),
+                precondition,
+                CanaryProgress.trialCheck(new RegisteredInstances())));
   }
 
   /** Returns all clients to the published content. */
@@ -277,7 +277,7 @@ public class RolloutService {
       Action action,
       ItemKey key,
       boolean needsWatchers,
-      Function<List<String>, CompletionStage<WriteResult>> write) {
+      BiFunction<RolloutWriter, List<String>, CompletionStage<WriteResult>> write) {
     Uni<List<String>> watchers =
         needsWatchers
             ? Uni.createFrom()
@@ -285,8 +285,13 @@ public class RolloutService {
                     () -> listeners.listeners(key.path(), RequestLimits.PAGE_ITEMS_MAX))
                 .map(RolloutService::shuffledNames)
             : Uni.createFrom().item(List.of());
+    var report = new WriteReport(call, store.local(), key.namespace(), warnings);
+    Function<List<String>, Uni<? extends WriteResult>> run =
+        names ->
+            Uni.createFrom()
+                .completionStage(() -> write.apply(writer(call, key).withInitiator(report), names));
     return call.perform(action, key.address())
-        .run(() -> watchers.flatMap(names -> writes.rollOut(call, key, () -> write.apply(names))));
+        .run(() -> watchers.flatMap(run).map(result -> report.written(key, result, false)));
   }
 
   private static List<String> shuffledNames(SubscriptionListing<ListenerStatus> watchers) {

@@ -1,9 +1,11 @@
 package dev.muster.service.config.transfer;
 
 import dev.muster.config.change.request.ChangePipeline.ReviewMode;
+import dev.muster.config.harm.Harm;
 import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.store.core.State;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param allowsDefault whether the namespace's default rollout applies if there is no canary
  * @param skipsCanary whether the caller has declined the canary, even a required one
  * @param skipsBake whether the change declines the bake time
+ * @param allowed the harms that the change may do
  * @param seenRevision the revision of the dry run that the caller has approved, or null
  */
 public record ChangeOptions(
@@ -24,10 +27,11 @@ public record ChangeOptions(
     boolean allowsDefault,
     boolean skipsCanary,
     boolean skipsBake,
+    Set<Harm> allowed,
     @Nullable Long seenRevision) {
   public ChangeOptions(
       boolean dryRun, boolean diff, ReviewMode review, @Nullable RolloutPlan canary) {
-    this(dryRun, diff, review, canary, false, false, false, null);
+    this(dryRun, diff, review, canary, false, false, false, Set.of(), null);
   }
 
   /** Publishes directly. */
@@ -40,12 +44,12 @@ public record ChangeOptions(
   public ChangeOptions withDefaultRollout(State state, String namespace) {
     var plan = allowsDefault && canary == null ? DefaultRollout.of(state, namespace) : canary;
     return new ChangeOptions(
-        dryRun, diff, review, plan, allowsDefault, skipsCanary, skipsBake, seenRevision);
+        dryRun, diff, review, plan, allowsDefault, skipsCanary, skipsBake, allowed, seenRevision);
   }
 
   public ChangeOptions withSeenRevision(long revision) {
     return new ChangeOptions(
-        dryRun, diff, review, canary, allowsDefault, skipsCanary, skipsBake, revision);
+        dryRun, diff, review, canary, allowsDefault, skipsCanary, skipsBake, allowed, revision);
   }
 
   /** Returns whether only the default rollout keeps these changes from being published at once. */

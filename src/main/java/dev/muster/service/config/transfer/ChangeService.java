@@ -1,8 +1,11 @@
 package dev.muster.service.config.transfer;
 
+import dev.muster.config.RejectedWriteException;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.CheckedPlan;
+import dev.muster.config.change.HarmRule;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.SeenRevision;
@@ -19,9 +22,11 @@ import dev.muster.service.NamespaceChecks;
 import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.service.config.CallInitiator;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ReviewIdentity;
 import dev.muster.service.config.SecretAccess;
+import dev.muster.service.config.transfer.PlanEffects.Depth;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
@@ -29,8 +34,8 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Previews or publishes a change set, or submits it for review, and reports the result. The calling
@@ -66,6 +71,7 @@ public class ChangeService {
    *
    * @param state must be linearizable
    * @param origin describes the source, for releases without a message; may be empty
+   * @param rule finds the harms that are particular to this way in
    */
   public Submission prepare(
       Call call,
@@ -74,14 +80,19 @@ public class ChangeService {
       List<ItemChange> changes,
       Origin.Kind kind,
       String origin,
+      HarmRule rule,
       ChangeOptions options) {
     Publication publication =
-        call.publication()
+        call.allowing(options.allowed())
+            .publication()
             .withDefaultsFrom(
-                new Publication("", origin.isEmpty() ? "" : "from " + origin, options.skipsBake()));
+                new Publication(
+                    "", origin.isEmpty() ? "" : "from " + origin, options.skipsBake(), Set.of()));
     ChangeSet changeSet =
         new ChangeSet(namespace, changes, publication)
             .withOrigin(Origin.of(kind))
+            .withInitiator(new CallInitiator(call, state, namespace))
+            .withRule(rule)
             .withReveal(item -> SecretAccess.tryReveal(call, new ItemKey(namespace, item)));
     var route =
         new ChangePipeline.Route(
@@ -100,7 +111,7 @@ public class ChangeService {
   }
 
   /**
-   * Runs a submission or, in a dry run, describes it. An invalid change fails both.
+   * Runs a submission or, in a dry run, describes it. An invalid or harmful change fails both.
    *
    * @throws MusterException {@code incomplete-transfer} if a write is rejected after all, for
    *     example because of a concurrent one
@@ -113,9 +124,16 @@ public class ChangeService {
     }
     Blocker.throwFirstWithItem(plan.problems());
     if (options.dryRun()) {
-      Transfer preview = describe(call, submission, source, options, null);
-      return Uni.createFrom().item(Versioned.at(plan.state().revision(), preview).largeIf(true));
+      return Uni.createFrom()
+          .item(
+              Versioned.at(plan.state().revision(), preview(call, submission, source, options))
+                  .largeIf(true));
     }
+    Blocker.throwFirstWithItem(submission.blockers());
+    CheckedPlan checked = submission.check();
+    // Whoever has allowed a break may be in an emergency, which waits for no analysis.
+    PlanEffects.Effects found =
+        effects.of(call, submission, options, checked.wasAnalyzed() ? Depth.ALL : Depth.CONTENTS);
     return Uni.createFrom()
         .completionStage(options.startsRollout() ? submission.runAndStart() : submission.run())
         .flatMap(
@@ -123,17 +141,23 @@ public class ChangeService {
                 Workers.offload(
                     () ->
                         result(
-                            call, describe(call, submission, source, options, outcome), outcome)));
+                            call,
+                            Transfer.of(submission, source, options, outcome, found),
+                            outcome)));
   }
 
-  private Transfer describe(
-      Call call,
-      Submission submission,
-      Transfer.Source source,
-      ChangeOptions options,
-      @Nullable Outcome outcome) {
-    return Transfer.of(
-        call, submission, source, options, outcome, effects.of(call, submission.plan()));
+  /** Returns the dry run. The refusal of a harmful one has it as the member {@code transfer}. */
+  private Transfer preview(
+      Call call, Submission submission, Transfer.Source source, ChangeOptions options) {
+    Function<Depth, Transfer> describe =
+        depth ->
+            Transfer.of(
+                submission, source, options, null, effects.of(call, submission, options, depth));
+    try {
+      return describe.apply(submission.check().wasAnalyzed() ? Depth.ALL : Depth.VALUES);
+    } catch (RejectedWriteException refusal) {
+      throw refusal.with("transfer", describe.apply(Depth.VALUES));
+    }
   }
 
   private static Versioned<Transfer> result(Call call, Transfer transfer, Outcome outcome) {

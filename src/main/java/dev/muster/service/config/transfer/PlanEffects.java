@@ -1,14 +1,19 @@
 package dev.muster.service.config.transfer;
 
+import static dev.muster.service.config.PublishWarnings.concat;
+
 import dev.muster.access.permission.Verb;
 import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.PlanReaders;
+import dev.muster.config.change.request.Submission;
 import dev.muster.config.effective.Preview;
 import dev.muster.service.Call;
 import dev.muster.service.config.AnalysisPermits;
+import dev.muster.service.config.LossWarnings;
 import dev.muster.service.config.PublishWarnings;
 import dev.muster.service.config.SecretEnvFiles;
+import dev.muster.service.config.SourceWarnings;
 import dev.muster.service.config.impact.Impact;
 import dev.muster.service.config.impact.ImpactSearch;
 import dev.muster.store.core.State;
@@ -27,13 +32,31 @@ public class PlanEffects {
     this.envFiles = envFiles;
   }
 
-  /** The effective configurations that a plan breaks, and the values that it changes. */
+  /** How much of a plan is examined. Each includes the ones before it. */
+  public enum Depth {
+    /** Only the items themselves. */
+    CONTENTS,
+    /** The values of the applications. A refusal or the caller has dealt with their failures. */
+    VALUES,
+    /** Also the configurations that fail without doing harm. */
+    ALL
+  }
+
+  /** The warnings about a plan, and the values that it changes. */
   public record Effects(List<String> warnings, Impact impact) {
     public static final Effects NONE = new Effects(List.of(), Impact.NONE);
   }
 
+  /** Like {@link #of(Call, Plan, Depth)}, with the {@link PlanWarnings}. */
+  Effects of(Call call, Submission submission, ChangeOptions options, Depth depth) {
+    Effects effects = of(call, submission.plan(), depth);
+    return new Effects(
+        concat(PlanWarnings.of(call, submission, options, depth), effects.warnings),
+        effects.impact);
+  }
+
   /** Returns the effects, as far as the caller may read them. Call it on a worker. */
-  public Effects of(Call call, Plan plan) {
+  public Effects of(Call call, Plan plan, Depth depth) {
     State state = plan.state();
     String namespace = plan.namespace();
     if (!NamespaceNodes.exists(state, namespace)) {
@@ -41,12 +64,23 @@ public class PlanEffects {
     }
     List<Preview.Edit> edits =
         plan.pinnedChanges().steps().stream().map(PlanReaders::edit).toList();
+    boolean isOwnEdit = !edits.isEmpty() && !plan.changeSet().origin().kind().isSource();
+    List<String> ofItems =
+        concat(
+            warnings.ofContents(call, plan),
+            isOwnEdit ? SourceWarnings.ofStandby(state, namespace) : List.of());
+    if (depth == Depth.CONTENTS) {
+      return new Effects(ofItems, edits.isEmpty() ? Impact.NONE : new Impact(List.of(), true));
+    }
     return AnalysisPermits.run(
         () -> {
           ChangeAnalysis analysis = ChangeAnalysis.of(state, namespace, edits);
-          var revealed = envFiles.reveal(call, state, state, namespace, edits);
+          var revealed = envFiles.reveal(call, state, namespace, edits);
           return new Effects(
-              warnings.find(call, analysis, plan, edits, revealed),
+              concat(
+                  LossWarnings.of(call, state, namespace, edits, revealed),
+                  depth == Depth.ALL ? warnings.failures(call, analysis) : List.of(),
+                  ofItems),
               new ImpactSearch(
                       state, namespace, analysis, revealed, at -> call.isAllowed(Verb.READ, at))
                   .run());

@@ -4,7 +4,6 @@ import dev.muster.config.application.ApplicationNames;
 import dev.muster.config.change.PastStates;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.Plan.Step;
-import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.item.Content;
@@ -24,7 +23,8 @@ final class PlanWarnings {
 
   private PlanWarnings() {}
 
-  static List<String> of(Call call, Submission submission, ChangeOptions options) {
+  static List<String> of(
+      Call call, Submission submission, ChangeOptions options, PlanEffects.Depth depth) {
     List<Step> steps = submission.plan().steps();
     List<String> warnings = new ArrayList<>();
     for (Step step : steps) {
@@ -56,8 +56,11 @@ final class PlanWarnings {
         SourceWarnings.ofGit(plan.state(), plan.namespace(), changed, plan.isRollback()));
     addInvisibleChangeWarning(plan, warnings);
     if (plan.isRollback()) {
-      addRollbackWarnings(
-          plan, new VisibleApplications(call, plan.state(), plan.namespace()), warnings);
+      if (depth != PlanEffects.Depth.CONTENTS) {
+        var visible = new VisibleApplications(call, plan.state(), plan.namespace());
+        warnings.addAll(SourceWarnings.ofMix(PastStates.mixedBy(plan), visible));
+      }
+      addEndedRolloutsWarning(plan, warnings);
     }
     if (options.canary() != null && submission.opensRequest()) {
       addServiceWarning(submission.plan(), options.canary().service(), warnings);
@@ -102,17 +105,7 @@ final class PlanWarnings {
     return text.substring(text.startsWith("\uFEFF") ? 1 : 0).replace("\r\n", "\n");
   }
 
-  private static void addRollbackWarnings(
-      Plan plan, VisibleApplications visible, List<String> warnings) {
-    PlanReaders.of(plan).readers().entrySet().stream()
-        .filter(item -> item.getValue().size() > 1)
-        .limit(NAMES_MAX)
-        .forEach(
-            item ->
-                warnings.add(
-                    "'%s' is shared, so this rollback changes it for %s."
-                        .formatted(item.getKey(), SourceWarnings.names(item.getValue(), visible))));
-    warnings.addAll(SourceWarnings.ofMix(PastStates.mixedBy(plan), visible));
+  private static void addEndedRolloutsWarning(Plan plan, List<String> warnings) {
     List<ChangeRollout> ended = plan.endedRollouts();
     if (!ended.isEmpty()) {
       String requests =

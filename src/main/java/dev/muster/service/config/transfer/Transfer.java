@@ -12,7 +12,6 @@ import dev.muster.config.item.ContentDiff;
 import dev.muster.config.item.MetadataDiff;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.error.MusterException;
-import dev.muster.service.Call;
 import dev.muster.service.Errors;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.config.impact.Impact;
@@ -101,7 +100,6 @@ public record Transfer(
 
   /** Describes a submission and its outcome, which is null in a dry run. */
   static Transfer of(
-      Call call,
       Submission submission,
       Source source,
       ChangeOptions options,
@@ -135,9 +133,7 @@ public record Transfer(
         effects.impact().applications(),
         effects.impact().truncated(),
         source.skipped,
-        Stream.of(source.warnings, PlanWarnings.of(call, submission, options), effects.warnings())
-            .flatMap(List::stream)
-            .toList());
+        Stream.concat(source.warnings.stream(), effects.warnings().stream()).toList());
   }
 
   /** Returns a copy with more warnings. */

@@ -3,6 +3,7 @@ package dev.muster.service.config.transfer;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.change.Blocker;
+import dev.muster.config.change.HarmRule;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.request.Submission;
@@ -160,7 +161,14 @@ public class TransferService {
     List<ItemChange> items = BundleChanges.of(state, namespace, prefix, bundle, options.mode());
     Submission submission =
         changes.prepare(
-            call, state, namespace, items, Origin.Kind.IMPORT, bundle.origin(), options.change());
+            call,
+            state,
+            namespace,
+            items,
+            Origin.Kind.IMPORT,
+            bundle.origin(),
+            HarmRule.NONE,
+            options.change());
     if (options.change().isDirect()) {
       submission.enforceRulesIfUnchanged(); // A restore also changes settings.
     }
@@ -170,6 +178,7 @@ public class TransferService {
     }
     if (!options.dryRun()) {
       Blocker.throwFirst(submission.blockers());
+      submission.check();
       prepare.run();
     }
     var described = new Transfer.Source(bundle.origin(), bundle.skipped(), bundle.warnings());

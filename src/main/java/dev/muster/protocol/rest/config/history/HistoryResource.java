@@ -5,6 +5,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.Accepts;
+import dev.muster.protocol.rest.binding.AllowParam;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.PageParams;
@@ -18,6 +19,7 @@ import dev.muster.service.Action;
 import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemWritten;
+import dev.muster.service.config.PublishService;
 import dev.muster.service.config.history.HistoryService;
 import dev.muster.service.config.history.HistoryService.HistoryPage;
 import dev.muster.service.config.history.HistoryService.ReleasePage;
@@ -39,8 +41,10 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Configuration")
 public class HistoryResource {
   private final HistoryService history;
+  private final PublishService publisher;
 
-  HistoryResource(HistoryService history) {
+  HistoryResource(HistoryService history, PublishService publisher) {
+    this.publisher = publisher;
     this.history = history;
   }
 
@@ -77,12 +81,14 @@ public class HistoryResource {
       @BeanParam ItemPath path,
       @Parameter(required = true, description = "The release number") @RestQuery @Min(1)
           @Nullable Integer rollback,
+      @BeanParam AllowParam allow,
       @BeanParam Attribution attribution) {
     if (rollback == null) {
       throw MusterException.invalidParameter(
           "rollback", "is required. Send the release number to roll back to");
     }
-    return history.rollBack(attribution.call(), path.key(), rollback, precondition());
+    return publisher.rollBack(
+        allow.applyTo(attribution.call()), path.key(), rollback, precondition());
   }
 
   @DELETE

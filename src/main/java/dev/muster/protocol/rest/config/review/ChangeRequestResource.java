@@ -6,6 +6,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Numbers;
+import dev.muster.protocol.rest.binding.AllowParam;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.MaxBytes;
 import dev.muster.protocol.rest.binding.Performs;
@@ -205,8 +206,9 @@ public class ChangeRequestResource {
       @Parameter(description = "Publishes during a freeze. Requires `admin` on the namespace")
           @RestQuery
           boolean force,
+      @BeanParam AllowParam allow,
       @BeanParam Attribution attribution) {
-    Call call = attribution.call();
+    Call call = allow.applyTo(attribution.call());
     RequestRef ref = request.ref();
     if (action == null) {
       throw MusterException.invalidParameter(

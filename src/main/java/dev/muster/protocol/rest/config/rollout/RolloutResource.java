@@ -8,6 +8,7 @@ import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.ClientHeaders;
 import dev.muster.protocol.rest.binding.Accepts;
+import dev.muster.protocol.rest.binding.AllowParam;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.PageParams;
@@ -99,8 +100,9 @@ public class RolloutResource {
       @BeanParam ItemPath path,
       @Parameter(description = "The revision that the item must have") @RestQuery @Min(1) long base,
       @BeanParam RolloutParams params,
+      @BeanParam AllowParam allow,
       @BeanParam Attribution attribution) {
-    Call call = attribution.call();
+    Call call = allow.applyTo(attribution.call());
     ItemKey key = path.key();
     RolloutSpec spec = params.toSpec();
     Precondition precondition = precondition();

@@ -7,6 +7,7 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.error.MusterException;
 import dev.muster.format.selector.Selector;
+import dev.muster.protocol.rest.binding.AllowParam;
 import dev.muster.protocol.rest.config.rollout.CheckParams;
 import dev.muster.protocol.rest.config.rollout.RolloutParams;
 import dev.muster.service.config.rollout.RolloutSpec;
@@ -54,7 +55,8 @@ public record ChangeParams(
     @Parameter(description = "The service of the clients that do not reveal their application")
         @RestQuery
         @Nullable String service,
-    @BeanParam CheckParams checks) {
+    @BeanParam CheckParams checks,
+    @BeanParam AllowParam allow) {
 
   public ChangeOptions options() {
     ReviewMode mode =
@@ -69,6 +71,7 @@ public record ChangeParams(
         allowsDefault,
         PlannedRollout.NO_STEPS.equals(steps),
         checks.toUpdate().onlySkipsBake(),
+        allow.harms(),
         null);
   }
 

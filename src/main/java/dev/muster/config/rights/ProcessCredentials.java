@@ -1,4 +1,4 @@
-package dev.muster.service.config.denial;
+package dev.muster.config.rights;
 
 import dev.muster.access.identity.Identity;
 import dev.muster.access.identity.Principal;
@@ -72,5 +72,11 @@ public final class ProcessCredentials {
         yield credential.isCertificateExpired(millis) ? null : new Identity(kind, name, roles);
       }
     };
+  }
+
+  /** Returns a sentence such as "The token 'cart' has expired." */
+  public static String describe(Credential credential, String fault) {
+    String kind = Identity.Kind.valueOf(credential.kind()).text();
+    return "The %s '%s' %s.".formatted(kind, credential.name(), fault);
   }
 }

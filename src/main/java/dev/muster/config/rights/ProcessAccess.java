@@ -1,9 +1,10 @@
-package dev.muster.service.config.denial;
+package dev.muster.config.rights;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Address;
+import dev.muster.access.permission.TreeAddresses;
 import dev.muster.access.permission.Verb;
 import dev.muster.access.role.Authorizer;
 import dev.muster.access.role.Roles;
@@ -14,7 +15,6 @@ import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.Reading;
 import dev.muster.config.effective.EffectiveConfigs;
-import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.Layer;
 import dev.muster.config.effective.layer.Viewer;
@@ -24,29 +24,30 @@ import dev.muster.config.effective.search.EncryptedValues;
 import dev.muster.config.effective.search.LayerSearch;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
-import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.label.SharedLabel;
-import dev.muster.config.rollout.Rollout;
 import dev.muster.error.MusterException;
-import dev.muster.service.Addresses;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Finds the grants that processes lack in one state, by running their layer searches with their own
  * rights. Processes with the same roles and the same request share one search. For one worker.
  */
-final class ProcessAccess {
+public final class ProcessAccess {
   private static final Authorizer AUTHORIZER = new Authorizer();
 
   /**
@@ -63,7 +64,7 @@ final class ProcessAccess {
   private final State state;
   private final String namespace;
   private final SecretReader secrets;
-  private final Map<String, Preview.Edit> edits;
+  private final Set<String> plannedSecrets;
 
   /** The namespace whose grants count. For a Git label, that is the one with the source. */
   private final String owner;
@@ -77,15 +78,14 @@ final class ProcessAccess {
    * Prepares the checks.
    *
    * @param secrets a secret that it does not read counts as empty
-   * @param edits a change by item. The processes get the canaries of these items, and an edit's
-   *     content, if any, replaces the stored one
+   * @param plannedSecrets the items that count as secrets although a preview has them as plain ones
    */
-  ProcessAccess(
-      State state, String namespace, SecretReader secrets, Map<String, Preview.Edit> edits) {
+  public ProcessAccess(
+      State state, String namespace, SecretReader secrets, Set<String> plannedSecrets) {
     this.state = state;
     this.namespace = namespace;
     this.secrets = secrets;
-    this.edits = edits;
+    this.plannedSecrets = plannedSecrets;
     this.owner = SharedLabel.ownerOf(state, namespace);
     this.rulesRevision =
         Math.max(
@@ -94,9 +94,9 @@ final class ProcessAccess {
   }
 
   /** Checks the published items, including what their secrets import. */
-  static ProcessAccess ofPublished(State state, String namespace, EffectiveConfigs configs) {
+  public static ProcessAccess ofPublished(State state, String namespace, EffectiveConfigs configs) {
     SecretReader secrets = (client, item, node) -> configs.readSecret(state, client, item, node);
-    var access = new ProcessAccess(state, namespace, secrets, Map.of());
+    var access = new ProcessAccess(state, namespace, secrets, Set.of());
     Node items = state.tree().find(NamespaceNodes.configs(namespace));
     if (items != null) {
       access.searched = PUBLISHED.get(items, any -> new ConcurrentHashMap<>());
@@ -104,11 +104,30 @@ final class ProcessAccess {
     return access;
   }
 
+  /**
+   * Groups processes by application, or else by client. If some may register their application, its
+   * other readers are left out: a laptop or another team must not raise its alerts or stop its
+   * commits.
+   */
+  public static Map<String, List<ClientProcess>> judged(Stream<ClientProcess> processes) {
+    Map<String, List<ClientProcess>> groups = new TreeMap<>();
+    for (ClientProcess each : processes.toList()) {
+      String name = Objects.requireNonNullElse(each.application(), each.client());
+      groups.computeIfAbsent(name, any -> new ArrayList<>()).add(each);
+    }
+    for (List<ClientProcess> group : groups.values()) {
+      if (group.stream().anyMatch(each -> !each.isEnded() && each.identity().isRegistrar())) {
+        group.removeIf(each -> !each.identity().triesToRegister() && each.identity().isReader());
+      }
+    }
+    return groups;
+  }
+
   /** Returns the grants that a process lacks to read its configuration, as {@code verb:address}. */
-  Set<String> missing(ClientProcess process, Credential credential, Identity caller) {
+  public Set<String> missing(ClientProcess process, Credential credential, Identity caller) {
     Set<String> missing = new TreeSet<>();
-    if (allows(caller, Verb.READ, Addresses::configs)
-        && allows(caller, Verb.REVEAL, Addresses::configs)) {
+    if (allows(caller, Verb.READ, ProcessAccess::allItems)
+        && allows(caller, Verb.REVEAL, ProcessAccess::allItems)) {
       return missing;
     }
     for (ProcessRecord record : process.records()) {
@@ -126,7 +145,15 @@ final class ProcessAccess {
     return missing;
   }
 
-  boolean allows(Identity caller, Verb verb, Function<String, Address> inNamespace) {
+  public boolean allowsOnItem(Identity caller, Verb verb, String item) {
+    return allows(caller, verb, in -> TreeAddresses.ofItem(in, item));
+  }
+
+  private static Address allItems(String namespace) {
+    return Address.of(TreeAddresses.NAMESPACES, namespace, TreeAddresses.CONFIGS);
+  }
+
+  public boolean allows(Identity caller, Verb verb, Function<String, Address> inNamespace) {
     return AUTHORIZER.isAllowed(state, caller, verb, inNamespace.apply(owner))
         || AUTHORIZER.isAllowed(state, caller, verb, inNamespace.apply(namespace));
   }
@@ -167,38 +194,32 @@ final class ProcessAccess {
     }
 
     private ParsedItem read(ClientSpec client, String item, Node node) {
-      checkSecret(item, node);
-      ParsedItemCache parser = ParsedItemCache.SHARED.forClient(client);
-      Preview.Edit edit = edits.get(item);
-      Content planned = edit == null ? null : edit.content();
-      if (planned != null && !planned.isEncrypted() && node.data().length() == 0) {
-        return parser.parse(item, planned); // A preview stores a secret as an empty item.
-      }
-      if (!Content.of(node).isEncrypted()) {
-        return parser.get(item, node);
+      if (!checkSecret(item, node)) {
+        return ParsedItemCache.SHARED.forClient(client).get(item, node);
       }
       ParsedItem secret = secrets.read(client, item, node);
       hasReadSecret |= secret != null;
       return secret != null ? secret : ParsedItem.EMPTY;
     }
 
-    private void checkSecret(String item, Node node) {
-      Preview.Edit edit = edits.get(item);
-      ItemMetadata planned = edit == null ? null : edit.metadata();
-      if (planned != null ? planned.isSecret() : Content.of(node).isEncrypted()) {
+    /** Returns whether an item is a secret, and if so requires the grant to reveal it. */
+    private boolean checkSecret(String item, Node node) {
+      boolean isSecret = plannedSecrets.contains(item) || Content.of(node).isEncrypted();
+      if (isSecret) {
         check(Verb.REVEAL, item);
       }
+      return isSecret;
     }
 
     private void check(Verb verb, String item) {
-      if (!allows(caller, verb, name -> Addresses.item(name, item))) {
+      if (!allowsOnItem(caller, verb, item)) {
         // A placeholder can put a secret's value into the name of an import.
         boolean mayQuoteSecret = hasReadSecret && Configs.find(state, namespace, item) == null;
         missing.add(
             verb.text()
                 + (mayQuoteSecret
                     ? " on an import that does not exist"
-                    : ":" + Addresses.item(owner, item)));
+                    : ":" + TreeAddresses.ofItem(owner, item)));
       }
     }
 
@@ -210,12 +231,6 @@ final class ProcessAccess {
     @Override
     public boolean mayReveal(String item) {
       return true; // The reader checks.
-    }
-
-    @Override
-    public boolean receives(Rollout rollout) {
-      Preview.Edit edit = edits.get(rollout.item());
-      return edit != null && edit.content() == null && !rollout.isHalted();
     }
   }
 }

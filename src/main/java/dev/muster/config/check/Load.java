@@ -1,0 +1,91 @@
+package dev.muster.config.check;
+
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.EffectiveException;
+import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.effective.layer.Viewer;
+import dev.muster.config.effective.merge.PartialConfig;
+import dev.muster.config.effective.parse.ParsedItem;
+import dev.muster.config.effective.search.LayerSearch;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.secret.SecretException;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Node;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** One attempt to load a configuration as a process would, and what the attempt has looked for. */
+final class Load implements Viewer {
+  /** The items that the search has read or missed. */
+  final Set<String> items = new HashSet<>();
+
+  /** The names, such as {@code shared/db}, whose files it has looked for in all forms. */
+  final Set<String> stems = new HashSet<>();
+
+  private final Set<String> secrets = new HashSet<>();
+  private final LayerSource source;
+  private final Predicate<Rollout> canaries;
+  private boolean computesNames;
+  private @Nullable Layers layers;
+  private @Nullable MusterException error;
+
+  /** Searches for the layers, with the content of the selected canaries. */
+  Load(LayerSource source, ClientSpec client, Predicate<Rollout> canaries) {
+    this.source = source;
+    this.canaries = canaries;
+    try {
+      layers =
+          LayerSearch.find(source.state, client, this, (item, node) -> read(client, item, node));
+    } catch (EffectiveException | SecretException failure) {
+      error = failure;
+    }
+  }
+
+  private ParsedItem read(ClientSpec client, String item, Node node) {
+    if (source.isSecret(item, node)) {
+      secrets.add(item);
+    }
+    ParsedItem parsed = source.read(client, item, node);
+    computesNames |= source.computesNames(parsed);
+    return parsed;
+  }
+
+  /** Resolves the references, and returns why the configuration fails, or null. */
+  @Nullable MusterException failure() {
+    return layers == null ? error : source.budget.check(new PartialConfig(layers));
+  }
+
+  /** Returns whether a change to a plain value can make this configuration fail. */
+  boolean dependsOnValues() {
+    return computesNames;
+  }
+
+  /** Returns whether a failure's message may quote a secret. */
+  boolean mayQuoteSecret(MusterException failure) {
+    return failure.member("item") instanceof String item
+        ? secrets.contains(item)
+        : !secrets.isEmpty();
+  }
+
+  @Override
+  public boolean mayReveal(String item) {
+    return true; // The source drops the values.
+  }
+
+  @Override
+  public void checkRead(String item) {
+    items.add(item);
+  }
+
+  @Override
+  public void lookedFor(String stem) {
+    stems.add(stem);
+  }
+
+  @Override
+  public boolean receives(Rollout rollout) {
+    return canaries.test(rollout);
+  }
+}

@@ -1,0 +1,79 @@
+package dev.muster.config.harm;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.muster.error.MusterException;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A way in which a change does harm. A caller who intends one allows it by its permanent name. */
+public enum Harm {
+  /** A configuration that a running process reads would fail, or the process may not read it. */
+  BREAK,
+  /** An item's content would be replaced with nothing, or with white space. */
+  EMPTY,
+  /** Items that the change does not name would be deleted. */
+  DELETE,
+  /** One application's rollback would change a file that another one reads too. */
+  SHARED,
+  /** An earlier secret would return, or a configuration would lack one of its secret layers. */
+  SECRET,
+  /** A value that somebody has published since the change was written would be discarded. */
+  OVERWRITE;
+
+  @JsonValue
+  public String text() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Parses a list such as {@code break,empty}. Fails as the parameter {@code allow} would. */
+  public static Set<Harm> parse(String names) {
+    return names.isEmpty()
+        ? Set.of()
+        : sorted(
+            Stream.of(names.split(",", -1))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .map(Harm::named)
+                .toList());
+  }
+
+  private static Harm named(String name) {
+    return Stream.of(values())
+        .filter(harm -> harm.text().equalsIgnoreCase(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                MusterException.invalidParameter(
+                    "allow", "must name each harm, from " + join(List.of(values()))));
+  }
+
+  /** Returns the list that {@link #parse} reads. */
+  public static String join(Collection<Harm> harms) {
+    return harms.isEmpty()
+        ? ""
+        : String.join(",", harms.stream().sorted().map(Harm::text).toList());
+  }
+
+  /** Returns the harms of both sets. */
+  public static Set<Harm> union(Set<Harm> first, Set<Harm> second) {
+    return second.isEmpty()
+        ? first
+        : sorted(Stream.concat(first.stream(), second.stream()).toList());
+  }
+
+  /** Returns an unmodifiable set, in the order of the constants. */
+  public static Set<Harm> sorted(Collection<Harm> harms) {
+    return harms.isEmpty() ? Set.of() : Collections.unmodifiableSet(EnumSet.copyOf(harms));
+  }
+
+  /** Returns the names for a response, or null if there are none. */
+  public static @Nullable List<String> names(Set<Harm> harms) {
+    return harms.isEmpty() ? null : harms.stream().map(Harm::text).toList();
+  }
+}
