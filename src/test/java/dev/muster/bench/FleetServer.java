@@ -219,7 +219,7 @@ final class FleetServer implements AutoCloseable {
   SimulatedProcess newProcess(Fleet fleet, int number) {
     String token = tokens.get(number % tokens.size());
     return subject.usesJavaClient()
-        ? new JavaClientProcess(fleet, number, token, hasTeams, subject == Subject.RELEASE)
+        ? new JavaClientProcess(fleet, number, token, hasTeams)
         : new ConsulProcess(fleet, number, token, hasTeams);
   }
 

@@ -47,7 +47,6 @@ final class JavaClientProcess extends LeaseHolder {
 
   private final String configPath;
   private final boolean isStarter;
-  private final boolean isReleased;
   private final String servicePath =
       "namespaces/default/services/" + watchedService + "/instances?health=passing&limit=1000";
   private final String instance =
@@ -72,15 +71,10 @@ final class JavaClientProcess extends LeaseHolder {
   /** A watch that got news joins the next poll last. */
   private boolean isConfigLast;
 
-  /**
-   * Creates a process. One with the starter reads by Spring's rules, and consents to restarts.
-   *
-   * @param isReleased whether it sends the requests of the last release's client
-   */
-  JavaClientProcess(Fleet fleet, int number, String token, boolean isStarter, boolean isReleased) {
+  /** Creates a process. One with the starter reads by Spring's rules, and consents to restarts. */
+  JavaClientProcess(Fleet fleet, int number, String token, boolean isStarter) {
     super(fleet, number, token, fleet.tls == null ? 1_000 : 60_000);
     this.isStarter = isStarter;
-    this.isReleased = isReleased;
     this.configPath =
         "namespaces/default/effective/"
             + application
@@ -107,7 +101,7 @@ final class JavaClientProcess extends LeaseHolder {
           CONSENT,
           response ->
               awaitConsent(
-                  !isReleased && response.text().contains("\"quiet\":true")
+                  response.text().contains("\"quiet\":true")
                       ? sentMillis + QUIET_MILLIS
                       : sentMillis));
     }
@@ -146,7 +140,7 @@ final class JavaClientProcess extends LeaseHolder {
   }
 
   private String sessionHeader(String id) {
-    return isReleased ? "" : "Muster-Lease-Session: " + id + "\r\n";
+    return "Muster-Lease-Session: " + id + "\r\n";
   }
 
   @Override

@@ -16,7 +16,7 @@ import java.util.List;
 /** The steps that the tests of a rolling upgrade from the last release share. */
 final class RollingUpgrade {
   /** Features are numbered from 1, so the release's newest feature gives their count. */
-  private static final int RELEASED_FEATURES = Feature.ROLLING_RESTARTS.number();
+  private static final int RELEASED_FEATURES = Feature.LARGE_CHECKS.number();
 
   private static final int ALL_FEATURES = Feature.values().length;
   private static final Duration WITHIN = Duration.ofSeconds(60);

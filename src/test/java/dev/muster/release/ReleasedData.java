@@ -13,8 +13,10 @@ import dev.muster.gitsource.git.TestRepository;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetServer;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -39,7 +41,7 @@ import org.apache.zookeeper.data.Stat;
 /**
  * Records the fixtures of {@link ReleasedDataIT} with the server in {@code -Dmuster.jar}, whose
  * commit is the argument. Each is a zip of a data directory, a token, and the responses that the
- * server gave from that directory.
+ * server gave from that directory. It also records the fixture of {@link ReleasedSetupIT}.
  */
 public final class ReleasedData {
   public static final Path FIXTURES = Path.of("src", "test", "resources", "release");
@@ -55,11 +57,15 @@ public final class ReleasedData {
           "80e90e46",
           "601835f2",
           "a9e47164",
-          "dfe61dbb");
+          "dfe61dbb",
+          "e53801dc");
   private static final String ZNODE = "/protected";
 
   /** A loopback address that no stored webhook, source or bridge uses. */
   private static final String RELAY_HOST = "127.0.0.99";
+
+  /** The source address of the requests of a second process. */
+  private static final String OTHER_HOST = "127.0.0.98";
 
   /** Matches the values that change with the time, or once the node cannot connect anywhere. */
   private static final Pattern UNSTABLE =
@@ -95,6 +101,30 @@ public final class ReleasedData {
       node.stop();
       save(node, token, release, "snapshot.zip");
     }
+    saveSetup(release);
+  }
+
+  /** Saves the directory {@code prod}, as {@code muster setup} writes it for three nodes. */
+  private static void saveSetup(String release) throws Exception {
+    Path directory = Files.createTempDirectory("released-setup");
+    shell(directory).run("$muster setup prod n1@127.0.0.1 n2@127.0.0.2 n3@127.0.0.3");
+    // The file has absolute paths, and the test unpacks it in another directory.
+    Path settings = directory.resolve("prod/admin.env");
+    Files.writeString(
+        settings, Files.readString(settings).replace(directory.toRealPath() + "/", ""));
+    Path file = FIXTURES.resolve(release).resolve("setup.zip");
+    Files.deleteIfExists(file);
+    try (FileSystem zip = FileSystems.newFileSystem(file, Map.of("create", "true"))) {
+      copy(directory.resolve("prod"), zip.getPath("prod"));
+    }
+  }
+
+  /** Returns a shell in which {@code $muster} runs the command line of the jar under test. */
+  static Shell shell(Path directory) {
+    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+    return new Shell(
+        directory,
+        Map.of("muster", java + " -XX:TieredStopAtLevel=1 -jar " + MusterProcess.jar()));
   }
 
   /**
@@ -133,8 +163,9 @@ public final class ReleasedData {
     try (var git = new GitHttpServer(vertx, root, new HttpServerOptions())) {
       git.requiring("fixture", "fixture");
       return write(
+          vertx,
           node,
-          requests(release, "PUT|POST|DELETE|WAIT|COMMIT|LOAD"),
+          requests(release, "PUT|POST|DELETE|WAIT|COMMIT|LOAD|ELSEWHERE|OWNER"),
           root,
           git.url(""),
           node.uri().toString());
@@ -149,15 +180,16 @@ public final class ReleasedData {
         requests(release, "THEN").stream().map(line -> line.split(" ", 2)[1]).toList();
     Vertx vertx = Vertx.vertx();
     try (var git = new GitHttpServer(vertx, gitRoot, new HttpServerOptions())) {
-      write(node, lines, gitRoot, relay(vertx, git.port()) + "/", relay(vertx, node.httpPort()));
+      String gitUrl = relay(vertx, "127.0.0.1", git.port()) + "/";
+      write(vertx, node, lines, gitRoot, gitUrl, relay(vertx, "127.0.0.1", node.httpPort()));
     } finally {
       vertx.close();
     }
   }
 
-  /** Returns a URL on {@link #RELAY_HOST} that leads to a local port. */
-  private static String relay(Vertx vertx, int port) {
-    NetClient client = vertx.createNetClient();
+  /** Returns a URL on {@link #RELAY_HOST} that leads to a local port, from a source address. */
+  private static String relay(Vertx vertx, String source, int port) {
+    NetClient client = vertx.createNetClient(new NetClientOptions().setLocalAddress(source));
     NetServer server =
         vertx
             .createNetServer()
@@ -185,8 +217,9 @@ public final class ReleasedData {
 
   /** Sends the writes and returns the token that they create. */
   private static String write(
-      MusterProcess node, List<String> lines, Path gitRoot, String gitUrl, String nodeUrl)
+      Vertx vertx, MusterProcess node, List<String> lines, Path gitRoot, String gitUrl, String nodeUrl)
       throws Exception {
+    URI fromElsewhere = URI.create(relay(vertx, OTHER_HOST, node.httpPort()));
     JsonNode session = JSON.createObjectNode();
     String token = "";
     String consulSession = "";
@@ -208,6 +241,7 @@ public final class ReleasedData {
       }
       String[] request =
           expandRepetitions(line)
+              .replaceFirst("^(ELSEWHERE|OWNER) ", "")
               .replace("$session", session.path("id").asText())
               .replace("$token", token)
               .replace("$git/", gitUrl)
@@ -225,10 +259,14 @@ public final class ReleasedData {
       if (line.contains("$session")) {
         headers.addAll(List.of("Muster-Session-Secret", session.path("secret").asText()));
       }
+      if (line.startsWith("OWNER")) {
+        headers.addAll(List.of("Muster-Lease-Session", "new"));
+      }
+      URI server = line.startsWith("ELSEWHERE") ? fromElsewhere : node.uri();
       Response response =
           CLIENT
               .send(
-                  node.uri(), request[0], target(request[1]), body, headers.toArray(String[]::new))
+                  server, request[0], target(request[1]), body, headers.toArray(String[]::new))
               .expect(200, 201, 202, 204);
       revision = response.revision();
       if (request[1].equals("/sessions")) {

@@ -54,7 +54,9 @@ class ReleasedDataIT {
     "a9e47164, log.zip, true",
     "a9e47164, snapshot.zip, false",
     "dfe61dbb, log.zip, true",
-    "dfe61dbb, snapshot.zip, false"
+    "dfe61dbb, snapshot.zip, false",
+    "e53801dc, log.zip, true",
+    "e53801dc, snapshot.zip, false"
   })
   void servesWhatTheReleaseServed(
       String release, String fixture, boolean replaysWholeLog, @TempDir Path directory)

@@ -29,8 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * One example calls another, while processes on two hosts take the called one's ID from each other.
- * Muster has three nodes with TLS and tokens. Each process has its own network, because the clients
- * up to 0.8.0 are told apart only by their source addresses.
+ * Muster has three nodes with TLS and tokens. Each process has its own network and address.
  */
 @EnabledOnOs(OS.LINUX)
 @EnabledIfSystemProperty(
