@@ -2,6 +2,7 @@ package dev.muster.backup;
 
 import dev.muster.store.core.State;
 import dev.muster.store.raft.DataDirectory;
+import dev.muster.store.replicated.ClusterIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,10 +12,12 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -26,12 +29,20 @@ import org.jboss.logging.Logger;
  * Saves a backup at a fixed interval and deletes the oldest ones. The file names are its only
  * state, so restarts neither delay nor repeat a backup. Nodes can share a directory: each manages
  * only the files with its own name.
+ *
+ * <p>A file's name ends with the start of its cluster's identity. The last backup of every other
+ * identity is kept, so that a cluster that has started empty or from an old backup never deletes
+ * the only copy of its predecessor's data.
  */
 public final class BackupSchedule {
   private static final Logger LOG = Logger.getLogger(BackupSchedule.class);
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final Duration RETRY_AFTER = Duration.ofMinutes(1);
+  private static final int IDENTITY_CHARS = 8;
+
+  /** A backup in the directory. The identity is empty if the file's name has none. */
+  private record Saved(Path file, String identity) {}
 
   /**
    * Where and how often to save.
@@ -73,7 +84,7 @@ public final class BackupSchedule {
     this.ownFile =
         Pattern.compile(
             Pattern.quote(options.name)
-                + "-(\\d{8}T\\d{6}Z)\\.backup(\\..+"
+                + "-(?<time>\\d{8}T\\d{6}Z)(?<identity>(-\\p{XDigit}{8})?)\\.backup(?<partial>\\..+"
                 + Pattern.quote(BackupFiles.PARTIAL)
                 + ")?");
     DataDirectory.create(options.directory);
@@ -88,26 +99,46 @@ public final class BackupSchedule {
     if (now.isBefore(due)) {
       return;
     }
-    Path file = options.directory.resolve(options.name + "-" + TIME.format(now) + ".backup");
     try {
       Backup backup = Backup.of(state.get(), now);
+      Path file =
+          options.directory.resolve(
+              "%s-%s-%s.backup"
+                  .formatted(options.name, TIME.format(now), shortIdentity(backup.state())));
       BackupFiles.save(file, out -> BackupFormat.write(backup, out));
       LOG.infof("Saved revision %d to %s", backup.state().revision(), file);
       lastSuccess = now;
       due = now.plus(options.interval);
-      // Ignore files dated in the future, which must not displace the backup that was just
-      // saved.
-      NavigableMap<Instant, Path> saved = scan().headMap(now, true);
-      while (saved.size() > options.keep) {
-        Files.deleteIfExists(saved.pollFirstEntry().getValue());
-      }
+      deleteOldest(now);
       isFailing = false;
     } catch (IOException | RuntimeException e) {
       isFailing = true;
       failures.incrementAndGet();
-      LOG.errorf("Scheduled backup to %s failed: %s", file, e);
+      LOG.errorf("Scheduled backup to %s failed: %s", options.directory, e);
       if (!due.isAfter(now)) {
         due = now.plus(Collections.min(List.of(options.interval, RETRY_AFTER)));
+      }
+    }
+  }
+
+  /** Returns zeros for a cluster whose leader has not assigned an identity yet. */
+  private static String shortIdentity(State state) {
+    String identity = ClusterIdentity.of(state);
+    return identity.isEmpty() ? "0".repeat(IDENTITY_CHARS) : identity.substring(0, IDENTITY_CHARS);
+  }
+
+  /**
+   * Deletes all but the newest backups and the last one of each identity. Ignores files dated in
+   * the future, which must not displace the backup that was just saved.
+   */
+  private void deleteOldest(Instant now) throws IOException {
+    Set<String> identities = new HashSet<>();
+    int count = 0;
+    for (Saved saved : scan().headMap(now, true).descendingMap().values()) {
+      count++;
+      boolean isLastOfIdentity = identities.add(saved.identity);
+      if (count > options.keep && !isLastOfIdentity) {
+        Files.deleteIfExists(saved.file);
       }
     }
   }
@@ -134,16 +165,18 @@ public final class BackupSchedule {
   }
 
   /** Lists this node's backups, and deletes the partial files that a crash left behind. */
-  private NavigableMap<Instant, Path> scan() throws IOException {
-    NavigableMap<Instant, Path> saved = new TreeMap<>();
+  private NavigableMap<Instant, Saved> scan() throws IOException {
+    NavigableMap<Instant, Saved> saved = new TreeMap<>();
     try (var files = Files.newDirectoryStream(options.directory)) {
       for (Path file : files) {
         Matcher name = ownFile.matcher(file.getFileName().toString());
         if (!name.matches()) {
           continue;
         }
-        if (name.group(2) == null) {
-          saved.put(TIME.parse(name.group(1), Instant::from), file);
+        if (name.group("partial") == null) {
+          saved.put(
+              TIME.parse(name.group("time"), Instant::from),
+              new Saved(file, name.group("identity")));
         } else {
           Files.deleteIfExists(file);
         }

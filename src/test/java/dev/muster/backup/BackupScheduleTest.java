@@ -7,12 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Entry;
+import dev.muster.store.core.State;
 import dev.muster.store.replicated.UnavailableException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +25,7 @@ class BackupScheduleTest {
   @TempDir Path directory;
   private Instant now = CREATED_AT;
   private boolean hasQuorum = true;
+  private State state = STATE;
 
   @Test
   void keepsItsNewestBackupsAcrossRestarts() throws IOException {
@@ -31,12 +36,39 @@ class BackupScheduleTest {
     }
     assertEquals(
         Set.of(
-            "n1-20250101T020000Z.backup",
-            "n1-20250101T030000Z.backup",
+            "n1-20250101T020000Z-00000000.backup",
+            "n1-20250101T030000Z-00000000.backup",
             "n2-20200101T000000Z.backup"),
         files());
-    assertEquals(STATE, BackupFiles.read(directory.resolve("n1-20250101T030000Z.backup")).state());
+    assertEquals(
+        STATE, BackupFiles.read(directory.resolve("n1-20250101T030000Z-00000000.backup")).state());
     assertEquals(CREATED_AT.plus(Duration.ofHours(3)), open(2).lastSuccess());
+  }
+
+  @Test
+  void aClusterThatStartsEmptyKeepsTheLastBackupOfEachPredecessor() throws IOException {
+    Files.createFile(directory.resolve("n1-20200101T000000Z.backup"));
+    Files.createFile(directory.resolve("n1-20200101T010000Z.backup"));
+    State lost = withIdentity(STATE, "aaaaaaaa-1");
+    for (int hour = 0; hour < 6; hour++) {
+      state = hour < 2 ? lost : withIdentity(State.EMPTY, "bbbbbbbb-2");
+      runAt(60 * hour, open(2));
+    }
+    String last = "n1-20250101T010000Z-aaaaaaaa.backup";
+    assertEquals(
+        Set.of(
+            "n1-20200101T010000Z.backup",
+            last,
+            "n1-20250101T040000Z-bbbbbbbb.backup",
+            "n1-20250101T050000Z-bbbbbbbb.backup"),
+        files());
+    assertEquals(lost, BackupFiles.read(directory.resolve(last)).state());
+  }
+
+  private static State withIdentity(State before, String identity) {
+    Command put = BackupFixtures.put(dev.muster.store.core.Path.of("/muster/identity"), identity);
+    Entry entry = new Entry(CREATED_AT.toEpochMilli(), "n2", 1, 1, List.of(put));
+    return before.apply(before.applied() + 1, entry).state();
   }
 
   @Test
@@ -48,10 +80,10 @@ class BackupScheduleTest {
     runAt(60, schedule);
     assertEquals(1, schedule.failures());
     assertEquals(CREATED_AT, schedule.lastSuccess());
-    assertEquals(Set.of("n1-20250101T000000Z.backup"), files());
+    assertEquals(Set.of("n1-20250101T000000Z-00000000.backup"), files());
     hasQuorum = true;
     runAt(61, schedule);
-    assertEquals(Set.of("n1-20250101T010100Z.backup"), files());
+    assertEquals(Set.of("n1-20250101T010100Z-00000000.backup"), files());
   }
 
   @Test
@@ -70,7 +102,8 @@ class BackupScheduleTest {
   void aFileFromTheFutureNeitherDelaysNorDisplacesBackups() throws IOException {
     Files.createFile(directory.resolve("n1-20990101T000000Z.backup"));
     runAt(0, open(1));
-    assertEquals(Set.of("n1-20250101T000000Z.backup", "n1-20990101T000000Z.backup"), files());
+    assertEquals(
+        Set.of("n1-20250101T000000Z-00000000.backup", "n1-20990101T000000Z.backup"), files());
   }
 
   @Test
@@ -85,7 +118,7 @@ class BackupScheduleTest {
           if (!hasQuorum) {
             throw new UnavailableException(UnavailableException.Outcome.NOT_DONE, "No quorum.");
           }
-          return STATE;
+          return state;
         },
         () -> now);
   }
