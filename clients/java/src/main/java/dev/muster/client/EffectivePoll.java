@@ -153,6 +153,10 @@ final class EffectivePoll {
           response.revision(), before != null && continues ? before.raw().asOf() : 0);
       Version latest = Version.of(response, isEmpty ? EMPTY : response.body());
       requireNoWipe(before == null ? cached : before.raw(), latest);
+      // Only the default namespace is created on first use. Another one is misspelt or deleted.
+      if (isEmpty && !context.namespace().equals(MusterBuilder.NAMESPACE_DEFAULT)) {
+        throw MusterException.from(response, Outcome.NOT_DONE);
+      }
       if (before == null || !continues || !before.config().equals(latest.config())) {
         version = latest;
         cached = null;

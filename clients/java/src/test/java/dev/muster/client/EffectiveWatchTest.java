@@ -74,6 +74,43 @@ class EffectiveWatchTest extends ClientFixture {
   }
 
   @Test
+  void aMissingNamespaceIsNoEmptyConfiguration() throws Exception {
+    List<Integer> sizes = new CopyOnWriteArrayList<>();
+    EffectiveWatch watch =
+        client.watchEffective(
+            EffectiveQuery.ofApp("cart"), config -> sizes.add(config.properties().size()));
+    respond(null, unknownNamespace(6));
+    Await.until("the watch fails", () -> watch.failure().isPresent());
+    assertEquals("unknown-namespace", watch.failure().orElseThrow().code());
+    assertFalse(watch.ready().isDone());
+
+    timer.advance(Limits.BACKOFF_BASE_MILLIS);
+    respond(null, version(7, 7, "3"));
+    watch.ready().get();
+    respond("\"v7\"", unknownNamespace(8));
+    Await.until("the watch fails again", () -> watch.failure().isPresent());
+    assertEquals(List.of(1), sizes);
+  }
+
+  @Test
+  void theDefaultNamespaceIsEmptyBeforeItsFirstUse() throws Exception {
+    List<Integer> sizes = new CopyOnWriteArrayList<>();
+    try (Muster process = builder().namespace("default").build()) {
+      EffectiveWatch watch =
+          process.watchEffective(
+              EffectiveQuery.ofApp("cart"), config -> sizes.add(config.properties().size()));
+      respond(null, unknownNamespace(6));
+      watch.ready().get();
+    }
+    assertEquals(List.of(0), sizes);
+  }
+
+  private static Response unknownNamespace(long revision) {
+    return FakeServer.problem(404, "unknown-namespace", "")
+        .with("Muster-Revision", Long.toString(revision));
+  }
+
+  @Test
   void aClosedClientLeavesItsCacheDirectoryAlone(@TempDir Path directory) throws Exception {
     CompletableFuture<Void> start = new CompletableFuture<>();
     try (Muster process = builder().cacheDirectory(directory).build()) {

@@ -332,8 +332,12 @@ class SourceIT {
   }
 
   @Test
-  void theNamespaceMayBeCreatedAfterStartup() throws Exception {
-    SmallRyeConfig config = config(muster.uri(), APP, "muster.namespace=later");
+  void onlyAnOptionalSourceStartsBeforeItsNamespaceExists() throws Exception {
+    String later = "muster.namespace=later";
+    String timeout = "muster.start-timeout-millis=500";
+    assertThrows(IllegalStateException.class, () -> config(muster.uri(), APP, later, timeout));
+
+    SmallRyeConfig config = config(muster.uri(), APP, later, timeout, "muster.optional=true");
     new Operator(node.uri(), "later")
         .createNamespace()
         .put(ITEM, "x: 1")
