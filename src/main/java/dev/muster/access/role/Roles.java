@@ -47,6 +47,9 @@ public final class Roles {
         state -> {
           requireCustomName(role.name());
           requireSupportedHolders(state, role);
+          if (!role.equals(find(state, role.name()))) {
+            FollowedRoles.requireNotFollowed(state, role.name());
+          }
           Path path = PATH.child(role.name());
           Node existing = state.tree().find(path);
           Guard unchanged =
@@ -79,6 +82,7 @@ public final class Roles {
         state -> {
           requireCustomName(name);
           get(state, name); // Fails if the role does not exist.
+          FollowedRoles.requireNotFollowed(state, name);
           Path path = PATH.child(name);
           List<Guard> guards = new ArrayList<>();
           guards.add(

@@ -249,6 +249,14 @@ final class FollowedAccess {
     if (!Role.isValidName(name) || !token.digest().matches("[0-9a-f]{64}")) {
       throw new RemoteException("The other region has sent an invalid token.");
     }
+    // A followed token that is gone has been revoked here. Its mark keeps it from returning.
+    if (token.digest().equals(before.tokens.get(name)) && !has(name, token.digest())) {
+      after.tokens.put(name, token.digest());
+      gaps.add(
+          AccessReader.gap(
+              "token", name, "It was revoked in this cluster. Revoke it in the primary too."));
+      return;
+    }
     if (assigned.containsKey(name) && !has(name, token.digest())) {
       gaps.add(AccessReader.gap("token", name, "This cluster has a different token of that name."));
       return;

@@ -2,13 +2,11 @@ package dev.muster.service.access;
 
 import static dev.muster.service.access.AccessService.ACCESS;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.access.identity.Principal;
 import dev.muster.access.permission.Grant;
 import dev.muster.access.permission.ResourceAddresses;
 import dev.muster.access.role.Role;
 import dev.muster.access.role.Roles;
-import dev.muster.config.JsonRecords;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;
@@ -16,8 +14,6 @@ import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
-import dev.muster.store.namespace.StandbyNodes;
-import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -25,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Manages roles. */
 @Singleton
@@ -40,10 +35,8 @@ public class RoleService {
 
   private final Roles roles;
   private final BlockingQueries queries;
-  private final ReplicatedStore store;
 
-  RoleService(Roles roles, BlockingQueries queries, ReplicatedStore store) {
-    this.store = store;
+  RoleService(Roles roles, BlockingQueries queries) {
     this.roles = roles;
     this.queries = queries;
   }
@@ -87,8 +80,7 @@ public class RoleService {
                     call.recordAuditDetails(
                         Action.ROLE_PUT, AUDIT_SUBJECT_PREFIX + role.name(), details)),
             written ->
-                Versioned.at(
-                        written.revision(), info(role, written.revision(), followWarnings(role)))
+                Versioned.at(written.revision(), info(role, written.revision()))
                     .withVersion(written.revision())
                     .createdIf(written.created()));
   }
@@ -106,10 +98,10 @@ public class RoleService {
   }
 
   private static RoleInfo info(Role role, State state) {
-    return info(role, Roles.revision(state, role), List.of());
+    return info(role, Roles.revision(state, role));
   }
 
-  private static RoleInfo info(Role role, long revision, List<String> notes) {
+  private static RoleInfo info(Role role, long revision) {
     return new RoleInfo(
         role.name(),
         role.description(),
@@ -117,19 +109,7 @@ public class RoleService {
         principals(role),
         Role.BUILT_IN.contains(role),
         revision,
-        Stream.concat(notes.stream(), warnings(role).stream()).toList());
-  }
-
-  private List<String> followWarnings(Role role) {
-    return store.local().tree().children(StandbyNodes.ALL).values().stream()
-        .flatMap(standby -> Stream.ofNullable(standby.child(StandbyNodes.ACCESS)))
-        .filter(
-            marks ->
-                JsonRecords.decode(marks.data(), JsonNode.class).path("roles").has(role.name()))
-        .map(
-            marks ->
-                "This role follows another region, so the next sync overwrites this edit. Edit it in the primary.")
-        .toList();
+        warnings(role));
   }
 
   private static List<String> warnings(Role role) {

@@ -2,6 +2,7 @@ package dev.muster.bridge.follow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,10 +22,12 @@ import dev.muster.store.replicated.write.OptimisticWriter;
 import dev.muster.store.replicated.write.WriteQueues;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -138,10 +141,62 @@ class StandbyAccessTest {
   }
 
   @Test
-  void anEditOfAFollowedRoleCostsNoTokenAndWidensNone() {
+  void aFollowedRoleChangesOnlyAfterTheCutOver() {
+    putRole(east, "unused", "read /namespaces/shop");
+    west.follow(east, true, true);
+    assertProtected(() -> putRole(west, "app", "read /namespaces/copy/configs/cart.yaml"));
+    assertProtected(
+        () -> new Roles(writer(west)).delete("unused", RegionFixture.NONE, EVENT).join());
+    assertEquals(READS_COPY, grants(west, token));
+    putRole(west, "app", READS_COPY.get(0));
+    putRole(west, "own", "read /cluster");
+
+    west.promote();
+    putRole(west, "app", "register /namespaces/copy");
+    assertEquals(List.of("register /namespaces/copy"), grants(west, token));
+  }
+
+  private static void assertProtected(Executable write) {
+    Throwable cause = assertThrows(CompletionException.class, write).getCause();
+    assertEquals(ErrorCode.PROTECTED_PATH, assertInstanceOf(MusterException.class, cause).code());
+  }
+
+  @Test
+  void aTokenThatIsRevokedInTheStandbyStaysRevoked() {
+    west.follow(east, true, true);
+    tokens(west).delete("cart", EVENT).join();
+    for (String other : List.of("till", "desk")) {
+      String added = createToken(east, other, "app");
+      west.poll();
+      assertEquals(READS_COPY, grants(west, added));
+      assertInvalid(west, token);
+      assertEquals(List.of("access token cart"), west.gaps());
+    }
+
+    tokens(east).delete("cart", EVENT).join();
+    String renewed = createToken(east, "cart", "app");
+    west.poll();
+    assertEquals(READS_COPY, grants(west, renewed));
+    assertEquals(List.of(), west.gaps());
+  }
+
+  @Test
+  void aRevocationInTheStandbyReachesTheOldPrimary() {
+    west.follow(east, true, true);
+    tokens(west).delete("cart", EVENT).join();
+    west.poll();
+    west.promote();
+    west.upkeep();
+    east.follow(west, true, true);
+    assertInvalid(east, token);
+  }
+
+  @Test
+  void aStoredEditOfAFollowedRoleCostsNoTokenAndWidensNone() {
     west.follow(east, true, true);
     assertTrue(StandbyNodes.isStandby(west.store.local(), "copy"));
-    putRole(west, "app", "admin /");
+    var edited = new Role("app", "", List.of(Grant.parseLine("admin /")));
+    Follower.write(west.store, Roles.changesToStore(edited));
     west.poll();
     assertEquals(READS_COPY, grants(west, token));
     assertEquals(List.of(), west.gaps());
