@@ -65,8 +65,10 @@ final class TreeRecovery {
               + " has the current logs.");
     }
     if (replay.hasDigestMismatch()) {
-      warnings.accept(
-          "The tree does not match ZooKeeper's last digest. A log may be missing, or this server may have diverged.");
+      throw new IOException(
+          "The tree does not match ZooKeeper's last digest, so a log is missing or this server has"
+              + " diverged. Convert another server's directory. If this one is running and its data"
+              + " is right, you can instead let it write a new snapshot.");
     }
     return replay;
   }

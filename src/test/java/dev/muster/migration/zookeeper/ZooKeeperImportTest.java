@@ -250,8 +250,11 @@ class ZooKeeperImportTest {
     assertMatchesSource();
     assertEquals(List.of(), warnings);
     Files.delete(lost);
-    read();
-    assertTrue(warnings.get(0).contains("digest"), warnings::toString);
+    assertRejected("digest");
+
+    source.snapshot(StreamMode.CHECKED, () -> {});
+    source.create("/c");
+    assertMatchesSource();
   }
 
   @Test
