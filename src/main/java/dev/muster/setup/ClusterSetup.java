@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,7 +43,8 @@ public final class ClusterSetup {
 
   /** The settings in which the nodes of one cluster are meant to differ. */
   private static final Set<String> OWN_SETTINGS =
-      Set.of("MUSTER_NODE_NAME", "QUARKUS_HTTP_HOST", "MUSTER_CLUSTER_MEMBERS");
+      Set.of(
+          "MUSTER_NODE_NAME", "QUARKUS_HTTP_HOST", "MUSTER_CLUSTER_MEMBERS", "MUSTER_CLUSTER_JOIN");
 
   /**
    * What a run has done.
@@ -155,9 +157,10 @@ public final class ClusterSetup {
       if (!joins && files.has(FIRST_TOKEN)) {
         files.create(folder + FIRST_TOKEN, files.read(FIRST_TOKEN));
       }
+      String settings = nodeSettings(node, joins ? inventory.nodes() : inventory.founders(), joins);
       files.create(
           folder + NODE_SETTINGS,
-          nodeSettings(node, joins ? inventory.nodes() : inventory.founders(), joins));
+          joins ? withLines(settings, sharedSettings(inventory.nodes())) : settings);
       if (joins) {
         warnOfSettingsThatOnlyOthersHave(node, inventory.nodes());
       }
@@ -165,7 +168,41 @@ public final class ClusterSetup {
     warnOfOtherMasterKeys(folder + MASTER_KEYS);
   }
 
-  /** They are not copied, because some of them, such as a bind address, are a node's own. */
+  /**
+   * Returns the lines that the settings of all existing nodes have, without those that identify a
+   * node. If there is only one node, any address may be its own.
+   */
+  private List<String> sharedSettings(List<Node> nodes) throws IOException {
+    List<Node> existing =
+        nodes.stream().filter(node -> files.has(node.name() + "/" + NODE_SETTINGS)).toList();
+    if (existing.isEmpty()) {
+      return List.of();
+    }
+    List<String> shared = new ArrayList<>(settingsOf(existing.get(0)));
+    for (Node node : existing) {
+      shared.retainAll(settingsOf(node));
+    }
+    shared.removeIf(line -> OWN_SETTINGS.contains(nameOf(line)));
+    if (existing.size() == 1) {
+      shared.removeIf(line -> nameOf(line).endsWith("_ADDRESS"));
+    }
+    return shared;
+  }
+
+  /** Appends lines to the settings, and removes the settings that they replace. */
+  private static String withLines(String settings, List<String> lines) {
+    List<String> replaced = lines.stream().map(ClusterSetup::nameOf).toList();
+    return Stream.concat(
+            settings.lines().filter(line -> !replaced.contains(nameOf(line))), lines.stream())
+        .collect(joining("\n", "", "\n"));
+  }
+
+  /** Returns the name that a line sets, or an empty string if the line is no setting. */
+  private static String nameOf(String line) {
+    return SETTING.matcher(line).lookingAt() ? line.substring(0, line.indexOf('=')) : "";
+  }
+
+  /** The other nodes disagree on these, so only the operator knows the added node's values. */
   private void warnOfSettingsThatOnlyOthersHave(Node added, List<Node> nodes) throws IOException {
     Set<String> lines = new LinkedHashSet<>();
     for (Node node : nodes) {
@@ -174,9 +211,8 @@ public final class ClusterSetup {
     settingsOf(added).forEach(lines::remove);
     String names =
         lines.stream()
-            .filter(line -> SETTING.matcher(line).lookingAt())
-            .map(line -> line.substring(0, line.indexOf('=')))
-            .filter(name -> !OWN_SETTINGS.contains(name))
+            .map(ClusterSetup::nameOf)
+            .filter(name -> !name.isEmpty() && !OWN_SETTINGS.contains(name))
             .distinct()
             .collect(joining(", "));
     if (!names.isEmpty()) {

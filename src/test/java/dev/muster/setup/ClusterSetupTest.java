@@ -106,6 +106,43 @@ class ClusterSetupTest {
   }
 
   @Test
+  void anAddedNodeGetsTheSettingsThatAllOthersHave() throws Exception {
+    run(THREE);
+    String key = "MUSTER_SPRING_ENCRYPT_KEY=\"first line\nsecond line\"\n";
+    for (String node : List.of("n1", "n2", "n3")) {
+      String file = node + "/muster.env";
+      Files.writeString(directory.resolve(file), read(file).replace("3g", "8g") + key);
+    }
+
+    assertEquals(List.of(), run("n4@10.0.0.4").warnings());
+
+    assertEquals(
+        """
+        MUSTER_NODE_NAME=n4
+        QUARKUS_HTTP_HOST=10.0.0.4
+        MUSTER_CLUSTER_MEMBERS=%s,n4@10.0.0.4:7800
+        MUSTER_CLUSTER_JOIN=true
+        MUSTER_CREDENTIALS_DIR=/etc/muster/credentials
+        MUSTER_BACKUP_DIR=/var/lib/muster/backups
+        JAVA_OPTS=-Xmx8g
+        %s"""
+            .formatted(MEMBERS, key),
+        read("n4/muster.env"));
+  }
+
+  @Test
+  void anAddedNodeDoesNotGetTheAddressOfTheOnlyOther() throws Exception {
+    run("n1@10.0.0.1");
+    String added = "MUSTER_DNS_ENABLED=true\nMUSTER_DNS_ADDRESS=10.0.0.1\n";
+    Files.writeString(directory.resolve("n1/muster.env"), read("n1/muster.env") + added);
+
+    List<String> warnings = run("n2@10.0.0.2").warnings();
+
+    assertTrue(read("n2/muster.env").endsWith("\nMUSTER_DNS_ENABLED=true\n"));
+    assertTrue(warnings.get(0).contains("for MUSTER_DNS_ADDRESS."), warnings::toString);
+  }
+
+  @Test
   void namesTheSettingsThatAnAddedNodeLacks() throws Exception {
     run(THREE);
     String edited = read("n2/muster.env").replace("3g", "8g") + "# A=b\nMUSTER_CHECKS_ALLOW=::/0\n";
