@@ -13,20 +13,24 @@ import dev.muster.format.parse.Document;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Applies JSON merge patches (RFC 7396) to JSON and YAML, preserving the comments, order and
  * quoting of untouched text.
  *
- * <p>The file is rewritten if the patch touches an anchor, alias or merge key, empties a YAML
- * mapping or replaces the root. {@link Patched#inPlace} reports this. A file with several documents
- * is never rewritten.
+ * <p>The file is rewritten if the patch replaces the root, or cannot be applied in place, as when
+ * it empties a YAML mapping. {@link Patched#inPlace} reports this. The patch fails instead if the
+ * rewrite would lose another document, or the comments or anchors of members that it does not name.
  */
 public final class MergePatch {
+  /** Also matches inside some strings, which only prevents a rewrite. */
+  private static final Pattern COMMENT_OR_ANCHOR = Pattern.compile("(^|\\s)#|(^|[\\s\\[{,])&\\S");
+
   /**
    * The text after a patch.
    *
-   * @param inPlace false if the file was rewritten and its comments were lost
+   * @param inPlace false if the file was rewritten and its layout was lost
    */
   public record Patched(String text, boolean inPlace) {}
 
@@ -34,7 +38,7 @@ public final class MergePatch {
    * Applies a patch to a document.
    *
    * @throws FormatException if the document is neither JSON nor YAML, the patch is not valid JSON,
-   *     or the result exceeds a limit
+   *     a rewrite would lose too much, or the result exceeds a limit
    */
   public static Patched apply(Document document, byte[] patch) {
     if (!document.format().isPatchable()) {
@@ -60,7 +64,12 @@ public final class MergePatch {
         edit(editor, root, changes, root.span());
         return new Patched(editor.result(expected), true);
       } catch (NotInPlaceException e) {
-        // Falls back to rewriting the file.
+        if (document.format() == Format.YAML && COMMENT_OR_ANCHOR.matcher(document.text()).find()) {
+          throw new FormatException(
+              "The patch cannot be applied in place: "
+                  + e.getMessage()
+                  + ". A rewrite would lose the file's comments and anchors. Publish the whole file instead.");
+        }
       }
     }
     if (Document.parseAll(document.format(), document.text()).size() > 1) {

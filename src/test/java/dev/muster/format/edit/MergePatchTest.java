@@ -125,9 +125,7 @@ class MergePatchTest {
         "a: {\n  b: 3, # one\n  c: 2 # two\n}\n",
         apply(Format.YAML, yaml, "{\"a\": {\"b\": 3}}").text());
     for (String change : new String[] {"{\"a\": {\"c\": null}}", "{\"a\": {\"d\": 1}}"}) {
-      Patched patched = apply(Format.YAML, yaml, change);
-      assertFalse(patched.inPlace());
-      assertFalse(patched.text().contains("#"), patched.text());
+      assertRefused(yaml, change);
     }
   }
 
@@ -144,20 +142,31 @@ class MergePatchTest {
   }
 
   @Test
-  void rewritesFileOnlyIfAliasedValueChanges() {
+  void refusesOnlyAChangeOfAnAliasedValue() {
     String yaml = "# c\nbase: &b\n  k: 1\ncopy: *b\nother: 1\n";
     assertEquals(
         new Patched(yaml.replace("other: 1", "other: 2"), true),
         apply(Format.YAML, yaml, "{\"other\": 2}"));
-    assertEquals(
-        new Patched("base:\n  k: 1\ncopy:\n  k: 2\nother: 1\n", false),
-        apply(Format.YAML, yaml, "{\"copy\": {\"k\": 2}}"));
-    assertEquals(
-        new Patched("base:\n  k: 2\ncopy:\n  k: 1\nother: 1\n", false),
-        apply(Format.YAML, yaml, "{\"base\": {\"k\": 2}}"));
+    assertRefused(yaml, "{\"copy\": {\"k\": 2}}");
+    assertRefused(yaml.replace("# c\n", ""), "{\"base\": {\"k\": 2}}");
     assertEquals(
         new Patched("# c\nbase: &b\n  k: 1\nother: 1\n", true),
         apply(Format.YAML, yaml, "{\"copy\": null}"));
+  }
+
+  @Test
+  void rewritesAFileOnlyIfItHasNoComments() {
+    String yaml = "a:\n  b: 1\nurl: x?y&z#top\n";
+    String removal = "{\"a\": {\"b\": null}}";
+    Patched patched = apply(Format.YAML, yaml, removal);
+    assertFalse(patched.inPlace());
+    assertTrue(patched.text().startsWith("a: {}\n"), patched.text());
+    assertRefused("# Ask Ann first.\n" + yaml, removal);
+  }
+
+  private static void assertRefused(String yaml, String patch) {
+    var refusal = assertThrows(FormatException.class, () -> apply(Format.YAML, yaml, patch));
+    assertTrue(refusal.getMessage().contains("comments and anchors"), refusal.getMessage());
   }
 
   @Test
