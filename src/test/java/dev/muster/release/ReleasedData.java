@@ -123,8 +123,7 @@ public final class ReleasedData {
   static Shell shell(Path directory) {
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     return new Shell(
-        directory,
-        Map.of("muster", java + " -XX:TieredStopAtLevel=1 -jar " + MusterProcess.jar()));
+        directory, Map.of("muster", java + " -XX:TieredStopAtLevel=1 -jar " + MusterProcess.jar()));
   }
 
   /**
@@ -217,7 +216,12 @@ public final class ReleasedData {
 
   /** Sends the writes and returns the token that they create. */
   private static String write(
-      Vertx vertx, MusterProcess node, List<String> lines, Path gitRoot, String gitUrl, String nodeUrl)
+      Vertx vertx,
+      MusterProcess node,
+      List<String> lines,
+      Path gitRoot,
+      String gitUrl,
+      String nodeUrl)
       throws Exception {
     URI fromElsewhere = URI.create(relay(vertx, OTHER_HOST, node.httpPort()));
     JsonNode session = JSON.createObjectNode();
@@ -265,8 +269,7 @@ public final class ReleasedData {
       URI server = line.startsWith("ELSEWHERE") ? fromElsewhere : node.uri();
       Response response =
           CLIENT
-              .send(
-                  server, request[0], target(request[1]), body, headers.toArray(String[]::new))
+              .send(server, request[0], target(request[1]), body, headers.toArray(String[]::new))
               .expect(200, 201, 202, 204);
       revision = response.revision();
       if (request[1].equals("/sessions")) {
