@@ -33,7 +33,6 @@ import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.write.ConfigWrites;
 import dev.muster.config.write.PlannedWrite;
-import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.file.Platform;
 import dev.muster.service.discovery.PublicCatalog;
 import dev.muster.store.core.Change;
@@ -464,8 +463,7 @@ class ArchitectureTest {
                     Change.class,
                     Guard.class,
                     ConfigWrites.class,
-                    PlannedWrite.class,
-                    GuardedWrites.class)
+                    PlannedWrite.class)
                 .or(resideInAnyPackage(in("store.replicated.write"), in("store.leader")))
                 .and(not(belongToAnyOf(Precondition.class))))
         .orShould()

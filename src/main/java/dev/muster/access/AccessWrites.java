@@ -31,9 +31,7 @@ public final class AccessWrites {
           violation.alreadyExists() ? ErrorCode.ALREADY_EXISTS : ErrorCode.REVISION_CONFLICT;
       throw new MusterException(code, violation.detail()).withActual(violation.actual());
     }
-    return existing == null
-        ? new Guard.Absent(path)
-        : new Guard.Modified(path, existing.stat().modifiedRevision());
+    return Guard.asRead(path, existing);
   }
 
   /** Returns a transaction that makes the changes and records the audit event with them. */

@@ -79,11 +79,7 @@ public record SessionEpoch(long session, long number) {
           "Session %s has moved from epoch %s to %s. Try again with its current epoch."
               .formatted(SessionId.format(session), number, stored(state)));
     }
-    Node node = state.tree().find(path());
-    return List.of(
-        node == null
-            ? new Guard.Absent(path())
-            : new Guard.Modified(path(), node.stat().modifiedRevision()));
+    return List.of(Guard.asRead(path(), state.tree().find(path())));
   }
 
   private long stored(State state) {

@@ -1,9 +1,9 @@
 package dev.muster.bridge.engine;
 
-import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Feature;
+import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -36,7 +36,7 @@ final class AbandonedBridges {
             .limit(BridgeWriter.PER_CLUSTER_MAX)
             .collect(Collectors.joining("\n"));
     return List.of(
-        new Change.Require(GuardedWrites.unchanged(PATH, state.tree().find(PATH))),
+        new Change.Require(Guard.asRead(PATH, state.tree().find(PATH))),
         new Change.Put(PATH, Bytes.utf8(ids), Change.attributes(Map.of())));
   }
 

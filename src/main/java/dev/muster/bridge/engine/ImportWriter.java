@@ -5,7 +5,6 @@ import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.DiscoveryErrors;
-import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.instance.InstanceStatus;
@@ -183,7 +182,7 @@ final class ImportWriter {
 
     private void remove(Entry copy) {
       Path path = path().child(copy.id());
-      changes.add(new Change.Require(GuardedWrites.unchanged(path, state.tree().find(path))));
+      changes.add(new Change.Require(Guard.asRead(path, state.tree().find(path))));
       changes.add(new Change.Delete(path));
       count(path, 0);
     }
@@ -238,7 +237,7 @@ final class ImportWriter {
         attributes = Copies.asRemote(attributes, bridge.bridgeId());
       }
       return List.of(
-          new Change.Require(GuardedWrites.unchanged(key.path(), before)),
+          new Change.Require(Guard.asRead(key.path(), before)),
           new Change.Require(HostMaintenance.unchangedGuard(state, address)),
           new Change.Put(key.path(), data, attributes));
     }

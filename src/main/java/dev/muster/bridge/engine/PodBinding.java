@@ -1,10 +1,10 @@
 package dev.muster.bridge.engine;
 
-import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -68,7 +68,7 @@ public record PodBinding(String owner, String uid, String endpoint) {
             : node.attributes()
                 .plus(ATTRIBUTE, String.join(" ", binding.owner, binding.uid, binding.endpoint));
     return List.of(
-        new Change.Require(GuardedWrites.unchanged(path, node)),
+        new Change.Require(Guard.asRead(path, node)),
         new Change.SetAttributes(path, InstanceStatus.withStopping(attributes, stopping)));
   }
 

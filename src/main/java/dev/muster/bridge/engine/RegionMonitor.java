@@ -1,7 +1,6 @@
 package dev.muster.bridge.engine;
 
 import dev.muster.discovery.instance.Copies;
-import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -119,7 +118,7 @@ final class RegionMonitor {
         if (changes.size() < TRANSACTION_CHANGES_MAX
             && (contact == Contact.LOST || Copies.isUnreachable(copy) != isUnreachable)) {
           Path path = services.child(service.getKey()).child(instance.getKey());
-          changes.add(new Change.Require(GuardedWrites.unchanged(path, copy)));
+          changes.add(new Change.Require(Guard.asRead(path, copy)));
           changes.add(
               contact == Contact.LOST
                   ? new Change.Delete(path)

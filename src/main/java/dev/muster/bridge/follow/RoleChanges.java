@@ -32,6 +32,7 @@ import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Attempt;
 import dev.muster.store.replicated.write.OptimisticWriter;
 import dev.muster.store.replicated.write.WriteDecision;
 import dev.muster.store.replicated.write.WriteQueues;
@@ -314,12 +315,13 @@ public class RoleChanges {
       if (!rollout.first().publication().author().equals(target.author())) {
         State state = store.local();
         PlannedWrite abort = RolloutEnd.abort(state, rollout, ChangeRecord.End.ABORTED, reason);
-        WriteResult result = ConfigWrites.submit(store, state, abort).join();
-        if (result instanceof WriteResult.Rejected rejected) {
-          throw rejected.toException();
-        }
-        if (result == null) { // The rollout has changed, and the next sync tries again.
+        Attempt<WriteResult> attempt = ConfigWrites.submit(store, state, abort).join();
+        if (!(attempt instanceof Attempt.Done<WriteResult> done)) {
+          // The rollout has changed, and the next sync tries again.
           throw new GuardedStore.ObsoleteSyncException();
+        }
+        if (done.result() instanceof WriteResult.Rejected rejected) {
+          throw rejected.toException();
         }
       }
     }

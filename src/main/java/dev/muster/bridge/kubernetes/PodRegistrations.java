@@ -12,13 +12,13 @@ import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.catalog.TrafficStatus;
 import dev.muster.discovery.instance.Copies;
-import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceAddresses;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.OriginMark;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -183,9 +183,7 @@ final class PodRegistrations {
         }
       } else if (isReplaced) {
         removed.put(registration, true);
-        stops.add(
-            List.of(
-                new Change.Require(GuardedWrites.unchanged(path, node)), new Change.Delete(path)));
+        stops.add(List.of(new Change.Require(Guard.asRead(path, node)), new Change.Delete(path)));
       } else if (pod != null) {
         bind(path, node, new PodBinding(owner, pod.uid(), endpoint), stopping(service, pod));
       } else if ((boundUid != null || removed.getIfPresent(registration) != null)

@@ -56,7 +56,8 @@ final class DeliveryPages {
 
   /**
    * Plans the write of an item's records. Rejects it if the item is missing, or if the quota has
-   * left no record.
+   * left no record. If a deleted namespace of the same name has left pages behind, plans only their
+   * deletion, and the caller must write again.
    *
    * @param accepted the records for which the {@link DeliveryQuota} has room
    */
@@ -78,8 +79,7 @@ final class DeliveryPages {
     Path path = Deliveries.of(namespace, item).child(Segments.encode(node));
     Node pages = state.tree().find(path);
     if (pages != null && !Deliveries.belongsToCurrentNamespace(pages, namespaceNode)) {
-      // Left over from a deleted namespace of the same name. Delete them and retry.
-      return new PlannedWrite(guards, List.of(new Change.DeleteSubtree(path)), done -> null);
+      return PlannedWrite.deletion(guards, List.of(new Change.DeleteSubtree(path)));
     }
     if (accepted.isEmpty()) {
       throw DeliveryQuota.exceeded().toException();

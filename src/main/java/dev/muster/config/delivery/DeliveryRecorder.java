@@ -16,6 +16,8 @@ import dev.muster.store.memory.Heap;
 import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.replicated.write.Attempt;
+import dev.muster.store.replicated.write.RetryLoop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -405,9 +407,20 @@ public final class DeliveryRecorder implements AutoCloseable {
     var unused =
         CompletableFuture.completedFuture(entries)
             .thenCompose(
-                batch -> ConfigWrites.run(store, state -> planWrite(state, item, batch, dropped)))
+                batch ->
+                    new RetryLoop(ConfigWrites.ATTEMPTS_MAX)
+                        .run(() -> tryWrite(item, batch, dropped)))
             .thenCompose(result -> handleFailures(item, entries).handle((done, ignored) -> result))
             .whenComplete((result, failure) -> onWritten(item, entries, dropped, result, failure));
+  }
+
+  /** Asks for a retry if the write has only deleted the pages of an earlier namespace. */
+  private CompletableFuture<Attempt<WriteResult>> tryWrite(
+      Item item, List<PendingRecord> batch, Set<DeliveryRecord> dropped) {
+    return ConfigWrites.run(store, state -> planWrite(state, item, batch, dropped))
+        .thenApply(
+            result ->
+                result instanceof WriteResult.Deleted ? Attempt.retry() : Attempt.done(result));
   }
 
   private CompletableFuture<?> handleFailures(Item item, List<PendingRecord> written) {

@@ -12,17 +12,17 @@ import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.write.ContentionException;
+import dev.muster.store.replicated.write.Attempt;
 import dev.muster.store.replicated.write.RetryLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Writes what processes and operators say about restarts. The leader writes the permits. */
 public final class RestartWriter {
   private static final int ATTEMPTS_MAX = 8;
+  private static final RetryLoop LOOP = new RetryLoop(ATTEMPTS_MAX);
 
   private final ReplicatedStore store;
 
@@ -31,7 +31,7 @@ public final class RestartWriter {
   }
 
   /** The changes of one attempt, and its result if they commit. */
-  private record Attempt<T>(List<Change> changes, T result) {}
+  private record Planned<T>(List<Change> changes, T result) {}
 
   /**
    * Stores a process's consent if it has changed, and completes with whether the process should
@@ -45,14 +45,14 @@ public final class RestartWriter {
     return run(namespace, claim.exiting(), restarts -> plan(restarts, application, client, claim));
   }
 
-  private Attempt<Boolean> plan(
+  private Planned<Boolean> plan(
       Restarts restarts, String application, String client, Consent claim) {
     State state = restarts.state();
     if (!state.settings().has(Feature.RESTARTS)
         || ProcessRecord.nodesOf(state, restarts.namespace(), client)
             .noneMatch(
                 node -> ProcessRecord.of(node).identity().application().equals(application))) {
-      return new Attempt<>(List.of(), false);
+      return new Planned<>(List.of(), false);
     }
     Consent.Stored known = restarts.consent(application, client);
     // The leader has yet to see a loss of keys that is new in this request.
@@ -65,7 +65,7 @@ public final class RestartWriter {
       consent = consent.withoutCheckOutput();
     }
     if (known != null && known.consent().equals(consent)) {
-      return new Attempt<>(List.of(), isPermitted);
+      return new Planned<>(List.of(), isPermitted);
     }
     Path path = restarts.consentPath(application, client);
     List<Change> changes = new ArrayList<>(List.of(new Change.Require(restarts.unchanged(path))));
@@ -86,7 +86,7 @@ public final class RestartWriter {
       changes.add(new Change.Delete(path));
     }
     changes.addAll(restarts.put(path, JsonRecords.encode(next)));
-    return new Attempt<>(changes, isPermitted);
+    return new Planned<>(changes, isPermitted);
   }
 
   /** Pauses all of a namespace's restarts, and completes with whether that has changed anything. */
@@ -140,14 +140,12 @@ public final class RestartWriter {
   private CompletableFuture<Boolean> update(
       String namespace, Function<Restarts, List<Change>> planner) {
     return run(
-        namespace, true, planner.andThen(changes -> new Attempt<>(changes, !changes.isEmpty())));
+        namespace, true, planner.andThen(changes -> new Planned<>(changes, !changes.isEmpty())));
   }
 
   private <T> CompletableFuture<T> run(
-      String namespace, boolean isLinearizable, Function<Restarts, Attempt<T>> planner) {
-    return RetryLoop.run(
-        ATTEMPTS_MAX,
-        () -> new ContentionException(ATTEMPTS_MAX),
+      String namespace, boolean isLinearizable, Function<Restarts, Planned<T>> planner) {
+    return LOOP.run(
         () ->
             (isLinearizable
                     ? store.linearizable()
@@ -155,19 +153,20 @@ public final class RestartWriter {
                 .thenCompose(state -> submit(planner.apply(new Restarts(state, namespace)))));
   }
 
-  /** Completes with null after a conflict. */
-  private <T> CompletableFuture<@Nullable T> submit(Attempt<T> attempt) {
-    return attempt.changes.isEmpty()
-        ? CompletableFuture.completedFuture(attempt.result)
+  private <T> CompletableFuture<Attempt<T>> submit(Planned<T> planned) {
+    return planned.changes.isEmpty()
+        ? CompletableFuture.completedFuture(Attempt.done(planned.result))
         : store
-            .submit(new Command.Transact(List.of(), attempt.changes))
+            .submit(new Command.Transact(List.of(), planned.changes))
             .thenApply(
                 reply -> {
                   if (reply instanceof Reply.Rejected rejected
                       && rejected.reason() == RejectionReason.DATA_BUDGET) {
                     throw new MusterException(ErrorCode.DATA_BUDGET_EXCEEDED, rejected.detail());
                   }
-                  return reply instanceof Reply.Done ? attempt.result : null;
+                  return reply instanceof Reply.Done
+                      ? Attempt.done(planned.result)
+                      : Attempt.retry();
                 });
   }
 }

@@ -5,18 +5,16 @@ import dev.muster.config.RejectedWriteException;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.error.ErrorCode;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Attempt;
 import dev.muster.store.replicated.write.ContentionException;
 import dev.muster.store.replicated.write.LargeTransactions;
 import dev.muster.store.replicated.write.RetryLoop;
-import java.util.Objects;
+import dev.muster.store.replicated.write.WriteDecision;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs configuration writes in a {@link RetryLoop}, subject to the namespace's change rule.
@@ -37,14 +35,6 @@ public final class ConfigWrites {
 
   private ConfigWrites() {}
 
-  /** What a planner decided: how to submit its write, or else a rejection. */
-  private record Decision(
-      boolean submits, Supplier<CompletableFuture<@Nullable WriteResult>> finish) {
-    static Decision rejecting(RejectedWriteException e) {
-      return new Decision(false, () -> CompletableFuture.completedFuture(e.rejection()));
-    }
-  }
-
   /** Runs a write whose planner is cheap enough for an event loop. */
   public static CompletableFuture<WriteResult> run(
       ReplicatedStore store, Function<State, PlannedWrite> planner) {
@@ -64,67 +54,58 @@ public final class ConfigWrites {
       ReplicatedStore store,
       int attemptsMax,
       Function<State, CompletableFuture<PlannedWrite>> planner) {
-    return RetryLoop.<@Nullable WriteResult>repeat(
-            attemptsMax, () -> attempt(store, planner), Objects::isNull)
-        .thenApply(
-            result ->
-                result != null
-                    ? result
-                    : new Rejected(ErrorCode.CONTENTION, ContentionException.message(attemptsMax)));
+    return new RetryLoop(attemptsMax)
+        .run(() -> RetryLoop.attempt(store, at -> decide(at, planner), write -> send(store, write)))
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof ContentionException e
+                    ? CompletableFuture.completedFuture(new Rejected(e.code(), e.detail()))
+                    : CompletableFuture.failedFuture(failure));
   }
 
-  /** Plans and submits the write once. Completes with null if another attempt is needed. */
-  private static CompletableFuture<@Nullable WriteResult> attempt(
-      ReplicatedStore store, Function<State, CompletableFuture<PlannedWrite>> planner) {
-    return RetryLoop.decide(store, state -> decide(store, state, planner), Decision::submits)
-        .thenCompose(decision -> decision.finish.get());
-  }
-
-  private static CompletableFuture<Decision> decide(
-      ReplicatedStore store,
-      State state,
-      Function<State, CompletableFuture<PlannedWrite>> planner) {
+  private static CompletableFuture<WriteDecision<WriteResult>> decide(
+      State state, Function<State, CompletableFuture<PlannedWrite>> planner) {
     try {
       return planner
           .apply(state)
-          .thenApply(write -> submitting(store, state, write))
+          .<WriteDecision<WriteResult>>thenApply(write -> toDecision(state, write))
           .exceptionallyCompose(
               failure ->
                   failure.getCause() instanceof RejectedWriteException e
-                      ? CompletableFuture.completedFuture(Decision.rejecting(e))
+                      ? CompletableFuture.completedFuture(new WriteDecision.Return<>(e.rejection()))
                       : CompletableFuture.failedFuture(failure));
     } catch (RejectedWriteException e) {
-      return CompletableFuture.completedFuture(Decision.rejecting(e));
+      return CompletableFuture.completedFuture(new WriteDecision.Return<>(e.rejection()));
     }
   }
 
-  /** Submits a write that is already planned. Completes with null if it must be planned again. */
-  public static CompletableFuture<@Nullable WriteResult> submit(
+  private static WriteDecision.Submit<WriteResult> toDecision(State state, PlannedWrite write) {
+    return new WriteDecision.Submit<>(write.toCommand(state), write.whenFull(), write.toResult());
+  }
+
+  /** Makes one attempt to commit a write that is already planned. */
+  public static CompletableFuture<Attempt<WriteResult>> submit(
       ReplicatedStore store, State state, PlannedWrite write) {
-    return submitting(store, state, write).finish.get();
+    return send(store, toDecision(state, write));
   }
 
-  private static Decision submitting(ReplicatedStore store, State state, PlannedWrite write) {
-    Command.Transact command = write.toCommand(state);
-    return new Decision(
-        true,
-        () ->
-            LargeTransactions.submit(store, state, command, write.whenFull())
-                .thenApply(
-                    reply ->
-                        reply instanceof Reply.Rejected rejected
-                            ? permanentRejection(rejected)
-                            : write.toResult().apply((Reply.Done) reply)));
+  private static CompletableFuture<Attempt<WriteResult>> send(
+      ReplicatedStore store, WriteDecision.Submit<WriteResult> write) {
+    return LargeTransactions.submit(store, store.local(), write.command(), write.whenFull())
+        .thenApply(
+            reply -> {
+              if (!(reply instanceof Reply.Rejected rejected)) {
+                return Attempt.done(write.toResult().apply((Reply.Done) reply));
+              }
+              return switch (rejected.reason()) {
+                case DATA_BUDGET -> exceeded(ErrorCode.DATA_BUDGET_EXCEEDED, rejected);
+                case SUBTREE_TOO_LARGE -> exceeded(ErrorCode.SUBTREE_TOO_LARGE, rejected);
+                default -> Attempt.retry();
+              };
+            });
   }
 
-  /** Converts a rejection by the store, or returns null if another attempt may succeed. */
-  private static @Nullable Rejected permanentRejection(Reply.Rejected reply) {
-    return switch (reply.reason()) {
-      case DATA_BUDGET ->
-          new Rejected(ErrorCode.DATA_BUDGET_EXCEEDED, reply.detail(), reply.actual());
-      case SUBTREE_TOO_LARGE ->
-          new Rejected(ErrorCode.SUBTREE_TOO_LARGE, reply.detail(), reply.actual());
-      default -> null;
-    };
+  private static Attempt<WriteResult> exceeded(ErrorCode code, Reply.Rejected reply) {
+    return Attempt.done(new Rejected(code, reply.detail(), reply.actual()));
   }
 }

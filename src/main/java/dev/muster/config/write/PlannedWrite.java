@@ -22,13 +22,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A transaction that was planned against one state, and the conversion of its reply.
  *
  * @param events are queued for the namespace's webhooks by the same transaction
- * @param toResult converts the reply to a committed transaction; null makes the write start over
+ * @param toResult converts the reply to a committed transaction
  * @param reviewStatus the approval that the write has, for the namespace's change rule
  */
 public record PlannedWrite(
@@ -36,15 +35,13 @@ public record PlannedWrite(
     List<Change> changes,
     List<Notification> events,
     WhenFull whenFull,
-    Function<Reply.Done, @Nullable WriteResult> toResult,
+    Function<Reply.Done, WriteResult> toResult,
     ReviewStatus reviewStatus) {
   /** Further guards become changes. The rest of the limit is left to fences. */
   private static final int LEADING_GUARDS_MAX = Limits.TRANSACTION_GUARDS_MAX / 2;
 
   public PlannedWrite(
-      List<Guard> guards,
-      List<Change> changes,
-      Function<Reply.Done, @Nullable WriteResult> toResult) {
+      List<Guard> guards, List<Change> changes, Function<Reply.Done, WriteResult> toResult) {
     this(guards, changes, List.of(), WhenFull.REJECT, toResult, ReviewStatus.NONE);
   }
 
@@ -96,7 +93,7 @@ public record PlannedWrite(
         reviewStatus);
   }
 
-  public PlannedWrite withResult(Function<Reply.Done, @Nullable WriteResult> other) {
+  public PlannedWrite withResult(Function<Reply.Done, WriteResult> other) {
     return new PlannedWrite(guards, changes, events, whenFull, other, reviewStatus);
   }
 

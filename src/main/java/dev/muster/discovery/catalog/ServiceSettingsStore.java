@@ -3,7 +3,6 @@ package dev.muster.discovery.catalog;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.catalog.ServiceSettings.WeightRule;
 import dev.muster.discovery.instance.DiscoveryErrors;
-import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.error.ErrorCode;
@@ -18,6 +17,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Attempt;
 import dev.muster.store.replicated.write.RetryLoop;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -58,23 +58,20 @@ public final class ServiceSettingsStore {
       @Nullable Long expectedRevision,
       UnaryOperator<ServiceSettings> change) {
     Path path = InstanceKey.servicePath(namespace, service);
-    return RetryLoop.run(
-        DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryErrors.contention(service),
-        () -> tryUpdate(namespace, path, expectedRevision, change));
+    return DiscoveryErrors.retryLoop(service)
+        .run(() -> tryUpdate(namespace, path, expectedRevision, change));
   }
 
   /** Deletes a service's settings, and yields the resulting revision. */
   public CompletableFuture<Long> reset(
       String namespace, String service, @Nullable Long expectedRevision) {
     Path path = InstanceKey.servicePath(namespace, service);
-    return RetryLoop.run(
-        DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryErrors.contention(service),
-        () -> tryReset(namespace, service, path.child(ServiceSettings.NODE), expectedRevision));
+    return DiscoveryErrors.retryLoop(service)
+        .run(
+            () -> tryReset(namespace, service, path.child(ServiceSettings.NODE), expectedRevision));
   }
 
-  private CompletableFuture<@Nullable SettingsWritten> tryUpdate(
+  private CompletableFuture<Attempt<SettingsWritten>> tryUpdate(
       String namespace,
       Path service,
       @Nullable Long expectedRevision,
@@ -118,22 +115,20 @@ public final class ServiceSettingsStore {
                 Change.Create.persistent(path, data))
             : unchanged ? List.of() : List.of(new Change.SetData(path, data));
     List<Guard> guards =
-        List.of(
-            new Guard.Exists(NamespaceNodes.path(namespace)),
-            GuardedWrites.unchanged(path, before));
-    return GuardedWrites.commit(store, guards, changes)
+        List.of(new Guard.Exists(NamespaceNodes.path(namespace)), Guard.asRead(path, before));
+    return RetryLoop.commit(store, DiscoveryErrors.CONFLICTS, guards, changes)
         .thenApply(
-            revision ->
-                revision == null
-                    ? null
-                    : new SettingsWritten(
-                        updated,
-                        before == null,
-                        unchanged ? revision(before) : revision,
-                        revision));
+            attempt ->
+                attempt.map(
+                    revision ->
+                        new SettingsWritten(
+                            updated,
+                            before == null,
+                            unchanged ? revision(before) : revision,
+                            revision)));
   }
 
-  private CompletableFuture<@Nullable Long> tryReset(
+  private CompletableFuture<Attempt<Long>> tryReset(
       String namespace, String service, Path path, @Nullable Long expectedRevision) {
     Node before = store.local().tree().find(path);
     if (before == null) {
@@ -145,8 +140,11 @@ public final class ServiceSettingsStore {
     if (hasOtherRevision(before, expectedRevision)) {
       return failIfStillConflicting(path, service, expectedRevision);
     }
-    return GuardedWrites.commit(
-        store, List.of(GuardedWrites.unchanged(path, before)), List.of(new Change.Delete(path)));
+    return RetryLoop.commit(
+        store,
+        DiscoveryErrors.CONFLICTS,
+        List.of(Guard.asRead(path, before)),
+        List.of(new Change.Delete(path)));
   }
 
   private static boolean hasOtherRevision(@Nullable Node before, @Nullable Long expectedRevision) {
@@ -157,7 +155,7 @@ public final class ServiceSettingsStore {
     return node == null ? 0 : node.stat().modifiedRevision();
   }
 
-  private <T> CompletableFuture<@Nullable T> failIfStillConflicting(
+  private <T> CompletableFuture<Attempt<T>> failIfStillConflicting(
       Path path, String service, @Nullable Long expectedRevision) {
     return store
         .linearizable()
@@ -170,7 +168,7 @@ public final class ServiceSettingsStore {
                     expectedRevision,
                     revision(current));
               }
-              return null;
+              return Attempt.retry();
             });
   }
 }

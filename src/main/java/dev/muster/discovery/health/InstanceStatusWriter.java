@@ -1,7 +1,7 @@
 package dev.muster.discovery.health;
 
 import dev.muster.discovery.instance.Actor;
-import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
@@ -14,6 +14,7 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Attempt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -89,20 +90,21 @@ public final class InstanceStatusWriter {
       long createdRevision,
       List<Guard> extraGuards,
       UnaryOperator<InstanceStatus> change) {
-    return GuardedWrites.retry(key, () -> attempt(key, createdRevision, extraGuards, change));
+    return DiscoveryErrors.retryLoop(key)
+        .run(() -> attempt(key, createdRevision, extraGuards, change));
   }
 
-  private CompletableFuture<@Nullable UpdateOutcome> attempt(
+  private CompletableFuture<Attempt<UpdateOutcome>> attempt(
       InstanceKey key,
       long createdRevision,
       List<Guard> extraGuards,
       UnaryOperator<InstanceStatus> change) {
     StatusUpdate update = StatusUpdate.of(store.local(), key, createdRevision, change);
     if (update == null) {
-      return CompletableFuture.completedFuture(UpdateOutcome.GONE);
+      return CompletableFuture.completedFuture(Attempt.done(UpdateOutcome.GONE));
     }
     if (update.change() == null) {
-      return CompletableFuture.completedFuture(UpdateOutcome.UNCHANGED);
+      return CompletableFuture.completedFuture(Attempt.done(UpdateOutcome.UNCHANGED));
     }
     List<Guard> guards = new ArrayList<>(update.guards());
     guards.addAll(extraGuards);
@@ -111,11 +113,11 @@ public final class InstanceStatusWriter {
         .thenApply(
             reply -> {
               if (!(reply instanceof Reply.Rejected rejected)) {
-                return UpdateOutcome.WRITTEN;
+                return Attempt.done(UpdateOutcome.WRITTEN);
               }
               return switch (rejected.reason()) {
-                case NO_NODE, NODE_EXISTS, REVISION_CONFLICT -> UpdateOutcome.GONE;
-                case VERSION_CONFLICT -> null;
+                case NO_NODE, NODE_EXISTS, REVISION_CONFLICT -> Attempt.done(UpdateOutcome.GONE);
+                case VERSION_CONFLICT -> Attempt.retry();
                 default -> throw new RejectedException(rejected);
               };
             });

@@ -1,17 +1,16 @@
 package dev.muster.discovery.history;
 
-import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.history.ServiceRecord.Condition;
 import dev.muster.discovery.instance.DiscoveryErrors;
-import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Attempt;
 import dev.muster.store.replicated.write.RetryLoop;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** Lets an operator say that a service's crashed instances are gone for good. */
 public final class Outages {
@@ -24,27 +23,27 @@ public final class Outages {
    * @return a revision at which nothing is missing. Nothing is written if that was so already.
    */
   public static CompletableFuture<Long> dismiss(ReplicatedStore store, Path service, String actor) {
-    return RetryLoop.run(
-        DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryErrors.contention(service.name()),
-        () -> store.linearizable().thenCompose(state -> attempt(store, state, service, actor)));
+    return DiscoveryErrors.retryLoop(service.name())
+        .run(
+            () -> store.linearizable().thenCompose(state -> attempt(store, state, service, actor)));
   }
 
-  private static CompletableFuture<@Nullable Long> attempt(
+  private static CompletableFuture<Attempt<Long>> attempt(
       ReplicatedStore store, State state, Path service, String actor) {
     Node node = ServiceRecord.findNode(state, service);
     Condition was = Condition.of(node);
     if (was.lostMillis() == null && !was.hasMissing()) {
-      return CompletableFuture.completedFuture(state.revision());
+      return CompletableFuture.completedFuture(Attempt.done(state.revision()));
     }
     ServiceRecord stored = ServiceRecord.of(state, service);
     var timeline = new Timeline(stored.entries(), stored.samples());
     timeline.add(HistoryEntry.ofService(store.clock().millis(), HistoryEntry.DISMISSED, "", actor));
     var size = new ExpectedSize(List.of(), stored.size().replacementsAfter());
     var record = new ServiceRecord(stored.revision(), size, timeline.entries, timeline.samples);
-    return GuardedWrites.commit(
+    return RetryLoop.commit(
         store,
-        List.of(GuardedWrites.unchanged(ServiceRecord.pathOf(service), node)),
+        DiscoveryErrors.CONFLICTS,
+        List.of(Guard.asRead(ServiceRecord.pathOf(service), node)),
         record.store(service, new Condition(null, was.degraded(), false), was));
   }
 }

@@ -180,7 +180,7 @@ public final class Copies {
    */
   public static Guard unchangedGuard(State state, InstanceKey key) {
     return hasBridges(state, key)
-        ? GuardedWrites.unchanged(key.servicePath(), state.tree().find(key.servicePath()))
+        ? Guard.asRead(key.servicePath(), state.tree().find(key.servicePath()))
         : new Guard.Absent(NamespaceNodes.bridges(key.namespace()));
   }
 

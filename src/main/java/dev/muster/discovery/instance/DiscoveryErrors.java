@@ -3,25 +3,23 @@ package dev.muster.discovery.instance;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.store.core.Reply;
-import dev.muster.store.replicated.RejectedException;
+import dev.muster.store.core.RejectionReason;
+import dev.muster.store.replicated.write.RetryLoop;
+import java.util.Set;
 
 /** The errors of discovery operations. */
 public final class DiscoveryErrors {
-  private DiscoveryErrors() {}
+  /** The rejections that a retry may resolve. */
+  public static final Set<RejectionReason> CONFLICTS =
+      Set.of(
+          RejectionReason.NODE_EXISTS,
+          RejectionReason.NO_NODE,
+          RejectionReason.REVISION_CONFLICT,
+          RejectionReason.VERSION_CONFLICT,
+          RejectionReason.NO_SESSION,
+          RejectionReason.SESSION_EXISTS);
 
-  /** Throws unless the rejection is a conflict, which a retry may resolve. */
-  public static void throwUnlessConflict(Reply.Rejected rejected) {
-    switch (rejected.reason()) {
-      case NODE_EXISTS,
-          NO_NODE,
-          REVISION_CONFLICT,
-          VERSION_CONFLICT,
-          NO_SESSION,
-          SESSION_EXISTS -> {}
-      default -> throw new RejectedException(rejected);
-    }
-  }
+  private DiscoveryErrors() {}
 
   public static MusterException unknownNamespace(String namespace) {
     return new MusterException(
@@ -90,23 +88,22 @@ public final class DiscoveryErrors {
         .withActual(actual);
   }
 
-  static MusterException contention(InstanceKey key) {
-    return new MusterException(
-        ErrorCode.CONTENTION,
-        "instance '"
-            + key.id()
-            + "' was modified concurrently "
-            + DiscoveryLimits.ATTEMPTS_MAX
-            + " times. Check whether several processes use this id");
+  /** Returns the loop for an instance's writes, whose contention error names the instance. */
+  public static RetryLoop retryLoop(InstanceKey key) {
+    return retryLoop("instance", key.id(), "Check whether several processes use this id");
   }
 
-  public static MusterException contention(String service) {
-    return new MusterException(
-        ErrorCode.CONTENTION,
-        "service '"
-            + service
-            + "' was modified concurrently "
-            + DiscoveryLimits.ATTEMPTS_MAX
-            + " times. Retry the request");
+  public static RetryLoop retryLoop(String service) {
+    return retryLoop("service", service, "Retry the request");
+  }
+
+  private static RetryLoop retryLoop(String kind, String name, String advice) {
+    return new RetryLoop(
+        DiscoveryLimits.ATTEMPTS_MAX,
+        () ->
+            new MusterException(
+                ErrorCode.CONTENTION,
+                "%s '%s' was modified concurrently %s times. %s"
+                    .formatted(kind, name, DiscoveryLimits.ATTEMPTS_MAX, advice)));
   }
 }

@@ -2,7 +2,6 @@ package dev.muster.discovery.protection;
 
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.instance.DiscoveryErrors;
-import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.MusterException;
@@ -13,6 +12,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.RetryLoop;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -56,10 +56,11 @@ public final class ProtectionControl {
       return CompletableFuture.completedFuture(state.revision());
     }
     // A conflict means that the protection has just ended.
-    return GuardedWrites.commit(
+    return RetryLoop.commit(
             store,
+            DiscoveryErrors.CONFLICTS,
             List.of(new Guard.Created(path, node.stat().createdRevision())),
             List.of(new Change.Delete(path)))
-        .thenApply(revision -> revision == null ? store.local().revision() : revision);
+        .thenApply(attempt -> attempt.orElseGet(() -> store.local().revision()));
   }
 }

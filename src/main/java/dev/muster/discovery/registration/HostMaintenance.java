@@ -12,7 +12,6 @@ import dev.muster.discovery.catalog.TrafficStatus.Reason;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.DiscoveryErrors;
-import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.InstanceAddresses;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
@@ -25,9 +24,10 @@ import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
-import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.RetryLoop;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -136,11 +136,8 @@ public final class HostMaintenance {
         .submit(new Command.Transact(List.of(), changes))
         .thenCompose(
             reply -> {
-              if (reply instanceof Reply.Rejected rejected) {
-                DiscoveryErrors.throwUnlessConflict(rejected);
-                throw new IllegalStateException(rejected.detail());
-              }
-              Guard guard = new Guard.Modified(path, ((Reply.Done) reply).revision());
+              Guard guard =
+                  new Guard.Modified(path, RejectedException.requireDone(reply).revision());
               return updateInstances(path.name(), reason, guard);
             });
   }
@@ -148,13 +145,14 @@ public final class HostMaintenance {
   /** Ends a maintenance. Repeating it updates any instances that an interrupted call missed. */
   public CompletableFuture<Updated> end(String address) {
     Path path = path(address);
-    return GuardedWrites.commit(store, List.of(), List.of(new Change.Delete(path)))
+    return RetryLoop.commit(
+            store, DiscoveryErrors.CONFLICTS, List.of(), List.of(new Change.Delete(path)))
         .thenCompose(
-            revision ->
+            deletion ->
                 updateInstances(path.name(), null, new Guard.Absent(path))
                     .thenApply(
                         result -> {
-                          if (revision == null && result.instances() == 0) {
+                          if (deletion.isRetry() && result.instances() == 0) {
                             throw DiscoveryErrors.unknownHost(address);
                           }
                           return result;
@@ -234,7 +232,7 @@ public final class HostMaintenance {
   /** Returns a guard that holds while the host's maintenance is unchanged since the state. */
   public static Guard unchangedGuard(State state, String address) {
     Path path = path(address);
-    return GuardedWrites.unchanged(path, state.tree().find(path));
+    return Guard.asRead(path, state.tree().find(path));
   }
 
   private static Path path(String address) {

@@ -2,12 +2,12 @@ package dev.muster.discovery.registration;
 
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.instance.DiscoveryErrors;
-import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Attempt;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -81,15 +81,15 @@ public final class InstanceDrains {
 
   private CompletableFuture<Drain> update(
       InstanceKey key, Requester requester, UnaryOperator<InstanceStatus> change) {
-    return GuardedWrites.retry(
-        key,
-        () ->
-            requester
-                .read(store, key)
-                .thenCompose(state -> attempt(key, requester, state, change)));
+    return DiscoveryErrors.retryLoop(key)
+        .run(
+            () ->
+                requester
+                    .read(store, key)
+                    .thenCompose(state -> attempt(key, requester, state, change)));
   }
 
-  private CompletableFuture<@Nullable Drain> attempt(
+  private CompletableFuture<Attempt<Drain>> attempt(
       InstanceKey key, Requester requester, State state, UnaryOperator<InstanceStatus> change) {
     Drain current = require(state, key);
     requester.requireMayChange(key, Objects.requireNonNull(state.tree().find(key.path())));
@@ -99,12 +99,16 @@ public final class InstanceDrains {
         .thenCompose(
             outcome -> {
               if (outcome == InstanceStatusWriter.UpdateOutcome.WRITTEN) {
-                return CompletableFuture.completedFuture(require(store.local(), key));
+                return CompletableFuture.completedFuture(Attempt.done(require(store.local(), key)));
               }
               // Nothing was written, possibly because the local state was stale.
               return store
                   .linearizable()
-                  .thenApply(latest -> require(latest, key).equals(current) ? current : null);
+                  .thenApply(
+                      latest ->
+                          require(latest, key).equals(current)
+                              ? Attempt.done(current)
+                              : Attempt.retry());
             });
   }
 

@@ -2,7 +2,7 @@ package dev.muster.discovery.registration;
 
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Copies;
-import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
@@ -14,11 +14,11 @@ import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Session;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Attempt;
 import dev.muster.store.replicated.write.RetryLoop;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /** Narrow writes to a registered instance. An edit keeps its health, checks and drain. */
 public final class InstanceEdits {
@@ -27,13 +27,13 @@ public final class InstanceEdits {
   /** Changes the weight or labels, but not the address. Returns the revision of the change. */
   public static CompletableFuture<Long> edit(
       ReplicatedStore store, InstanceKey key, UnaryOperator<Instance> change) {
-    return GuardedWrites.retry(key, () -> tryEdit(store, key, change));
+    return DiscoveryErrors.retryLoop(key).run(() -> tryEdit(store, key, change));
   }
 
   /** Moves an instance to a session if it belongs to another session with the same owner. */
   public static CompletableFuture<Long> takeOver(
       ReplicatedStore store, InstanceKey key, long session, String owner) {
-    return GuardedWrites.retry(key, () -> tryTakeOver(store, key, session, owner));
+    return DiscoveryErrors.retryLoop(key).run(() -> tryTakeOver(store, key, session, owner));
   }
 
   /** Removes an instance unless another session has taken it over. The session stays open. */
@@ -52,7 +52,7 @@ public final class InstanceEdits {
         .thenAccept(reply -> {});
   }
 
-  private static CompletableFuture<@Nullable Long> tryEdit(
+  private static CompletableFuture<Attempt<Long>> tryEdit(
       ReplicatedStore store, InstanceKey key, UnaryOperator<Instance> change) {
     Node node = Copies.findOriginal(store.local(), key);
     if (node == null) {
@@ -71,7 +71,7 @@ public final class InstanceEdits {
         new Change.SetData(key.path(), Registration.replaceInstance(stored, changed)));
   }
 
-  private static CompletableFuture<@Nullable Long> tryTakeOver(
+  private static CompletableFuture<Attempt<Long>> tryTakeOver(
       ReplicatedStore store, InstanceKey key, long session, String owner) {
     State state = store.local();
     Node node = state.tree().find(key.path());
@@ -93,16 +93,16 @@ public final class InstanceEdits {
                 false));
       }
     }
-    return CompletableFuture.<@Nullable Long>completedFuture(state.revision());
+    return CompletableFuture.completedFuture(Attempt.done(state.revision()));
   }
 
-  /** Applies changes if the instance is still as it was read. Returns null to retry. */
-  private static CompletableFuture<@Nullable Long> submit(
+  /** Applies changes if the instance is still as it was read. */
+  private static CompletableFuture<Attempt<Long>> submit(
       ReplicatedStore store, InstanceKey key, Node node, Change... changes) {
     List<Guard> unchanged =
         List.of(
             new Guard.Modified(key.path(), node.stat().modifiedRevision()),
             new Guard.AttributesVersion(key.path(), node.stat().attributesVersion()));
-    return GuardedWrites.commit(store, unchanged, List.of(changes));
+    return RetryLoop.commit(store, DiscoveryErrors.CONFLICTS, unchanged, List.of(changes));
   }
 }

@@ -4,25 +4,25 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.DiscoveryErrors;
-import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.instance.StoredJson;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Attempt;
 import dev.muster.store.replicated.write.RetryLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the values that an operator has set on top of an instance's own registration. They are
@@ -64,10 +64,10 @@ public final class InstanceOverrides {
    */
   public static CompletableFuture<Long> edit(
       ReplicatedStore store, InstanceLimits limits, InstanceKey key, Edit edit) {
-    return GuardedWrites.retry(key, () -> tryEdit(store, limits, key, edit));
+    return DiscoveryErrors.retryLoop(key).run(() -> tryEdit(store, limits, key, edit));
   }
 
-  private static CompletableFuture<@Nullable Long> tryEdit(
+  private static CompletableFuture<Attempt<Long>> tryEdit(
       ReplicatedStore store, InstanceLimits limits, InstanceKey key, Edit edit) {
     State state = store.local();
     if (state.tree().find(key.servicePath()) == null) {
@@ -98,11 +98,11 @@ public final class InstanceOverrides {
     }
     changes.add(new Change.Ensure(ALL, NodeLifetime.persistent()));
     changes.add(new Change.Put(path(key), encode(override), Change.attributes(Map.of())));
-    return GuardedWrites.commit(
+    return RetryLoop.commit(
         store,
+        DiscoveryErrors.CONFLICTS,
         List.of(
-            GuardedWrites.unchanged(key.path(), node),
-            GuardedWrites.unchanged(path(key), state.tree().find(path(key)))),
+            Guard.asRead(key.path(), node), Guard.asRead(path(key), state.tree().find(path(key)))),
         changes);
   }
 

@@ -6,7 +6,6 @@ import dev.muster.discovery.instance.Actor;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.DiscoveryErrors;
-import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLifetime;
 import dev.muster.discovery.instance.InstanceLimits;
@@ -19,6 +18,8 @@ import dev.muster.store.core.State;
 import dev.muster.store.leader.Heartbeats;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Attempt;
+import dev.muster.store.replicated.write.RetryLoop;
 import dev.muster.store.session.SessionId;
 import dev.muster.store.session.Sessions;
 import java.util.ArrayList;
@@ -89,16 +90,16 @@ public final class InstanceRegistry {
   public CompletableFuture<Registered> register(
       InstanceKey key, Registration registration, Requester requester) {
     policy.checkRegistration(registration.instance().address(), registration.checks());
-    return GuardedWrites.retry(
-        key,
-        () ->
-            registration.presence() instanceof Presence.Bound bound
-                ? sessions
-                    .keepAlive(bound.session(), bound.secret())
-                    .thenCompose(
-                        session ->
-                            writer.write(key, registration, requester, session, store.local()))
-                : writer.write(key, registration, requester, null, store.local()));
+    return DiscoveryErrors.retryLoop(key)
+        .run(
+            () ->
+                registration.presence() instanceof Presence.Bound bound
+                    ? sessions
+                        .keepAlive(bound.session(), bound.secret())
+                        .thenCompose(
+                            session ->
+                                writer.write(key, registration, requester, session, store.local()))
+                    : writer.write(key, registration, requester, null, store.local()));
   }
 
   /**
@@ -108,15 +109,17 @@ public final class InstanceRegistry {
    */
   public CompletableFuture<Registered> registerWithOverride(
       InstanceKey key, Function<Map<String, String>, Registration> withOverride) {
-    return GuardedWrites.retry(
-        key,
-        () -> {
-          Map<String, String> override = InstanceOverrides.find(store.local(), key);
-          return register(key, withOverride.apply(override))
-              .thenApply(
-                  done ->
-                      override.equals(InstanceOverrides.find(store.local(), key)) ? done : null);
-        });
+    return DiscoveryErrors.retryLoop(key)
+        .run(
+            () -> {
+              Map<String, String> override = InstanceOverrides.find(store.local(), key);
+              return register(key, withOverride.apply(override))
+                  .thenApply(
+                      done ->
+                          override.equals(InstanceOverrides.find(store.local(), key))
+                              ? Attempt.done(done)
+                              : Attempt.retry());
+            });
   }
 
   /**
@@ -127,23 +130,23 @@ public final class InstanceRegistry {
    */
   public CompletableFuture<Registered> upsert(
       InstanceKey key, Function<@Nullable Registration, Registration> update) {
-    return GuardedWrites.retry(
-        key,
-        () -> {
-          State state = store.local();
-          Node node = state.tree().find(key.path());
-          Registration updated =
-              update.apply(
-                  node == null
-                      ? null
-                      : Registration.readAgentRegistration(
-                          node, InstanceLifetime.sessionOf(node, state)));
-          return tryRegister(key, updated, Requester.ANYONE, state);
-        });
+    return DiscoveryErrors.retryLoop(key)
+        .run(
+            () -> {
+              State state = store.local();
+              Node node = state.tree().find(key.path());
+              Registration updated =
+                  update.apply(
+                      node == null
+                          ? null
+                          : Registration.readAgentRegistration(
+                              node, InstanceLifetime.sessionOf(node, state)));
+              return tryRegister(key, updated, Requester.ANYONE, state);
+            });
   }
 
-  /** Stores a leased or persistent registration derived from a state. Yields null on a conflict. */
-  public CompletableFuture<@Nullable Registered> tryRegister(
+  /** Makes one attempt to store a leased or persistent registration derived from a state. */
+  public CompletableFuture<Attempt<Registered>> tryRegister(
       InstanceKey key, Registration registration, Requester requester, State state) {
     policy.checkRegistration(registration.instance().address(), registration.checks());
     return writer.write(key, registration, requester, null, state);
@@ -161,17 +164,20 @@ public final class InstanceRegistry {
 
   /** Like {@link #renew(InstanceKey)}, but renews nothing for a displaced process. */
   CompletableFuture<Renewed> renew(InstanceKey key, Requester requester) {
-    return GuardedWrites.retry(
-        key,
-        () -> requester.read(store, key).thenCompose(state -> renewOnce(key, requester, state)));
+    return DiscoveryErrors.retryLoop(key)
+        .run(
+            () ->
+                requester.read(store, key).thenCompose(state -> renewOnce(key, requester, state)));
   }
 
   /** Removes an instance and closes its lease. Fails if the requester may not change it. */
   public CompletableFuture<Deregistered> deregister(InstanceKey key, Requester requester) {
-    return GuardedWrites.retry(
-        key,
-        () ->
-            requester.read(store, key).thenCompose(state -> deregisterOnce(key, requester, state)));
+    return DiscoveryErrors.retryLoop(key)
+        .run(
+            () ->
+                requester
+                    .read(store, key)
+                    .thenCompose(state -> deregisterOnce(key, requester, state)));
   }
 
   /** Reports a missing namespace as such, because registering again would not help the client. */
@@ -181,8 +187,8 @@ public final class InstanceRegistry {
         : DiscoveryErrors.unknownNamespace(key.namespace());
   }
 
-  /** Yields null if the instance has meanwhile changed so that the request may not apply. */
-  private CompletableFuture<@Nullable Renewed> renewOnce(
+  /** Retries if the instance has meanwhile changed so that the request may not apply. */
+  private CompletableFuture<Attempt<Renewed>> renewOnce(
       InstanceKey key, Requester requester, State state) {
     Node node = Copies.findOriginal(state, key);
     if (node == null) {
@@ -200,7 +206,7 @@ public final class InstanceRegistry {
       if (LeaseOwner.isVacant(node)) {
         throw DiscoveryErrors.unknownInstance(key);
       }
-      return CompletableFuture.completedFuture(new Renewed(key, session, node, true));
+      return CompletableFuture.completedFuture(Attempt.done(new Renewed(key, session, node, true)));
     }
     requester.requireMayChange(key, node);
     return (requester.isRoutine() ? heartbeats.renewRoutinely(session) : heartbeats.renew(session))
@@ -213,12 +219,12 @@ public final class InstanceRegistry {
               }
               return InstanceLifetime.belongsTo(current, session.id())
                       && requester.mayChange(current)
-                  ? new Renewed(key, session, current, false)
-                  : null;
+                  ? Attempt.done(new Renewed(key, session, current, false))
+                  : Attempt.retry();
             });
   }
 
-  private CompletableFuture<@Nullable Deregistered> deregisterOnce(
+  private CompletableFuture<Attempt<Deregistered>> deregisterOnce(
       InstanceKey key, Requester requester, State state) {
     Node node = Copies.findOriginal(state, key);
     if (node == null) {
@@ -227,17 +233,17 @@ public final class InstanceRegistry {
     requester.requireMayChange(key, node);
     List<Guard> guards = new ArrayList<>(requester.guards(key));
     guards.add(new Guard.Created(key.path(), node.stat().createdRevision()));
-    return GuardedWrites.commit(
+    return RetryLoop.commit(
             Actor.attributing(store, requester.actor()),
+            DiscoveryErrors.CONFLICTS,
             guards,
             List.of(new Change.Delete(key.path())))
         .thenApply(
-            revision -> {
-              if (revision == null) {
-                return null;
+            attempt -> {
+              if (!attempt.isRetry()) {
+                writer.closeOwnSession(node, state);
               }
-              writer.closeOwnSession(node, state);
-              return new Deregistered(key, revision);
+              return attempt.map(revision -> new Deregistered(key, revision));
             });
   }
 }

@@ -1,13 +1,13 @@
 package dev.muster.discovery.registration;
 
 import dev.muster.discovery.Registrant;
-import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Attempt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Read-modify-write updates of an instance. Thread-safe and non-blocking. */
 public final class InstanceUpdates {
@@ -40,25 +40,24 @@ public final class InstanceUpdates {
    */
   public CompletableFuture<Long> apply(
       InstanceKey key, Requester requester, Function<State, Update> decide) {
-    return GuardedWrites.retry(
-        key,
-        () ->
-            store
-                .linearizable()
-                .thenCompose(state -> attempt(key, requester, decide.apply(state), state)));
+    return DiscoveryErrors.retryLoop(key)
+        .run(
+            () ->
+                store
+                    .linearizable()
+                    .thenCompose(state -> attempt(key, requester, decide.apply(state), state)));
   }
 
-  /** Returns the revision of the change, or null after a conflict. */
-  private CompletableFuture<@Nullable Long> attempt(
+  private CompletableFuture<Attempt<Long>> attempt(
       InstanceKey key, Requester requester, Update update, State state) {
     if (update instanceof Update.Store put) {
       return registry
           .tryRegister(key, put.registration.with(put.status), requester, state)
-          .thenApply(done -> done == null ? null : done.revision());
+          .thenApply(attempt -> attempt.map(Registered::revision));
     }
     return (((Update.Drain) update).draining
             ? drains.begin(key, requester)
             : drains.end(key, requester))
-        .thenApply(InstanceDrains.Drain::revision);
+        .thenApply(drain -> Attempt.done(drain.revision()));
   }
 }

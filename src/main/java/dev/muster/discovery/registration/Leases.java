@@ -3,12 +3,13 @@ package dev.muster.discovery.registration;
 import dev.muster.discovery.health.HealthReports;
 import dev.muster.discovery.health.HealthReports.HealthReport;
 import dev.muster.discovery.instance.Copies;
-import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLifetime;
 import dev.muster.discovery.registration.InstanceRegistry.Renewed;
 import dev.muster.store.core.Node;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Attempt;
 import dev.muster.store.session.KeptSession;
 import dev.muster.store.session.Sessions;
 import java.util.concurrent.CompletableFuture;
@@ -56,14 +57,16 @@ public final class Leases {
   /** Renews a lease, and records the health that the instance reports, if any. */
   public CompletableFuture<Heartbeat> renew(
       InstanceKey key, Requester requester, @Nullable HealthReport health) {
-    return GuardedWrites.retry(
-        key,
-        () ->
-            registry.renew(key, requester).thenCompose(lease -> report(lease, requester, health)));
+    return DiscoveryErrors.retryLoop(key)
+        .run(
+            () ->
+                registry
+                    .renew(key, requester)
+                    .thenCompose(lease -> report(lease, requester, health)));
   }
 
-  /** Yields null if the instance was replaced or removed between the renewal and the report. */
-  private CompletableFuture<@Nullable Heartbeat> report(
+  /** Retries if the instance was replaced or removed between the renewal and the report. */
+  private CompletableFuture<Attempt<Heartbeat>> report(
       Renewed lease, Requester requester, @Nullable HealthReport health) {
     Node instance = lease.instance();
     long created = instance.stat().createdRevision();
@@ -71,16 +74,18 @@ public final class Leases {
       displaced.record(lease.key(), instance, requester, lease.session().ttlMillis());
       var predecessor = LeaseOwner.Predecessor.at(requester.source(), instance);
       long before = predecessor == null ? created - 1 : predecessor.createdRevision();
-      return CompletableFuture.completedFuture(heartbeat(lease, before, 0));
+      return CompletableFuture.completedFuture(Attempt.done(heartbeat(lease, before, 0)));
     }
     long modified = instance.stat().modifiedRevision();
     return health == null
-        ? CompletableFuture.completedFuture(heartbeat(lease, modified, 0))
+        ? CompletableFuture.completedFuture(Attempt.done(heartbeat(lease, modified, 0)))
         : reports
             .record(lease.key(), health, revision -> revision == created)
             .thenApply(
                 result ->
-                    result == null ? null : heartbeat(lease, modified, result.heldBackMillis()));
+                    result == null
+                        ? Attempt.retry()
+                        : Attempt.done(heartbeat(lease, modified, result.heldBackMillis())));
   }
 
   private static Heartbeat heartbeat(Renewed lease, long revision, long heldBackMillis) {

@@ -4,7 +4,6 @@ import dev.muster.discovery.Registrant;
 import dev.muster.discovery.instance.Actor;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.DiscoveryErrors;
-import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLifetime;
@@ -22,6 +21,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.leader.Heartbeats;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Attempt;
 import dev.muster.store.replicated.write.RetryLoop;
 import dev.muster.store.session.Sessions;
 import java.util.ArrayList;
@@ -52,8 +52,7 @@ final class RegistrationWriter {
     this.clockMillis = clockMillis;
   }
 
-  /** Stores the registration. Yields null on a conflict, so that the caller can retry. */
-  CompletableFuture<@Nullable Registered> write(
+  CompletableFuture<Attempt<Registered>> write(
       InstanceKey key,
       Registration registration,
       Requester requester,
@@ -151,7 +150,7 @@ final class RegistrationWriter {
   }
 
   /** Updates the instance in place. It keeps its node and its session. */
-  private CompletableFuture<@Nullable Registered> update(
+  private CompletableFuture<Attempt<Registered>> update(
       InstanceKey key,
       Node node,
       State state,
@@ -197,29 +196,33 @@ final class RegistrationWriter {
     return (renewal == null ? CompletableFuture.completedFuture(state) : renewal)
         .thenCompose(
             renewed ->
-                GuardedWrites.commit(Actor.attributing(store, requester.actor()), guards, changes))
+                RetryLoop.commit(
+                    Actor.attributing(store, requester.actor()),
+                    DiscoveryErrors.CONFLICTS,
+                    guards,
+                    changes))
         .thenApply(
-            revision ->
-                revision == null ? null : Registered.of(key, false, session, revision, revision));
+            attempt ->
+                attempt.map(revision -> Registered.of(key, false, session, revision, revision)));
   }
 
   /**
-   * Completes an identical registration without writing to the Raft log. Yields null if a
-   * linearizable read shows that the instance has changed or expired, because this node may lag.
+   * Completes an identical registration without writing to the Raft log. Retries if a linearizable
+   * read shows that the instance has changed or expired, because this node may lag.
    */
-  private static @Nullable Registered ifUnchanged(
+  private static Attempt<Registered> ifUnchanged(
       InstanceKey key, Node node, @Nullable Session session, State linearizable) {
     long modified = node.stat().modifiedRevision();
     Node current = linearizable.tree().find(key.path());
     return current != null && current.stat().modifiedRevision() == modified
-        ? Registered.of(key, false, session, modified, linearizable.revision())
-        : null;
+        ? Attempt.done(Registered.of(key, false, session, modified, linearizable.revision()))
+        : Attempt.retry();
   }
 
   /**
    * Submits the session and the node together, so that a registration takes one Raft round trip.
    */
-  private CompletableFuture<@Nullable Registered> createWithLease(
+  private CompletableFuture<Attempt<Registered>> createWithLease(
       Creation creation, Presence.Lease lease, Map<String, String> owner) {
     Command.OpenSession open =
         sessions.newSession(lease.ttlMillis(), InstanceLifetime.owner(creation.key));
@@ -231,40 +234,34 @@ final class RegistrationWriter {
     return openReply.thenCombine(
         createReply,
         (opened, created) -> {
-          if (opened instanceof Reply.Rejected rejected) {
-            DiscoveryErrors.throwUnlessConflict(rejected);
-            return null;
+          if (Attempt.of(opened, DiscoveryErrors.CONFLICTS).isRetry()) {
+            return Attempt.retry();
           }
-          if (created instanceof Reply.Rejected rejected) {
+          if (created instanceof Reply.Rejected) {
             closeSession(open.id());
-            DiscoveryErrors.throwUnlessConflict(rejected);
-            return null;
+          } else {
+            closeOwnSession(creation.before, creation.state);
           }
-          closeOwnSession(creation.before, creation.state);
-          long revision = ((Reply.Done) created).revision();
-          return new Registered(
-              creation.key,
-              creation.before == null,
-              open.id(),
-              open.ttlMillis(),
-              revision,
-              revision);
+          boolean isNew = creation.before == null;
+          return Attempt.of(created, DiscoveryErrors.CONFLICTS)
+              .map(Reply.Done::revision)
+              .map(at -> new Registered(creation.key, isNew, open.id(), open.ttlMillis(), at, at));
         });
   }
 
-  private CompletableFuture<@Nullable Registered> create(
+  private CompletableFuture<Attempt<Registered>> create(
       Creation creation, @Nullable Session bound) {
     InstanceLifetime lifetime =
         bound == null ? InstanceLifetime.persistent() : InstanceLifetime.boundTo(bound.id());
-    return GuardedWrites.commit(store, creation.guards(), creation.changes(lifetime))
+    return RetryLoop.commit(
+            store, DiscoveryErrors.CONFLICTS, creation.guards(), creation.changes(lifetime))
         .thenApply(
-            revision -> {
-              if (revision == null) {
-                return null;
+            attempt -> {
+              if (!attempt.isRetry()) {
+                closeOwnSession(creation.before, creation.state);
               }
-              closeOwnSession(creation.before, creation.state);
-              return Registered.of(
-                  creation.key, creation.before == null, bound, revision, revision);
+              return attempt.map(
+                  at -> Registered.of(creation.key, creation.before == null, bound, at, at));
             });
   }
 

@@ -18,6 +18,11 @@ public sealed interface Guard {
     return null;
   }
 
+  /** Returns a guard that holds while the path still has the node that was read, or still none. */
+  static Guard asRead(Path path, @Nullable Node node) {
+    return node == null ? new Absent(path) : new Modified(path, node.stat().modifiedRevision());
+  }
+
   record Exists(Path path) implements Guard {
     @Override
     public Reply.@Nullable Rejected check(Draft draft) {

@@ -56,7 +56,8 @@ record StoredKey(State state, String key, ItemKey id, @Nullable Node item) {
   /** Returns guards on the item and its lock. */
   List<Guard> unchanged() {
     return List.of(
-        unchanged(id.path(), state.tree().find(id.path())), unchanged(lockPath(), lockNode()));
+        Guard.asRead(id.path(), state.tree().find(id.path())),
+        Guard.asRead(lockPath(), lockNode()));
   }
 
   /**
@@ -65,18 +66,12 @@ record StoredKey(State state, String key, ItemKey id, @Nullable Node item) {
    */
   List<Guard> lockUnchanged() {
     Node lock = lockNode();
-    Guard sameLock = unchanged(lockPath(), lock);
+    Guard sameLock = Guard.asRead(lockPath(), lock);
     return item == null
             || lock == null
             || lock.stat().modifiedRevision() < item.stat().createdRevision()
         ? List.of(sameLock)
         : List.of(sameLock, new Guard.Created(id.path(), item.stat().createdRevision()));
-  }
-
-  private static Guard unchanged(Path path, @Nullable Node node) {
-    return node == null
-        ? new Guard.Absent(path)
-        : new Guard.Modified(path, node.stat().modifiedRevision());
   }
 
   /**

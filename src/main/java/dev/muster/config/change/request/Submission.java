@@ -19,6 +19,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Attempt;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -267,15 +268,17 @@ public final class Submission {
           Preconditions.requireNamespace(state, plan.namespace());
           return toWrite.apply(planned.replannedIn(state));
         };
-    CompletableFuture<@Nullable WriteResult> first =
+    CompletableFuture<Attempt<WriteResult>> first =
         isCurrent
             ? ConfigWrites.submit(store, plan.state(), toWrite.apply(planned))
-            : CompletableFuture.completedFuture(null);
+            : CompletableFuture.completedFuture(Attempt.retry());
     return first.thenCompose(
-        result ->
-            result != null
-                ? CompletableFuture.completedFuture(result)
-                : ConfigWrites.runOnWorker(store, ConfigWrites.CHANGE_ATTEMPTS_MAX, replan));
+        attempt ->
+            attempt
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(
+                    () ->
+                        ConfigWrites.runOnWorker(store, ConfigWrites.CHANGE_ATTEMPTS_MAX, replan)));
   }
 
   private ChangeRule rule() {

@@ -37,6 +37,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Attempt;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -184,9 +185,10 @@ public final class Reconciler {
             write.including(RolloutEnd.abort(state, rollout, ChangeRecord.End.REPLACED, reason));
       }
     }
-    WriteResult result = ConfigWrites.submit(fenced(List.of()), state, write).join();
-    if (result != null) { // Otherwise the rollout has moved on, which the next step sees.
-      requireDone(result);
+    var attempt = ConfigWrites.submit(fenced(List.of()), state, write).join();
+    // After a conflict the rollout has moved on, which the next step sees.
+    if (attempt instanceof Attempt.Done<WriteResult> done) {
+      requireDone(done.result());
       backlog = next;
     }
   }

@@ -8,12 +8,8 @@ public final class ContentionException extends MusterException {
   private static final long serialVersionUID = 1L;
 
   public ContentionException(int attempts) {
-    super(ErrorCode.CONTENTION, message(attempts));
-  }
-
-  public static String message(int attempts) {
-    return "The write conflicted with concurrent changes "
-        + attempts
-        + " times in a row. Try again.";
+    super(
+        ErrorCode.CONTENTION,
+        "The write conflicted with concurrent changes " + attempts + " times in a row. Try again.");
   }
 }

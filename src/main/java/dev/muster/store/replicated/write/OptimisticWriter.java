@@ -1,31 +1,38 @@
 package dev.muster.store.replicated.write;
 
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Path;
-import dev.muster.store.core.Reply;
+import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.List;
-import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Runs writes in a {@link RetryLoop}, in order for each path. Thread-safe and non-blocking. */
 public final class OptimisticWriter {
   /** The attempts per write. Only other nodes and earlier pipelined writes can cause a retry. */
   public static final int ATTEMPTS_MAX = 64;
 
+  private static final Set<RejectionReason> CONFLICTS =
+      Set.of(
+          RejectionReason.NODE_EXISTS,
+          RejectionReason.NO_NODE,
+          RejectionReason.NO_PARENT,
+          RejectionReason.NOT_EMPTY,
+          RejectionReason.REVISION_CONFLICT,
+          RejectionReason.VERSION_CONFLICT,
+          RejectionReason.SUBTREE_CHANGED,
+          RejectionReason.NO_SESSION);
+
   private final ReplicatedStore store;
   private final WriteQueues queues;
   private final OutageTracker outages;
-  private final int attemptsMax;
+  private final RetryLoop loop;
   private final Function<State, List<Guard>> condition;
 
   /**
@@ -38,17 +45,17 @@ public final class OptimisticWriter {
   }
 
   OptimisticWriter(ReplicatedStore store, WriteQueues queues, OutageTracker outages) {
-    this(store, queues, outages, ATTEMPTS_MAX, state -> List.of());
+    this(store, queues, outages, new RetryLoop(ATTEMPTS_MAX), state -> List.of());
   }
 
   private OptimisticWriter(
       ReplicatedStore store,
       WriteQueues queues,
       OutageTracker outages,
-      int attemptsMax,
+      RetryLoop loop,
       Function<State, List<Guard>> condition) {
     this.condition = condition;
-    this.attemptsMax = attemptsMax;
+    this.loop = loop;
     this.store = store;
     this.queues = queues;
     this.outages = outages;
@@ -56,13 +63,13 @@ public final class OptimisticWriter {
 
   /** Returns a copy that shares the queues but uses another store, such as a fenced one. */
   public OptimisticWriter withStore(ReplicatedStore other) {
-    return new OptimisticWriter(other, queues, outages, attemptsMax, condition);
+    return new OptimisticWriter(other, queues, outages, loop, condition);
   }
 
   /** Returns a copy that shares the queues, for writes that have no precondition. */
   public OptimisticWriter unconditional() {
     return new OptimisticWriter(
-        store, queues, outages, RetryLoop.UNCONDITIONAL_ATTEMPTS_MAX, condition);
+        store, queues, outages, new RetryLoop(RetryLoop.UNCONDITIONAL_ATTEMPTS_MAX), condition);
   }
 
   /**
@@ -71,7 +78,7 @@ public final class OptimisticWriter {
    * @param required throws if the condition fails, or returns guards that keep it true until commit
    */
   public OptimisticWriter requiring(Function<State, List<Guard>> required) {
-    return new OptimisticWriter(store, queues, outages, attemptsMax, required);
+    return new OptimisticWriter(store, queues, outages, loop, required);
   }
 
   public ReplicatedStore store() {
@@ -100,13 +107,7 @@ public final class OptimisticWriter {
       Predicate<State> isSlow,
       Executor executor,
       Function<State, WriteDecision<T>> decide) {
-    return enqueue(
-        path,
-        () ->
-            RetryLoop.run(
-                attemptsMax,
-                () -> new ContentionException(attemptsMax),
-                () -> attempt(isSlow, executor, decide)));
+    return enqueue(path, () -> loop.run(() -> attempt(isSlow, executor, decide)));
   }
 
   /** Like {@link #run(Path, Function)}, for a write that has its own {@link RetryLoop}. */
@@ -129,71 +130,33 @@ public final class OptimisticWriter {
       return run(path, isSlow, executor, decide);
     }
     long queuedNanos = outages.now();
-    Supplier<CompletableFuture<@Nullable T>> first = () -> attempt(isSlow, executor, decide);
+    Supplier<CompletableFuture<Attempt<T>>> once = () -> attempt(isSlow, executor, decide);
+    Supplier<CompletableFuture<T>> inTurn = () -> run(path, isSlow, executor, decide);
     return queues
-        .<@Nullable T>start(path, () -> outages.<@Nullable T>runUnlessTimedOut(queuedNanos, first))
-        .thenCompose(
-            result ->
-                result == null
-                    ? run(path, isSlow, executor, decide)
-                    : CompletableFuture.completedFuture(result));
+        .start(path, () -> outages.runUnlessTimedOut(queuedNanos, once))
+        .thenCompose(first -> first.map(CompletableFuture::completedFuture).orElseGet(inTurn));
   }
 
-  private <T> CompletableFuture<@Nullable T> attempt(
+  private <T> CompletableFuture<Attempt<T>> attempt(
       Predicate<State> isSlow, Executor executor, Function<State, WriteDecision<T>> decide) {
     Function<State, CompletableFuture<WriteDecision<T>>> decideOrFail =
         state ->
             CompletableFuture.supplyAsync(
                 () -> {
                   try {
-                    return guarded(condition.apply(state), decide.apply(state));
+                    List<Guard> required = condition.apply(state);
+                    return decide.apply(state).guardedBy(required);
                   } catch (RuntimeException error) {
                     return new WriteDecision.Fail<>(error);
                   }
                 },
                 isSlow.test(state) ? executor : Runnable::run);
-    return RetryLoop.decide(store, decideOrFail, WriteDecision.Submit.class::isInstance)
-        .thenCompose(
-            decision -> {
-              if (decision instanceof WriteDecision.Fail<T> fail) {
-                throw fail.error();
-              }
-              return decision instanceof WriteDecision.Submit<T> submit
-                  ? store
-                      .submit(submit.command(), submit.whenFull())
-                      .thenApply(reply -> result(submit, reply))
-                  : CompletableFuture.completedFuture(
-                      ((WriteDecision.Return<T>) decision).result());
-            });
-  }
-
-  private static <T> WriteDecision<T> guarded(List<Guard> guards, WriteDecision<T> decision) {
-    if (guards.isEmpty() || !(decision instanceof WriteDecision.Submit<T> submit)) {
-      return decision;
-    }
-    List<Guard> all = Stream.concat(submit.command().guards().stream(), guards.stream()).toList();
-    return new WriteDecision.Submit<>(
-        new Command.Transact(all, submit.command().changes()),
-        submit.whenFull(),
-        submit.toResult());
-  }
-
-  /** Returns null if a guard failed, so that the write is decided again. */
-  private static <T> @Nullable T result(WriteDecision.Submit<T> submit, Reply reply) {
-    if (reply instanceof Reply.Rejected rejected) {
-      return switch (rejected.reason()) {
-        case NODE_EXISTS,
-            NO_NODE,
-            NO_PARENT,
-            NOT_EMPTY,
-            REVISION_CONFLICT,
-            VERSION_CONFLICT,
-            SUBTREE_CHANGED,
-            NO_SESSION ->
-            null;
-        default -> throw new RejectedException(rejected);
-      };
-    }
-    return Objects.requireNonNull(submit.toResult().apply((Reply.Done) reply));
+    return RetryLoop.attempt(
+        store,
+        decideOrFail,
+        write ->
+            store
+                .submit(write.command(), write.whenFull())
+                .thenApply(reply -> Attempt.of(reply, CONFLICTS).map(write.toResult())));
   }
 }

@@ -31,7 +31,7 @@ final class OutageTracker {
   }
 
   /** Runs the work, unless it was queued for at least half of the latest timeout. */
-  <T extends @Nullable Object> CompletableFuture<T> runUnlessTimedOut(
+  <T> CompletableFuture<T> runUnlessTimedOut(
       long queuedNanos, Supplier<CompletableFuture<T>> work) {
     Timeout timeout = lastTimeout;
     if (timeout != null && timeout.covers(queuedNanos)) {

@@ -1,71 +1,105 @@
 package dev.muster.store.replicated.write;
 
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.RejectionReason;
+import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Optimistic concurrency: read a state, submit a transaction guarded by it, and repeat on conflict.
  *
  * <p>There is no backoff. A rejection arrives through this node's log, so the local state already
  * shows the conflicting change. Failures are never retried: the command may have been applied.
+ *
+ * @param contention creates the error of a write whose attempts all ended in a conflict
  */
-public final class RetryLoop {
+public record RetryLoop(int attemptsMax, Supplier<RuntimeException> contention) {
   /**
    * The attempts of a write that has no precondition, whose caller could only try again. The limit
    * is far above what conflicts need, and only keeps a faulty write from looping forever.
    */
   public static final int UNCONDITIONAL_ATTEMPTS_MAX = 1_024;
 
-  private RetryLoop() {}
+  public RetryLoop(int attemptsMax) {
+    this(attemptsMax, () -> new ContentionException(attemptsMax));
+  }
+
+  /** Repeats an attempt until it is done, and fails with the contention error at the limit. */
+  public <T> CompletableFuture<T> run(Supplier<CompletableFuture<Attempt<T>>> attempt) {
+    return repeat(attemptsMax, attempt, Attempt::isRetry)
+        .thenApply(
+            last -> {
+              if (last instanceof Attempt.Done<T> done) {
+                return done.result();
+              }
+              throw contention.get();
+            });
+  }
 
   /** Returns the first result that is not a conflict or, at the limit, the last conflict. */
-  public static <T extends @Nullable Object> CompletableFuture<T> repeat(
+  public static <T> CompletableFuture<T> repeat(
       int attemptsMax, Supplier<CompletableFuture<T>> attempt, Predicate<T> isConflict) {
     return attempt
         .get()
         .thenCompose(
             result ->
                 attemptsMax > 1 && isConflict.test(result)
-                    ? RetryLoop.<T>repeat(attemptsMax - 1, attempt, isConflict)
-                    : CompletableFuture.<T>completedFuture(result));
-  }
-
-  /** Repeats an attempt while it returns null, and fails with the given error at the limit. */
-  public static <T> CompletableFuture<T> run(
-      int attemptsMax,
-      Supplier<RuntimeException> contention,
-      Supplier<CompletableFuture<@Nullable T>> attempt) {
-    return RetryLoop.<@Nullable T>repeat(attemptsMax, attempt, Objects::isNull)
-        .thenApply(result -> Optional.ofNullable(result).orElseThrow(contention));
+                    ? repeat(attemptsMax - 1, attempt, isConflict)
+                    : CompletableFuture.completedFuture(result));
   }
 
   /**
-   * Decides on the local state. A decision that submits nothing has no guards to detect a stale
-   * read or to check fencing tokens, so it is made again on a linearizable state.
+   * Decides on the local state, and carries the decision out. A decision that submits nothing has
+   * no guards to detect a stale read or to check fencing tokens, so it is made again on a
+   * linearizable state.
    */
-  public static <D> CompletableFuture<D> decide(
-      ReplicatedStore store, Function<State, CompletableFuture<D>> decide, Predicate<D> submits) {
+  public static <T> CompletableFuture<Attempt<T>> attempt(
+      ReplicatedStore store,
+      Function<State, CompletableFuture<WriteDecision<T>>> decide,
+      Function<WriteDecision.Submit<T>, CompletableFuture<Attempt<T>>> submit) {
     return decide
         .apply(store.local())
         .thenCompose(
-            decision ->
-                submits.test(decision)
-                    ? CompletableFuture.completedFuture(decision)
-                    : store.linearizable().thenCompose(decide));
+            first ->
+                first instanceof WriteDecision.Submit
+                    ? CompletableFuture.completedFuture(first)
+                    : store.linearizable().thenCompose(decide))
+        .thenCompose(
+            decision -> {
+              if (decision instanceof WriteDecision.Fail<T> fail) {
+                throw fail.error();
+              }
+              return decision instanceof WriteDecision.Return<T> answer
+                  ? CompletableFuture.completedFuture(Attempt.done(answer.result()))
+                  : submit.apply((WriteDecision.Submit<T>) decision);
+            });
+  }
+
+  /** Ends an attempt with a transaction's revision. Fails if a rejection is no conflict. */
+  public static CompletableFuture<Attempt<Long>> commit(
+      ReplicatedStore store,
+      Set<RejectionReason> conflicts,
+      List<Guard> guards,
+      List<Change> changes) {
+    return store
+        .submit(new Command.Transact(guards, changes))
+        .thenApply(reply -> Attempt.of(reply, conflicts).map(Reply.Done::revision));
   }
 
   /**
-   * Ends an attempt of {@link #run} that missed something locally: returns null to retry if a
-   * linearizable read finds it, and otherwise fails.
+   * Ends an attempt that missed something locally: retries if a linearizable read finds it, and
+   * otherwise fails.
    */
-  public static <T> CompletableFuture<@Nullable T> retryIfFound(
+  public static <T> CompletableFuture<Attempt<T>> retryIfFound(
       ReplicatedStore store, Predicate<State> found, RuntimeException otherwise) {
     return store
         .linearizable()
@@ -74,7 +108,7 @@ public final class RetryLoop {
               if (!found.test(state)) {
                 throw otherwise;
               }
-              return null;
+              return Attempt.retry();
             });
   }
 }

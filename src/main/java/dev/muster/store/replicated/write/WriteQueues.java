@@ -32,9 +32,8 @@ public final class WriteQueues {
   }
 
   /** Like {@link #run}, but later work for the path does not wait for this work to complete. */
-  <T extends @Nullable Object> CompletableFuture<T> start(
-      Path path, Supplier<CompletableFuture<T>> work) {
-    record Started<R extends @Nullable Object>(CompletableFuture<R> result) {}
+  <T> CompletableFuture<T> start(Path path, Supplier<CompletableFuture<T>> work) {
+    record Started<R>(CompletableFuture<R> result) {}
     return run(path, () -> CompletableFuture.completedFuture(new Started<T>(work.get())))
         .thenCompose(Started::result);
   }
