@@ -13,6 +13,7 @@ import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.write.PlannedWrite;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.LimitExceededException;
@@ -89,12 +90,17 @@ public final class Plan {
       return replacesContent()
           && after != null
           && before != null
-          && isBlank(after.content())
-          && !isBlank(Content.of(before));
+          && isNothing(after.content()) && !isNothing(Content.of(before));
     }
 
-    private static boolean isBlank(Content content) {
-      return !content.isEncrypted() && content.isBlank();
+    /** For a missing key, tools such as jq print "null", which as a merge patch replaces everything. */
+    private boolean isNothing(Content content) {
+      Bytes data = content.data();
+      return !content.isEncrypted()
+          && (content.isBlank()
+              || (data.length() <= "null\r\n".length()
+                  && data.utf8().strip().equals("null")
+                  && content.format(item()).isPatchable()));
     }
 
     /** Returns the step that requires the item to stay as it was planned. */

@@ -149,7 +149,7 @@ class ConfigEventsTest {
     RolloutPlan plan = RolloutPlan.of(RolloutSteps.parse("10:1m,100"), Selector.all(), 0);
     var rollouts = new RolloutWriter(store);
     var any = new Precondition.None();
-    rollouts.put("shop", "web/a", new Content("text/plain", Bytes.EMPTY), plan, 0, ANN, any).join();
+    rollouts.put("shop", "web/a", new Content("text/plain", Bytes.utf8("new")), plan, 0, ANN, any).join();
     String reason = "1 process(es) failed to apply the new content. pod-1: bad password 'hunter2'";
     for (int i = 0; i < 2; i++) {
       rollouts
@@ -172,7 +172,7 @@ class ConfigEventsTest {
     RolloutPlan halted =
         RolloutPlan.of(RolloutSteps.parse("10:1m,100"), Selector.all(), 0)
             .withStatus(RolloutStatus.HALTED, "");
-    var canary = new Content("text/plain", Bytes.EMPTY);
+    var canary = new Content("text/plain", Bytes.utf8("new"));
     new RolloutWriter(store)
         .put("shop", "web/a", canary, halted, 0, ANN, new Precondition.None())
         .join();

@@ -9,6 +9,7 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.review.ChangeRequest.Item;
+import dev.muster.format.diff.TextDiff;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
@@ -18,8 +19,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the harm {@code overwrite}: what a rebased request discards of later publications. */
@@ -31,9 +30,10 @@ final class Overwrites {
   /**
    * Compares what was published since a request's base with what the request would publish.
    *
-   * @param merged the result of {@link ItemMerge}, which still has its old base
+   * @param own the item as the request has it
+   * @param merged the result of {@link ItemMerge}
    */
-  static List<HarmFinding> of(Planner planner, State state, String namespace, Item merged) {
+  static List<HarmFinding> of(Planner planner, State state, String namespace, Item own, Item merged) {
     String name = merged.name();
     Node node = Configs.find(state, namespace, name);
     if (node == null || node.stat().modifiedRevision() == merged.base()) {
@@ -44,7 +44,9 @@ final class Overwrites {
     Content original = base == null ? null : decrypt.apply(base.itemContent());
     Content published = decrypt.apply(Content.of(node));
     Content requested = merged.content() == null ? null : decrypt.apply(merged.content());
-    List<String> lost = lostValues(name, original, published, requested, merged.origin() != 0);
+    // A rollback is not merged, so it replaces whatever was published.
+Content edited = own.content() == null || own.origin() != 0 ? null : decrypt.apply(own.content());
+List<String> lost = new ArrayList<>(lostValues(name, original, published, edited, requested));
     if (requested != null) {
       lost.addAll(
           lostFields(
@@ -73,12 +75,8 @@ final class Overwrites {
   private static List<String> lostValues(
       String name,
       @Nullable Content original,
-      Content published,
-      @Nullable Content requested,
-      boolean isRollback) {
-    if (hasSameData(published, original) || hasSameData(published, requested)) {
-      return new ArrayList<>();
-    }
+      Content published, @Nullable Content edited, @Nullable Content requested) { if (hasSameData(published, original) || hasSameData(published, requested)) {
+      return List.of(); }
     Set<String> theirs = ItemMerge.changedKeys(name, original, published);
     Set<String> ours = requested == null ? null : ItemMerge.changedKeys(name, published, requested);
     if (theirs != null && ours != null) {
@@ -86,18 +84,26 @@ final class Overwrites {
           .filter(ours::contains)
           .sorted()
           .map("the key '%s'"::formatted)
-          .collect(Collectors.toCollection(ArrayList::new));
+          .toList();
     }
-    boolean wasMergedByLines =
-        !isRollback
-            && requested != null
-            && original != null
-            && !original.isBlank()
-            && Stream.of(original, published, requested).allMatch(each -> each.text() != null);
-    return new ArrayList<>(wasMergedByLines ? List.of() : List.of("its content"));
+    boolean isKept = original != null && edited != null && editOtherLines(original, published, edited);
+return isKept ? List.of() : List.of("its content");
   }
 
-  private static boolean hasSameData(Content content, @Nullable Content other) {
+  /** Returns whether two edits merge into the same text, whichever of them wins a conflict. */
+private static boolean editOtherLines(Content original, Content published, Content edited) {
+    String base = original.text();
+    String theirs = published.text();
+    String ours = edited.text();
+    if (base == null || theirs == null || ours == null) {
+      return false;
+    }
+    
+    String merged = TextDiff.merge(base, ours, theirs);
+return merged != null && merged.equals(TextDiff.merge(base, theirs, ours));
+  }
+
+private static boolean hasSameData(Content content, @Nullable Content other) {
     return other != null && content.data().equals(other.data());
   }
 

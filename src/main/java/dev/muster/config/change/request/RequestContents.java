@@ -197,7 +197,7 @@ final class RequestContents {
     if (!rebased.equals(item)) {
       changes.add(rebased.put(request));
     }
-    return Overwrites.of(planner, state, namespace, merged);
+    return Overwrites.of(planner, state, namespace, item, merged);
   }
 
   /**

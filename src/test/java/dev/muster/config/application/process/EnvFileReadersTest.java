@@ -12,11 +12,14 @@ import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.harm.Harm;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -51,22 +54,28 @@ class EnvFileReadersTest extends ProcessFixture {
   }
 
   @Test
-  void aRunningProcessRefusesASyntaxErrorButNotARollback() {
+  void aSyntaxErrorIsInvalidAndItsRollbackIsAHarm() {
     write(BROKEN);
     startProcess(true);
 
     assertTrue(
         assertInstanceOf(WriteResult.Rejected.class, write(BROKEN)).detail().contains("Line 2"));
+    var writer = new ItemWriter(store);
+    assertHarmful(writer.rollback("n", ITEM, 1, Publication.ANONYMOUS, NONE).join());
     assertInstanceOf(
         WriteResult.Written.class,
-        new ItemWriter(store).rollback("n", ITEM, 1, Publication.ANONYMOUS, NONE).join());
+        writer.rollback("n", ITEM, 1, Publication.ANONYMOUS.allowing(Set.of(Harm.BREAK)), NONE).join());
+  }
+
+  private static void assertHarmful(WriteResult result) {
+    assertEquals(ErrorCode.HARMFUL_CHANGE, assertInstanceOf(WriteResult.Rejected.class, result).code());
   }
 
   @Test
-  void aProcessThatMayOnlyReadCausesAWarning() {
+  void aProcessThatMayOnlyReadCannotBlockAWriteForGood() {
     startProcess(false);
 
-    assertOnlyWarns();
+    assertHarmful(write(BROKEN));
   }
 
   @Test
@@ -77,10 +86,7 @@ class EnvFileReadersTest extends ProcessFixture {
     }
 
     assertTrue(processes().all().get(0).isEnded());
-    assertOnlyWarns();
-  }
-
-  private void assertOnlyWarns() {
+    
     assertEquals(1, analyze(BROKEN).failures(ChangeAnalysis.SecretReader.NONE).size());
     assertEquals(List.of(), analyze(BROKEN).regressions());
     assertInstanceOf(WriteResult.Written.class, write(BROKEN));

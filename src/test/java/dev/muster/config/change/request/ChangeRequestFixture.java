@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.muster.config.InterleavingStore;
 import dev.muster.config.WriteResult;
+import dev.muster.config.change.Initiator;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangeRequests.Actor;
+import dev.muster.config.harm.Harm;
 import dev.muster.config.history.Retention;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -31,6 +33,7 @@ import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -73,6 +76,15 @@ abstract class ChangeRequestFixture {
                 NONE)
             .join();
     assertInstanceOf(WriteResult.Written.class, result);
+  }
+
+  static Initiator allowing(Harm harm) {
+    return new Initiator() {
+      @Override
+      public Set<Harm> allowed() {
+        return Set.of(harm);
+      }
+    };
   }
 
   static Actor actor(String name) {

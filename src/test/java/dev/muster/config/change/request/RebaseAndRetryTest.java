@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.muster.config.WriteResult;
+import dev.muster.config.harm.Harm;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutPlan;
@@ -14,6 +15,7 @@ import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,8 +53,7 @@ class RebaseAndRetryTest extends ChangeRequestFixture {
           """
           a.yml;        a: 1|b: 1|;       a: 2|b: 1|;       a: 1|b: 2 # why|;  a: 2|b: 2 # why|
           a.yml;        a: 1;             a: 1|b: 1;        a: 1|c: 1;         a: 1|b: 1|c: 1|
-          a.yml;        a: 1|b: 1|;       a: 2|b: 2|;       a: 3|b: 1|;        a: 3|b: 2|
-          a.properties; a=1|;             a=1|b=1|;         a=1|b=2|;          a=1|b=2|
+          a.yml;        a: 1|b: 1|;       a: 2|b: 1|;       a: 2|b: 2|;        a: 2|b: 2|
           a.properties; a=1|b=1|c=1|;     a=2|b=1|c=1|;     a=1|c=1|;          a=2|c=1|
           a.json;       {"a":1,"b":1};    {"a":2,"b":1};    {"a":1,"b":2};     {"a":2,"b":2}
           a.txt;        one|two|;         ONE|two|;         one|TWO|;          ONE|TWO|
@@ -61,6 +62,43 @@ class RebaseAndRetryTest extends ChangeRequestFixture {
       String item, String base, String published, String own, String merged) {
     assertInstanceOf(WriteResult.RequestUpdated.class, rebaseAfter(item, base, published, own));
     assertEquals(merged.replace('|', '\n'), read(item));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          a.yml;        a: 1|b: 1|;       a: 2|b: 2|;       a: 3|b: 1|;        a: 3|b: 2|
+          a.yml;        a: 1|b: 1|;       a: 99|b: 1|;      b: 1|;             b: 1|
+          a.properties; a=1|;             a=1|b=1|;         a=1|b=2|;          a=1|b=2|
+          a.txt;        one|two|;         99|two|;          2|two|;            2|two|
+          """)
+  void aRebaseDiscardsAPublishedValueOnlyIfThatIsAllowed(
+      String item, String base, String published, String own, String merged) {
+    assertRejected(ErrorCode.HARMFUL_CHANGE, rebaseAfter(item, base, published, own));
+    assertRejected(ErrorCode.BASE_MOVED, publish(2));
+
+    requests.withInitiator(allowing(Harm.OVERWRITE)).rebase("n", 2, actor("ann")).join();
+    assertEquals(Set.of(Harm.OVERWRITE), find(2).publication().allowed());
+    publish(2);
+    assertEquals(merged.replace('|', '\n'), read(item));
+  }
+
+  @Test
+  void anAllowedOverwriteDoesNotCoverALaterValue() {
+    rebaseAfter("a.yml", "a: 1", "a: 99", "a: 2");
+    requests.withInitiator(allowing(Harm.OVERWRITE)).rebase("n", 2, actor("ann")).join();
+    put(configs, "a.yml", "a: 100").join();
+    assertRejected(ErrorCode.HARMFUL_CHANGE, requests.rebase("n", 2, actor("ann")).join());
+  }
+
+  @Test
+  void aRebasedDeletionDiscardsWhatWasPublished() {
+    put(configs, "a.yml", "a: 1").join();
+    long number = createRequest(proposal("a.yml", null));
+    put(configs, "a.yml", "a: 99").join();
+    assertRejected(ErrorCode.HARMFUL_CHANGE, requests.rebase("n", number, actor("ann")).join());
   }
 
   @Test

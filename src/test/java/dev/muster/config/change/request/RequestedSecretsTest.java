@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;
+import dev.muster.config.harm.Harm;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
@@ -91,7 +92,8 @@ class RequestedSecretsTest extends ChangeRequestFixture {
         .forEach(item -> assertTrue(item.isOutdated(store.local(), "n"), item.name()));
     assertRejected(ErrorCode.BASE_MOVED, publish(number));
 
-    writer.rebase("n", number, actor("ann")).join();
+    assertRejected(ErrorCode.HARMFUL_CHANGE, writer.rebase("n", number, actor("ann")).join());
+writer.withInitiator(allowing(Harm.OVERWRITE)).rebase("n", number, actor("ann")).join();
     find(number).items().forEach(item -> assertTrue(item.content().isEncrypted(), item.name()));
     assertInstanceOf(
         WriteResult.RequestUpdated.class, writer.publish("n", number, actor("ann"), null).join());

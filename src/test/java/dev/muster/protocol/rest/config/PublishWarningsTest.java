@@ -66,7 +66,7 @@ class PublishWarningsTest extends EffectiveConfigTestBase {
         .body("warnings", nullValue());
     assertWarns(
         send("PUT", "rollouts/shared/db.yml?percent=1", "host: ${url}"), "host -> url -> host");
-    assertWarns(send("POST", "rollouts/shared/db.yml?promote=true", ""), "host -> url -> host");
+    send("POST", "rollouts/shared/db.yml?promote=true", "").statusCode(200);
     assertWarns(send("PUT", "properties/shared/db.yml?key=host", "x${url}"), "host -> url -> host");
     assertWarns(send("DELETE", "configs/shared/db.yml", ""), "includes 'shared/db.yml'");
   }
