@@ -174,7 +174,7 @@ Service, ServiceBody, ServiceSummary, NamespacedService:
 
 Service, ServiceBody:
   metadata: Free-form text entries about the service
-  protectionThreshold: Mass-failure protection starts when more than this fraction of the serving instances expires within one TTL; 1 disables it. If omitted, it is 0.5, and at least three must expire
+  protectionThreshold: Mass-failure protection starts when more than this fraction of the serving instances expires within one TTL; 1 disables it. By default it is 0.5, and at least three must expire. Null restores that default
   protectionMaxSeconds: The maximum duration of a mass-failure protection, in seconds
   failoverBelow: Consumers also get other regions' instances while fewer than this many of this region's are passing. The default is 1, and 0 never fails over
 

@@ -74,7 +74,7 @@ class ServiceRoutes {
     ServiceSettings defined = NacosServices.applyDefinition(ServiceSettings.DEFAULT, fields);
     return namespaces
         .ensureIfPermitted(exchange.call(), key.namespace())
-        .chain(() -> settings.put(exchange.call(), key, defined, Versioned.ABSENT))
+        .chain(() -> settings.put(exchange.call(), key, none -> defined, Versioned.ABSENT))
         .onFailure(NacosErrors.is(ErrorCode.REVISION_CONFLICT))
         .transform(
             exists ->
@@ -91,7 +91,7 @@ class ServiceRoutes {
                 settings.put(
                     exchange.call(),
                     key,
-                    NacosServices.applyDefinition(current.get(), fields),
+                    stored -> NacosServices.applyDefinition(stored, fields),
                     current.version()))
         .replaceWith(NacosHttp.ok(exchange, "ok"));
   }

@@ -22,6 +22,7 @@ import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,12 +65,19 @@ public class SettingsService {
         .run(() -> queries.poll(call, options, WatchPoint.subtree(path), query));
   }
 
+  /**
+   * Changes the settings.
+   *
+   * @param change receives the current settings or the defaults; may run several times
+   */
   public Uni<Versioned<SettingsChanged>> put(
-      Call call, ServiceKey key, ServiceSettings settings, @Nullable Long expectedVersion) {
+      Call call,
+      ServiceKey key,
+      UnaryOperator<ServiceSettings> change,
+      @Nullable Long expectedVersion) {
     return call.perform(Action.SERVICE_PUT, key.address())
         .submit(
-            () ->
-                fenced(call).update(key.namespace(), key.name(), expectedVersion, old -> settings),
+            () -> fenced(call).update(key.namespace(), key.name(), expectedVersion, change),
             result -> changed(key, result).createdIf(result.created()));
   }
 

@@ -2,6 +2,7 @@ package dev.muster.protocol.rest.discovery;
 
 import static dev.muster.error.MusterException.invalidField;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.ServiceSettings.WeightRule;
@@ -17,13 +18,21 @@ import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A service's new settings. Omitted fields get their defaults. */
+/**
+ * The settings to change in a service. Omitted fields keep their values. {@code
+ * protectionThreshold} is a JSON node, because null restores the default.
+ */
 public record ServiceBody(
     @Schema(maxLength = DiscoveryLimits.OWNER_BYTES_MAX) @Nullable String owner,
     @Schema(maxLength = DiscoveryLimits.DESCRIPTION_BYTES_MAX) @Nullable String description,
     @Schema(maxProperties = DiscoveryLimits.METADATA_MAX) @Nullable Map<String, String> metadata,
-    @Schema(minimum = "0", exclusiveMinimum = true, maximum = "1")
-        @Nullable Double protectionThreshold,
+    @Schema(
+            implementation = Double.class,
+            nullable = true,
+            minimum = "0",
+            exclusiveMinimum = true,
+            maximum = "1")
+        @Nullable JsonNode protectionThreshold,
     @Min(DiscoveryLimits.PROTECTION_MILLIS_MIN / 1_000)
         @Max(DiscoveryLimits.PROTECTION_MILLIS_MAX / 1_000)
         @Nullable Long protectionMaxSeconds,
@@ -40,23 +49,37 @@ public record ServiceBody(
     }
   }
 
-  ServiceSettings toSettings() {
-    ServiceSettings defaults = ServiceSettings.DEFAULT;
+  /** Returns the settings with the fields of this body. Fails if one of them is invalid. */
+  ServiceSettings applyTo(ServiceSettings current) {
     return new ServiceSettings(
-        owner == null ? defaults.owner() : owner,
-        description == null ? defaults.description() : description,
-        InstanceBody.sortedMetadata(metadata),
-        protectionThreshold == null ? defaults.protectionThreshold() : protectionThreshold,
+        owner == null ? current.owner() : owner,
+        description == null ? current.description() : description,
+        metadata == null ? current.metadata() : InstanceBody.sortedMetadata(metadata),
+        protectionThreshold == null
+            ? current.protectionThreshold()
+            : threshold(protectionThreshold),
         protectionMaxSeconds == null
-            ? defaults.protectionMaxMillis()
+            ? current.protectionMaxMillis()
             : Seconds.toMillis(
                 "service.protection",
                 protectionMaxSeconds,
                 DiscoveryLimits.PROTECTION_MILLIS_MIN,
                 DiscoveryLimits.PROTECTION_MILLIS_MAX),
-        weights == null ? List.of() : rules(weights),
-        failoverBelow == null ? defaults.failoverBelow() : failoverBelow,
-        protectionThreshold != null);
+        weights == null ? current.weights() : rules(weights),
+        failoverBelow == null ? current.failoverBelow() : failoverBelow,
+        protectionThreshold == null
+            ? current.isThresholdExplicit()
+            : !protectionThreshold.isNull());
+  }
+
+  private static double threshold(JsonNode value) {
+    if (value.isNull()) {
+      return DiscoveryLimits.PROTECTION_THRESHOLD_DEFAULT;
+    }
+    if (!value.isNumber()) {
+      throw invalidField("protectionThreshold", "must be a number or null");
+    }
+    return value.doubleValue();
   }
 
   static List<WeightRule> rules(List<Weight> weights) {

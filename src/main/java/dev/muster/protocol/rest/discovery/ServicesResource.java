@@ -170,13 +170,13 @@ public class ServicesResource {
   @Path("/{service}")
   @Operation(
       operationId = "putService",
-      summary = "Replace a service's settings; omitted fields get their defaults")
+      summary = "Update a service's settings; omitted fields keep their values")
   @Performs(Action.SERVICE_PUT)
   @Accepts({ApiHeader.FENCE, ApiHeader.IF_MATCH, ApiHeader.IF_ABSENT})
   @Statuses(201)
   public Uni<Versioned<Service>> put(@BeanParam ServicePath path, ServiceBody body) {
     return settings
-        .put(call(), path.key(), body.toSettings(), expectedVersion())
+        .put(call(), path.key(), body::applyTo, expectedVersion())
         .map(result -> Service.changed(path, result));
   }
 

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
@@ -392,6 +393,52 @@ class SelectionTest extends LongPollTestBase {
   }
 
   @Test
+  void omittedSettingsKeepTheirValuesAndEmptyOnesAreCleared() {
+    putSettings(
+        "{'owner':'team-cart','description':'carts','metadata':{'tier':'1'},"
+            + "'protectionThreshold':0.3,'protectionMaxSeconds':60,"
+            + "'weights':[{'where':'zone=a','weight':7}]}");
+    putSettings("{'failoverBelow':3}")
+        .body("owner", equalTo("team-cart"))
+        .body("description", equalTo("carts"))
+        .body("metadata.tier", equalTo("1"))
+        .body("protectionThreshold", equalTo(0.3f))
+        .body("protectionMaxSeconds", equalTo(60))
+        .body("weights[0].weight", equalTo(7));
+    putSettings(
+            "{'owner':'','description':'','metadata':{},'weights':[],'protectionThreshold':null}")
+        .body("owner", equalTo(""))
+        .body("description", equalTo(""))
+        .body("metadata.size()", equalTo(0))
+        .body("weights", hasSize(0))
+        .body("protectionThreshold", equalTo(0.5f))
+        .body("failoverBelow", equalTo(3));
+  }
+
+  @Test
+  void chosenThresholdStaysChosenUntilItIsNull() {
+    putSettings("{'protectionThreshold':0.5}");
+    putSettings("{'owner':'team-cart'}");
+    assertTrue(storedSettings().isThresholdExplicit());
+    putSettings("{'protectionThreshold':null}");
+    assertFalse(storedSettings().isThresholdExplicit());
+  }
+
+  private ValidatableResponse putSettings(String json) {
+    return given()
+        .contentType("application/json")
+        .body(json.replace('\'', '"'))
+        .put(service)
+        .then()
+        .body("name", equalTo("cart"));
+  }
+
+  private ServiceSettings storedSettings() {
+    return ServiceSettings.of(
+        store.local().tree().find(InstanceKey.servicePath(namespace, "cart")));
+  }
+
+  @Test
   void serviceExistsWhileItHasSettings() {
     given().get(service).then().statusCode(404).body("code", equalTo("unknown-service"));
     Response set =
@@ -430,6 +477,7 @@ class SelectionTest extends LongPollTestBase {
       value = {
         "{\"protectionThreshold\":0} | protectionThreshold",
         "{\"protectionThreshold\":1.1} | protectionThreshold",
+        "{\"protectionThreshold\":\"half\"} | protectionThreshold",
         "{\"protectionMaxSeconds\":1} | service.protection",
         "{\"weights\":[{\"where\":\"a b\",\"weight\":1}]} | weights[0].where",
         "{\"weights\":[{\"where\":\"a\"}]} | weights[0].weight",
