@@ -2,6 +2,7 @@ package dev.muster.backup;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.SchemaWriter;
+import dev.muster.config.history.Retention;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.schema.Schemas.Schema;
@@ -74,7 +75,7 @@ public final class SettingsRestore {
     }
     Node existing = NamespaceNodes.find(current, namespace);
     PSortedMap<String, String> before = existing == null ? TreePMap.empty() : existing.attributes();
-    var backedUp = Objects.requireNonNull(NamespaceNodes.find(saved, namespace)).attributes();
+    var backedUp = withLongerRetention(current, saved);
     var settings = keepsRule ? withRuleOf(before, backedUp) : backedUp;
     if (existing == null || !before.equals(settings)) {
       List<String> changes = new ArrayList<>(otherChanges(before, settings));
@@ -91,14 +92,33 @@ public final class SettingsRestore {
     return steps;
   }
 
-  /** Returns the warning about the approvals and freezes that are not restored, if any differ. */
+  /** Returns a warning for each kind of setting that differs and is not restored. */
   public List<String> warnings(State current, State saved) {
-    List<String> skipped = keepsRule ? ruleChanges(current, saved) : List.of();
-    return skipped.isEmpty()
-        ? List.of()
-        : List.of(
-            "A restore with a review or a canary keeps the current approvals and freezes."
-                + " Not restored (%s).".formatted(String.join("; ", skipped)));
+    List<String> warnings = new ArrayList<>();
+    List<String> rule = keepsRule ? ruleChanges(current, saved) : List.of();
+    if (!rule.isEmpty()) {
+      warnings.add(
+          "A restore with a review or a canary keeps the current approvals and freezes."
+              + " Not restored (%s).".formatted(String.join("; ", rule)));
+    }
+    List<String> retention = otherChanges(withLongerRetention(current, saved), settingsIn(saved));
+    if (!retention.isEmpty()) {
+      warnings.add(
+          "A restore never shortens the retention of history."
+              + " Not restored (%s).".formatted(String.join("; ", retention)));
+    }
+    return warnings;
+  }
+
+  /** Returns the saved settings, without those that would trim the namespace's present history. */
+  private PSortedMap<String, String> withLongerRetention(State current, State saved) {
+    return NamespaceNodes.exists(current, namespace)
+        ? Retention.neverShorter(settingsIn(current), settingsIn(saved))
+        : settingsIn(saved);
+  }
+
+  private PSortedMap<String, String> settingsIn(State state) {
+    return Objects.requireNonNull(NamespaceNodes.find(state, namespace)).attributes();
   }
 
   private static PSortedMap<String, String> withRuleOf(

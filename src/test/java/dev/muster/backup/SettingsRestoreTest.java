@@ -2,19 +2,26 @@ package dev.muster.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Retention;
+import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.transfer.BundleChanges;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.Precondition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.pcollections.TreePMap;
 
 class SettingsRestoreTest {
   private static final String RULE_CHANGES =
@@ -57,6 +64,65 @@ class SettingsRestoreTest {
             "Changes the namespace's settings (description: new -> old; " + RULE_CHANGES + ")."),
         run(restore));
     assertEquals(new ChangeRule(0, List.of(), false), ChangeRule.of(store.local(), "n"));
+  }
+
+  @Test
+  void shorterRetentionInTheBackupTrimsNoHistory() {
+    saved = configure(Map.of("history.releases-max", "2", "history.days", "1"));
+    configure(Map.of("history.deleted-days", "90"));
+    publish(30);
+    var restore = new SettingsRestore(store, "n", false);
+
+    assertEquals(List.of(), run(restore));
+    publish(1); // A write applies the retention.
+
+    assertEquals(31, store.local().tree().children(Releases.path("n", "a")).size());
+    assertEquals(new Retention(100, 0, 90), retention());
+    assertEquals(
+        List.of(
+            "A restore never shortens the retention of history. Not restored (history.days: unset"
+                + " -> 1; history.deleted-days: 90 -> unset; history.releases-max: unset -> 2)."),
+        restore.warnings(store.local(), saved));
+  }
+
+  @Test
+  void longerRetentionInTheBackupIsRestored() {
+    saved = configure(Map.of("history.releases-max", "500"));
+    configure(Map.of("history.days", "7", "history.deleted-days", "1"));
+    var restore = new SettingsRestore(store, "n", false);
+
+    assertEquals(List.of(), restore.warnings(store.local(), saved));
+    assertEquals(1, run(restore).size());
+    assertEquals(new Retention(500, 0, 30), retention());
+  }
+
+  @Test
+  void deletedNamespaceGetsTheRetentionOfTheBackup() {
+    saved = configure(Map.of("history.releases-max", "2"));
+    new Namespaces(store).delete("n", true, new Precondition.None()).join();
+    var steps =
+        new SettingsRestore(store, "n", false).plan(store.local(), saved, BundleChanges.Mode.MERGE);
+
+    new Namespaces(store).ensure("n").join();
+    steps.forEach(step -> step.write().run());
+
+    assertEquals(new Retention(2, 0, 30), retention());
+  }
+
+  private Retention retention() {
+    return Retention.of(Objects.requireNonNull(NamespaceNodes.find(store.local(), "n")));
+  }
+
+  private void publish(int releases) {
+    for (int i = 0; i < releases; i++) {
+      List<Change> changes = new ArrayList<>();
+      var action = Releases.Action.PUBLISHED;
+      Releases.prepare(store.local(), "n", "a", action, 0, changes);
+      changes.add(
+          Releases.create(
+              "n", "a", action, Bytes.EMPTY, TreePMap.empty(), 0, Publication.ANONYMOUS));
+      store.submit(new Command.Transact(List.of(), changes)).join();
+    }
   }
 
   private List<String> run(SettingsRestore restore) {

@@ -76,10 +76,49 @@ public record Retention(int releasesMax, int days, int deletedDays) {
   }
 
   public static Retention of(Node namespace) {
+    return of(namespace.attributes());
+  }
+
+  private static Retention of(Map<String, String> attributes) {
     return new Retention(
-        (int) NamespaceAttributes.getLong(namespace, RELEASES_MAX, DEFAULT.releasesMax),
-        (int) NamespaceAttributes.getLong(namespace, DAYS, DEFAULT.days),
-        (int) NamespaceAttributes.getLong(namespace, DELETED_DAYS, DEFAULT.deletedDays));
+        setting(attributes, RELEASES_MAX, DEFAULT.releasesMax),
+        setting(attributes, DAYS, DEFAULT.days),
+        setting(attributes, DELETED_DAYS, DEFAULT.deletedDays));
+  }
+
+  private static int setting(Map<String, String> attributes, String name, int defaultValue) {
+    String value = attributes.get(name);
+    return value == null ? defaultValue : Integer.parseInt(value);
+  }
+
+  /**
+   * Returns a namespace's new attributes, except that a retention setting keeps its current value
+   * if the new one would retain less.
+   */
+  public static PSortedMap<String, String> neverShorter(
+      PSortedMap<String, String> current, PSortedMap<String, String> next) {
+    Retention before = of(current);
+    Retention after = of(next);
+    List<String> kept = new ArrayList<>();
+    if (after.releasesMax < before.releasesMax) {
+      kept.add(RELEASES_MAX);
+    }
+    if (after.supersededMillis() < before.supersededMillis()) {
+      kept.add(DAYS);
+    }
+    if (after.deletedDays < before.deletedDays) {
+      kept.add(DELETED_DAYS);
+    }
+    PSortedMap<String, String> result = next.minusAll(kept);
+    for (String name : kept) {
+      result = NamespaceAttributes.withSetting(result, name, null, current);
+    }
+    return result;
+  }
+
+  /** Returns how long a superseded release is retained. */
+  private long supersededMillis() {
+    return days == 0 ? Long.MAX_VALUE : TimeUnit.DAYS.toMillis(days);
   }
 
   /** Returns the names of the releases to prune when a new one is added. */
@@ -140,7 +179,7 @@ public record Retention(int releasesMax, int days, int deletedDays) {
     if (days == 0 && surplus.releases <= 0 && surplus.bytes <= 0) {
       return List.of();
     }
-    long retainedMillis = days == 0 ? Long.MAX_VALUE : TimeUnit.DAYS.toMillis(days);
+    long retainedMillis = supersededMillis();
     List<String> pruned = new ArrayList<>();
     int releases = surplus.releases;
     long bytes = surplus.bytes;
