@@ -79,10 +79,10 @@ class FullClusterIT {
     call("PUT", NS + "/configs/quiet", "2").expect(200);
     List<Callable<Void>> loops =
         List.of(
-            () -> writeAndDelete(NS + "/configs/same", false),
-            () -> writeAndDelete(NS + "/configs/new-", true),
-            () -> writeAndDelete("/v1/kv/consul-same", false),
-            () -> writeAndDelete("/v1/kv/consul-new-", true));
+            () -> writeAndDelete(NS + "/configs/same-", 1),
+            () -> writeAndDelete(NS + "/configs/several-", 3),
+            () -> writeAndDelete("/v1/kv/consul-same-", 1),
+            () -> writeAndDelete("/v1/kv/consul-several-", 3));
     for (Future<Void> loop : writers.invokeAll(loops)) {
       loop.get();
     }
@@ -90,9 +90,9 @@ class FullClusterIT {
     assertEquals("1", call("GET", NS + "/configs/quiet?release=1", "").expect(200).text());
   }
 
-  private Void writeAndDelete(String prefix, boolean newKeys) throws IOException {
+  private Void writeAndDelete(String prefix, int keys) throws IOException {
     for (int i = 0; i < 40; i++) {
-      String key = newKeys ? prefix + i : prefix;
+      String key = prefix + i % keys;
       call("PUT", key, "x".repeat(30_000)).expect(200, 201);
       call("DELETE", key, "").expect(200);
     }

@@ -36,7 +36,7 @@ public final class EvictingStore extends ForwardingStore {
     this.eviction = new HistoryEviction(delegate, executor);
   }
 
-  /** Returns how many histories this node has removed or shortened. */
+  /** Returns how many histories this node has shortened. */
   public long evictions() {
     return eviction.evictions();
   }
@@ -58,6 +58,7 @@ public final class EvictingStore extends ForwardingStore {
             : CompletableFuture.completedFuture(null);
     return space
         .thenCompose(ready -> publish(transaction, ATTEMPTS_MAX))
+        .thenApply(this::withAdvice)
         .whenComplete(
             (applied, failure) -> {
               var unused = eviction.run(publishingBytes.addAndGet(-growth), false);
@@ -93,6 +94,23 @@ public final class EvictingStore extends ForwardingStore {
                               ? CompletableFuture.completedFuture(applied)
                               : publish(transaction, attempts - 1));
             });
+  }
+
+  /** Tells a writer whom the budget has rejected how to free the space of deleted items. */
+  private Applied withAdvice(Applied applied) {
+    if (!(applied.reply() instanceof Reply.Rejected rejected)
+        || !isOverBudget(applied)
+        || eviction.deletedBytes() == 0) {
+      return applied;
+    }
+    String detail =
+        ("%s. Deleted items keep %d bytes until their namespace's history.deletedDays end. To free"
+                + " them now, purge each with DELETE /api/v1/namespaces/{namespace}/history/{item}")
+            .formatted(rejected.detail(), eviction.deletedBytes());
+    return new Applied(
+        new Reply.Rejected(
+            rejected.reason(), rejected.index(), detail, rejected.actual(), rejected.revision()),
+        applied.state());
   }
 
   /** Returns the space to free for a transaction, which is none if it can never fit. */

@@ -7,140 +7,133 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.namespace.Segments;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.Set;
 
 /**
- * Chooses which history to evict when the cluster is nearly full, in this order:
+ * Chooses which superseded releases to evict when the cluster is nearly full.
  *
- * <ol>
- *   <li>the histories of deleted items, earliest deletion first;
- *   <li>superseded releases, longest history first, so that a busy item cannot displace the few
- *       releases of a quiet one;
- *   <li>the histories of deleted secrets, which keep an item secret if it is created again.
- * </ol>
- *
- * <p>The current release of an existing item is never evicted.
+ * <p>Each step takes the namespace with the most superseded bytes, and evicts the oldest release of
+ * its largest history. So neither a busy item nor a busy namespace displaces the few releases of a
+ * quiet one. An item's newest content is never evicted, even if the item is deleted.
  */
 final class EvictionPlan {
-  private final List<Candidate> deleted = new ArrayList<>();
-  private final List<Candidate> deletedSecrets = new ArrayList<>();
-  private final List<Candidate> superseded = new ArrayList<>();
-  private final State state;
-  private long evictableBytes;
+  private final PriorityQueue<NamespaceTrim> largestFirst =
+      new PriorityQueue<>(Comparator.comparingLong((NamespaceTrim each) -> each.bytes).reversed());
+  private long supersededBytes;
+  private long deletedBytes;
 
-  private record Candidate(Path namespace, String name, Node history) {
-    Path path() {
-      return namespace.child(name);
+  /** The histories of one namespace that still have superseded releases, and the size of those. */
+  private static final class NamespaceTrim {
+    final PriorityQueue<Trim> largestFirst =
+        new PriorityQueue<>(Comparator.comparingLong((Trim each) -> each.bytes).reversed());
+    long bytes;
+
+    void add(Trim trim) {
+      if (trim.bytes > 0) {
+        largestFirst.add(trim);
+        bytes += trim.bytes;
+      }
+    }
+
+    Trim removeLargest() {
+      Trim trim = largestFirst.remove();
+      bytes -= trim.bytes;
+      return trim;
     }
   }
 
   /** A history whose oldest releases are being selected. */
   private static final class Trim {
-    final Candidate candidate;
-    final Iterator<Map.Entry<String, Node>> oldestFirst;
+    final Path path;
+    final Node history;
+    final Iterator<Node> oldestFirst;
     int selected;
 
-    Trim(Candidate candidate) {
-      this.candidate = candidate;
-      this.oldestFirst = candidate.history.children().entrySet().iterator();
+    /** The size of the superseded releases that are not selected yet. */
+    long bytes;
+
+    Trim(Path path, Node history, Collection<Node> superseded) {
+      this.path = path;
+      this.history = history;
+      this.oldestFirst = superseded.iterator();
+      this.bytes = superseded.stream().mapToLong(Node::subtreeBytes).sum();
     }
 
-    int remaining() {
-      return candidate.history.children().size() - selected;
+    /** Selects the oldest remaining release, and returns its size. */
+    long selectNext() {
+      long releaseBytes = oldestFirst.next().subtreeBytes();
+      bytes -= releaseBytes;
+      selected++;
+      return releaseBytes;
     }
   }
 
-  /** Scans all histories, which takes time in proportion to the number of items. */
+  /** Scans all histories, which takes time in proportion to the number of releases. */
   EvictionPlan(State state) {
-    this.state = state;
-    state.tree().children(Releases.ALL).forEach(this::scan);
+    for (Map.Entry<String, Node> entry : state.tree().children(Releases.ALL).entrySet()) {
+      // HistoryReaper removes the histories of a deleted namespace.
+      if (NamespaceNodes.exists(state, entry.getKey())) {
+        scan(Releases.path(entry.getKey()), entry.getValue());
+      }
+    }
   }
 
-  private void scan(String namespace, Node histories) {
-    if (!NamespaceNodes.exists(state, namespace)) {
-      return; // HistoryReaper is removing them.
-    }
-    Path path = Releases.path(namespace);
+  private void scan(Path path, Node histories) {
+    NamespaceTrim namespace = new NamespaceTrim();
     for (Map.Entry<String, Node> entry : histories.children().entrySet()) {
       Node history = entry.getValue();
-      if (history.children().isEmpty()) {
+      String content = history.children().size() > 1 ? Releases.newestContent(history) : null;
+      if (content == null) {
         continue;
       }
+      Trim trim =
+          new Trim(
+              path.child(entry.getKey()), history, history.children().headMap(content).values());
+      namespace.add(trim);
       if (Releases.endsInDeletion(history)) {
-        boolean secret = Releases.wasSecret(state, namespace, Segments.decode(entry.getKey()));
-        (secret ? deletedSecrets : deleted).add(new Candidate(path, entry.getKey(), history));
-        evictableBytes += history.subtreeBytes();
-      } else if (history.children().size() > 1) {
-        superseded.add(new Candidate(path, entry.getKey(), history));
-        for (Node release : history.children().headMap(history.children().lastKey()).values()) {
-          evictableBytes += release.subtreeBytes();
-        }
+        deletedBytes += history.subtreeBytes() - trim.bytes;
       }
+    }
+    if (namespace.bytes > 0) {
+      largestFirst.add(namespace);
+      supersededBytes += namespace.bytes;
     }
   }
 
-  long evictableBytes() {
-    return evictableBytes;
+  /** Returns the size of all releases that may be evicted. */
+  long supersededBytes() {
+    return supersededBytes;
   }
 
-  /** Returns independent transactions that free at least this much, or else all that they can. */
+  /** Returns the size of what deleted items retain, and eviction cannot free. */
+  long deletedBytes() {
+    return deletedBytes;
+  }
+
+  /**
+   * Returns independent transactions that free at least this much, or else all that they can. Call
+   * it only once.
+   */
   List<Command.Transact> free(long bytes) {
-    List<Command.Transact> commands = new ArrayList<>();
-    long bytesToFree = removeHistories(deleted, bytes, commands);
-    bytesToFree = trimHistories(bytesToFree, commands);
-    removeHistories(deletedSecrets, bytesToFree, commands);
-    return commands;
-  }
-
-  private long removeHistories(
-      List<Candidate> candidates, long bytes, List<Command.Transact> commands) {
-    candidates.sort(
-        Comparator.comparingLong(candidate -> candidate.history.stat().childrenRevision()));
-    long bytesToFree = bytes;
-    for (Iterator<Candidate> next = candidates.iterator(); bytesToFree > 0 && next.hasNext(); ) {
-      Candidate candidate = next.next();
-      commands.add(removal(state, candidate.path(), candidate.history));
-      bytesToFree -= candidate.history.subtreeBytes();
-    }
-    return bytesToFree;
-  }
-
-  private long trimHistories(long bytes, List<Command.Transact> commands) {
-    if (bytes <= 0) {
-      return bytes;
-    }
-    List<Trim> trims = superseded.stream().map(Trim::new).toList();
-    PriorityQueue<Trim> longestFirst =
-        new PriorityQueue<>(Comparator.comparingInt(Trim::remaining).reversed());
-    longestFirst.addAll(trims);
-    long bytesToFree = bytes;
-    while (bytesToFree > 0 && !longestFirst.isEmpty()) {
-      Trim trim = longestFirst.remove();
-      bytesToFree -= trim.oldestFirst.next().getValue().subtreeBytes();
-      trim.selected++;
-      if (trim.remaining() > 1) {
-        longestFirst.add(trim);
+    Set<Trim> trims = new LinkedHashSet<>();
+    for (long freed = 0; freed < bytes && !largestFirst.isEmpty(); ) {
+      NamespaceTrim namespace = largestFirst.remove();
+      Trim trim = namespace.removeLargest();
+      freed += trim.selectNext();
+      trims.add(trim);
+      namespace.add(trim);
+      if (namespace.bytes > 0) {
+        largestFirst.add(namespace);
       }
     }
-    for (Trim trim : trims) {
-      if (trim.selected > 0) {
-        commands.add(pruning(trim.candidate.path(), trim.candidate.history, trim.selected));
-      }
-    }
-    return bytesToFree;
-  }
-
-  /** Returns the transaction that removes a history, unless its item is restored first. */
-  static Command.Transact removal(State state, Path path, Node history) {
-    return new Command.Transact(
-        List.of(new Guard.Unchanged(path, history.stat().subtreeRevision())),
-        LostHistories.removal(state, path, history));
+    return trims.stream().map(trim -> pruning(trim.path, trim.history, trim.selected)).toList();
   }
 
   /** Returns the transaction that removes a history's oldest releases. */

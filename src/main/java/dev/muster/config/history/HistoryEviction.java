@@ -33,6 +33,15 @@ final class HistoryEviction {
    */
   private static final int FUTILE_PERCENT = 110;
 
+  /**
+   * Eviction stops when the superseded releases take no more than this. They are then the smallest
+   * histories, which would free almost nothing in a cluster that is full of live data.
+   */
+  private static final int SPARED_PERCENT = 5;
+
+  /** The time after which a scan is repeated if any history has changed, whatever the estimate. */
+  private static final long SCAN_AGE_MILLIS_MAX = TimeUnit.SECONDS.toMillis(10);
+
   private static final int IN_FLIGHT_MAX = 256;
   private static final long LOG_INTERVAL_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
@@ -46,10 +55,12 @@ final class HistoryEviction {
   private long nextLogMillis;
 
   /**
-   * A scan's result, used to estimate the evictable bytes without another scan. They change as
-   * {@link #surplusBytes} does, because current releases take about as much space as their items.
+   * A scan's result, used to estimate the superseded bytes without another scan. They change
+   * roughly as {@link #surplusBytes} does, because current releases take about as much space as
+   * their items.
    */
-  private record Scan(long revision, long surplusBytes, long evictableBytes) {}
+  private record Scan(
+      long revision, long millis, long surplusBytes, long supersededBytes, long deletedBytes) {}
 
   HistoryEviction(ReplicatedStore store, Executor executor) {
     this.store = store;
@@ -58,6 +69,11 @@ final class HistoryEviction {
 
   long evictions() {
     return evictions.get();
+  }
+
+  /** Returns what deleted items retained at the last scan, or 0 before the first one. */
+  synchronized long deletedBytes() {
+    return lastScan == null ? 0 : lastScan.deletedBytes;
   }
 
   /**
@@ -99,11 +115,20 @@ final class HistoryEviction {
 
   private boolean isWorthScanning(State state, boolean urgent) {
     Scan last = lastScan;
-    if (last == null || (urgent && last.revision != lastHistoryRevision(state))) {
+    if (last == null) {
       return true;
     }
-    long evictable = last.evictableBytes + historyMinusItemBytes(state) - last.surplusBytes;
+    boolean isOld = store.clock().monotonicMillis() - last.millis > SCAN_AGE_MILLIS_MAX;
+    if ((urgent || isOld) && last.revision != lastHistoryRevision(state)) {
+      return true;
+    }
+    long evictable =
+        evictableBytes(last.supersededBytes + historyMinusItemBytes(state) - last.surplusBytes);
     return evictable > (urgent ? 0 : percentOfCapacity(1)) && !isFutile(state, evictable);
+  }
+
+  private long evictableBytes(long supersededBytes) {
+    return Math.max(0, supersededBytes - percentOfCapacity(SPARED_PERCENT));
   }
 
   private boolean isFutile(State state, long evictableBytes) {
@@ -117,13 +142,18 @@ final class HistoryEviction {
     }
     EvictionPlan plan = new EvictionPlan(state);
     long size = bytes(state, Path.ROOT);
+    long evictable = evictableBytes(plan.supersededBytes());
+    long excess = size + incomingBytes - percentOfCapacity(TARGET_PERCENT);
     List<Command.Transact> commands =
-        isFutile(state, plan.evictableBytes())
-            ? List.of()
-            : plan.free(size + incomingBytes - percentOfCapacity(TARGET_PERCENT));
+        isFutile(state, evictable) ? List.of() : plan.free(Math.min(excess, evictable));
     synchronized (this) {
       lastScan =
-          new Scan(lastHistoryRevision(state), historyMinusItemBytes(state), plan.evictableBytes());
+          new Scan(
+              lastHistoryRevision(state),
+              store.clock().monotonicMillis(),
+              historyMinusItemBytes(state),
+              plan.supersededBytes(),
+              plan.deletedBytes());
       if (!commands.isEmpty() && store.clock().monotonicMillis() >= nextLogMillis) {
         nextLogMillis = store.clock().monotonicMillis() + LOG_INTERVAL_MILLIS;
         LOG.warnf(

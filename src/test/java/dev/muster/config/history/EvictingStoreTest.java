@@ -24,10 +24,12 @@ import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.write.ConfigWrites;
 import dev.muster.config.write.PlannedWrite;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.LocalStore;
@@ -37,6 +39,7 @@ import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -45,6 +48,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.pcollections.TreePMap;
 
 /**
@@ -74,8 +78,8 @@ class EvictingStoreTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 1", "1, 30000", "1, 300000", "5000, 1", "5000, 30000", "5000, 300000"})
-  void writingAndDeletingNeverFillsTheCluster(int keys, int bytes) {
+  @CsvSource({"1, 1", "1, 30000", "1, 300000", "100, 1", "10, 30000"})
+  void writingAndDeletingTheSameItemsNeverFillsTheCluster(int keys, int bytes) {
     put("quiet", 1);
     put("quiet", 1);
     for (int i = 0; i < 4 * BUDGET / (bytes + 800); i++) {
@@ -84,6 +88,63 @@ class EvictingStoreTest {
       delete("key-" + i % keys);
     }
     assertEquals(List.of(2L, 1L), releases("quiet"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 5})
+  void largeFilesOfAnotherNamespaceDisplaceNoSmallHistory(int releasesPerFile) {
+    put("deleted", 100);
+    delete("deleted");
+    for (int i = 0; i < 30; i++) {
+      put("tiny", 10);
+    }
+    new Namespaces(evicting).put("large", "", ANY).join();
+    WriteResult last = null;
+    for (int i = 0; i < 7 * releasesPerFile; i++) {
+      last = await(publish("large", "file-" + i / releasesPerFile, 80_000, ItemMetadata.NONE));
+      runScans();
+    }
+    assertEquals(
+        ErrorCode.DATA_BUDGET_EXCEEDED, assertInstanceOf(WriteResult.Rejected.class, last).code());
+    assertEquals(List.of(2L, 1L), releases("deleted"));
+    assertEquals(30, releases("tiny").size());
+  }
+
+  @Test
+  void manySmallHistoriesOfAnotherNamespaceGoBeforeOneLongHistory() {
+    for (int i = 0; i < 30; i++) {
+      put("long", 1_000);
+    }
+    new Namespaces(evicting).put("busy", "", ANY).join();
+    for (int i = 0; i < 1_000; i++) {
+      assertInstanceOf(
+          WriteResult.Written.class,
+          await(publish("busy", "key-" + i % 100, 2_000, ItemMetadata.NONE)));
+    }
+    assertTrue(evicting.evictions() > 0);
+    assertEquals(30, releases("long").size());
+  }
+
+  @Test
+  void deletedItemsKeepTheirLastContentUntilTheyArePurged() {
+    int items = 0;
+    for (; await(publish("key-" + items, 100_000)) instanceof WriteResult.Written; items++) {
+      delete("key-" + items);
+    }
+    assertEquals(9, items);
+    for (int i = 0; i < items; i++) {
+      assertEquals(List.of(2L, 1L), releases("key-" + i));
+    }
+    var refusal = assertInstanceOf(WriteResult.Rejected.class, await(publish("more", 100_000)));
+    assertEquals(ErrorCode.DATA_BUDGET_EXCEEDED, refusal.code());
+    assertTrue(refusal.detail().contains("history.deletedDays"), refusal.detail());
+
+    Path history = Releases.path("n", "key-0");
+    Node node = Objects.requireNonNull(store.local().tree().find(history));
+    store
+        .submit(new Command.Transact(List.of(), Histories.purge(store.local(), history, node)))
+        .join();
+    put("more", 100_000);
   }
 
   @Test
@@ -102,7 +163,7 @@ class EvictingStoreTest {
       List<CompletableFuture<WriteResult>> writes = new ArrayList<>();
       store.holdBack();
       for (int i = 0; i < 16; i++) {
-        writes.add(publish("key-" + i, 20_000));
+        writes.add(publish("key-" + i, 15_000));
       }
       store.catchUp();
       for (int i = 0; i < 16; i++) {
@@ -125,8 +186,8 @@ class EvictingStoreTest {
   }
 
   @Test
-  void evictsHistoryOfDeletedSecretLast() {
-    await(publish("password", 10, ItemMetadata.NONE.withSecret(true)));
+  void aDeletedSecretStaysSecret() {
+    await(publish("n", "password", 10, ItemMetadata.NONE.withSecret(true)));
     delete("password");
     for (int i = 0; i < 40; i++) {
       put("busy", 50_000);
@@ -137,14 +198,15 @@ class EvictingStoreTest {
 
   @Test
   void evictsHistoryToMakeSpaceForPlainNodes() {
-    put("old", 200_000);
-    delete("old");
-    put("recent", 200_000);
-    delete("recent");
+    put("large", 250_000);
+    put("large", 1);
+    delete("large");
+    put("small", 150_000);
+    put("small", 1);
     assertTrue(putNode(560_000));
     runScans();
-    assertEquals(List.of(), releases("old"));
-    assertEquals(List.of(2L, 1L), releases("recent"));
+    assertEquals(List.of(3L, 2L), releases("large"));
+    assertEquals(List.of(2L, 1L), releases("small"));
 
     assertFalse(putNode(1_000_000));
     runScans();
@@ -153,14 +215,14 @@ class EvictingStoreTest {
   }
 
   @Test
-  void aRestoreSurvivesTheEvictionOfItsHistory() {
-    put("a", 15_000);
-    delete("a");
-    assertTrue(putNode(970_000));
+  void aRollbackSurvivesTheEvictionOfItsRelease() {
+    put("a", 60_000);
+    put("a", 1);
+    assertTrue(putNode(900_000));
     assertInstanceOf(
         WriteResult.Written.class,
         await(configs.rollback("n", "a", 1, Publication.ANONYMOUS, ANY)));
-    assertEquals(1, releases("a").size());
+    assertEquals(List.of(3L, 2L), releases("a"));
   }
 
   @Test
@@ -206,27 +268,30 @@ class EvictingStoreTest {
     assertEquals(before, scansRun);
     assertEquals(0, evicting.evictions());
     delete("key-0");
+    delete("key-1");
+    delete("key-2");
     put("more", 5_000);
   }
 
   private CompletableFuture<WriteResult> publish(String item, int bytes) {
-    return publish(item, bytes, ItemMetadata.NONE);
+    return publish("n", item, bytes, ItemMetadata.NONE);
   }
 
   /** Skips validation, which would move large contents to another thread. */
-  private CompletableFuture<WriteResult> publish(String item, int bytes, ItemMetadata metadata) {
+  private CompletableFuture<WriteResult> publish(
+      String namespace, String item, int bytes, ItemMetadata metadata) {
     Content content = new Content("text/plain", Bytes.utf8("x".repeat(bytes)));
     return ConfigWrites.run(
         publishing,
         state -> {
           List<Change> changes = new ArrayList<>();
-          Path path = Configs.path("n", item);
+          Path path = Configs.path(namespace, item);
           var attributes = metadata.addTo(TreePMap.singleton(Configs.CONTENT_TYPE, content.type()));
           var action = Releases.Action.PUBLISHED;
-          Releases.prepare(state, "n", item, action, bytes, changes);
+          Releases.prepare(state, namespace, item, action, bytes, changes);
           changes.add(
               Releases.create(
-                  "n", item, action, content.data(), attributes, 0, Publication.ANONYMOUS));
+                  namespace, item, action, content.data(), attributes, 0, Publication.ANONYMOUS));
           changes.add(new Change.Put(path, content.data(), attributes));
           return PlannedWrite.put(List.of(), changes, WriteResult.Effect.CREATED)
               .withWhenFull(WhenFull.EVICT);
