@@ -105,32 +105,36 @@ class SingleNodeIT {
     }
   }
 
-  /** 6,000 items with a release each are more than one revision may delete. */
+  /** Whenever the kill strikes, the namespace is whole or gone, and a repeat deletes it. */
   @Test
   @Tag("extended")
-  void freesNamespaceNameOnceHistoryIsDeleted() throws Exception {
+  void deletesNamespaceOfTenThousandItemsDespiteAKill() throws Exception {
+    Await.until(
+        "the leader allows large deletions",
+        () -> client.get(uri, "/api/v1/cluster/settings").text().contains("SAFE_DEFAULTS"));
     String keys =
-        IntStream.range(0, 6_000)
+        IntStream.range(0, 10_000)
             .mapToObj(i -> "{\"key\":\"x" + i + "\",\"flags\":0,\"value\":\"\"}")
             .collect(Collectors.joining(",", "[", "]"));
-    String many = "/api/v1/namespaces/many";
-    client.putJson(uri, many, Map.of()).expect(201);
-    assertEquals(
-        6_000,
-        client.send(uri, "POST", many + "/import", keys).expect(200).json().get("created").asInt());
-    client.delete(uri, many + "?force=true").expect(200);
-    client.get(uri, many + "/history").expect(404);
-    Await.until(
-        Duration.ofSeconds(60),
-        () -> "the name is free",
-        () -> {
-          Response created = client.putJson(uri, many, Map.of());
-          if (created.status() != 201) {
-            assertEquals("namespace-not-gone", created.expect(409).json().get("code").asText());
-          }
-          return created.status() == 201;
-        });
-    assertEquals(0, client.get(uri, many + "/history").expect(200).json().get("items").size());
+    client.send(uri, "POST", namespace + "/import", keys).expect(200);
+    String items = "/api/v1/tree/config/" + namespace.substring(namespace.lastIndexOf('/') + 1);
+
+    try (Socket socket = new Socket(uri.getHost(), uri.getPort())) {
+      String request = "DELETE " + namespace + "?force=true HTTP/1.1\r\nHost: localhost\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+      client.get(uri, namespace).expect(200, 404); // Gives the deletion time to start.
+      node.kill();
+    }
+    node.start().awaitReady();
+
+    Response left = client.get(uri, namespace + "?counts=true").expect(200, 404);
+    if (left.status() == 200) {
+      assertEquals(10_000, left.json().path("items").asInt());
+      client.delete(uri, namespace + "?force=true").expect(200);
+    }
+    client.get(uri, items).expect(404);
+    client.putJson(uri, namespace, Map.of()).expect(201);
+    assertEquals(0, client.get(uri, namespace + "/history").expect(200).json().get("items").size());
   }
 
   @Test

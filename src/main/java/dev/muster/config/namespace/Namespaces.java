@@ -36,6 +36,7 @@ import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
@@ -49,7 +50,6 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -64,11 +64,6 @@ public class Namespaces {
 
   /** The highest instance quota that a namespace can be given. */
   public static final long INSTANCE_QUOTA_MAX = 2_000_000;
-
-  /** Ends a deletion whose namespace is refilled as fast as it is emptied. */
-  private static final int DELETE_BATCHES_MAX = 1_000;
-
-  private static final int DELETE_BATCH_SUBTREES_MAX = 256;
 
   private static final String DESCRIPTION = "description";
 
@@ -242,40 +237,24 @@ public class Namespaces {
   }
 
   /**
-   * Deletes a namespace with its schemas, histories and data keys. If the histories are too large
-   * for one revision, {@code HistoryReaper} removes them afterwards. Until then they are hidden,
-   * and the name cannot be reused.
+   * Deletes a namespace with its schemas, histories and data keys in one revision. No client reads
+   * a part of it, and a crash leaves all of it or nothing.
    *
-   * <p>If the rest is still too large, the records of processes and changes, change requests,
-   * coordination objects and services are deleted first, in batches. The items always go in one
-   * revision, so that no client reads a part of them. If they exceed {@link
-   * Limits#SUBTREE_DELETE_NODES_MAX}, nothing is deleted.
+   * <p>Until {@link Feature#SAFE_DEFAULTS} is enabled, a revision deletes at most {@link
+   * Limits#SUBTREE_DELETE_NODES_MAX} nodes. Histories that exceed this are left to {@code
+   * HistoryReaper}: they are hidden, and the name cannot be reused until they are gone. If the rest
+   * exceeds it, nothing is deleted.
    *
    * @param force whether to delete the contents too. Otherwise the namespace must be empty and have
    *     no restorable items
    */
   public CompletableFuture<WriteResult> delete(
       String name, boolean force, Precondition precondition) {
-    return delete(name, force, precondition, DELETE_BATCHES_MAX);
+    return ConfigWrites.run(store, state -> planDeletion(state, name, force, precondition));
   }
 
-  private CompletableFuture<WriteResult> delete(
-      String name, boolean force, Precondition precondition, int batchesLeft) {
-    return ConfigWrites.run(
-            store, state -> planDeletion(state, name, force, precondition, batchesLeft > 0))
-        .thenCompose(
-            result ->
-                result instanceof WriteResult.Published
-                    ? delete(name, force, precondition, batchesLeft - 1)
-                    : CompletableFuture.completedFuture(result));
-  }
-
-  /**
-   * Plans the deletion, or a batch that must precede it, whose result is {@link
-   * WriteResult.Published}.
-   */
   private static PlannedWrite planDeletion(
-      State state, String name, boolean force, Precondition precondition, boolean mayBatch) {
+      State state, String name, boolean force, Precondition precondition) {
     Path path = path(name);
     Node existing = state.tree().find(path);
     if (existing == null) {
@@ -297,7 +276,7 @@ public class Namespaces {
             "Namespace '%s' is not empty: %s has %d nodes. Delete them first, or use ?force=true."
                 .formatted(name, branch, contents));
       }
-      changes.add(force ? new Change.DeleteSubtree(branch) : new Change.Delete(branch));
+      changes.add(force ? deletion(state, branch) : new Change.Delete(branch));
     }
     long restorable = countChildren(state, Releases.path(name));
     if (!force && restorable > 0) {
@@ -347,65 +326,34 @@ public class Namespaces {
                 Stream.of(configs(name), services(name), coordination(name), Releases.path(name)))
             .mapToLong(branch -> countNodes(state, branch))
             .sum();
-    long excess = nodes - countNodes(state, Releases.path(name)) - Limits.SUBTREE_DELETE_NODES_MAX;
-    List<Change> batch = mayBatch && excess > 0 ? nextBatch(state, name, excess) : List.of();
-    if (!batch.isEmpty()) {
-      if (!force) { // The namespace must still be empty.
-        guards.add(new Guard.Unchanged(configs(name), state.revision()));
-        guards.add(new Guard.Unchanged(services(name), state.revision()));
-      }
-      return new PlannedWrite(guards, batch, done -> new WriteResult.Published(done.revision()));
+    long historyNodes = countNodes(state, Releases.path(name));
+    boolean canDrop = state.settings().has(Feature.SAFE_DEFAULTS);
+    if (!canDrop && nodes - historyNodes > Limits.SUBTREE_DELETE_NODES_MAX) {
+      throw new Rejected(
+              ErrorCode.SUBTREE_TOO_LARGE,
+              "Namespace '%s' is too large to delete until all members of the cluster are upgraded."
+                  .formatted(name),
+              nodes - historyNodes)
+          .toException();
     }
-    if (1 + nodes <= Limits.SUBTREE_DELETE_NODES_MAX) {
+    if (canDrop || 1 + nodes <= Limits.SUBTREE_DELETE_NODES_MAX) {
       relatedBranches.add(Releases.path(name));
     }
     for (Path branch : relatedBranches) {
       if (state.tree().find(branch) == null) {
         guards.add(new Guard.Absent(branch)); // A concurrent write must not leave an orphan.
       } else {
-        changes.add(new Change.DeleteSubtree(branch));
+        changes.add(deletion(state, branch));
       }
     }
     changes.add(new Change.Delete(path));
     return PlannedWrite.deletion(guards, changes);
   }
 
-  /**
-   * Returns the next batch of deletions, or none if all batches could not remove {@code excess}
-   * nodes.
-   */
-  private static List<Change> nextBatch(State state, String name, long excess) {
-    List<Path> branches =
-        Stream.of(
-                NamespaceNodes.processes(name),
-                Restarts.path(name),
-                NamespaceNodes.reads(name),
-                ChangeRecord.path(name),
-                LostHistories.path(name),
-                ChangeRequest.path(name),
-                coordination(name),
-                services(name))
-            .filter(branch -> countChildren(state, branch) > 0)
-            .toList();
-    long removable = branches.stream().mapToLong(branch -> countNodes(state, branch) - 1).sum();
-    return removable < excess ? List.of() : deleteChildren(state, branches.get(0));
-  }
-
-  /**
-   * Deletes as many children as fit in a transaction, or a part of the first if it is too large.
-   */
-  private static List<Change> deleteChildren(State state, Path parent) {
-    List<Change> changes = new ArrayList<>();
-    long nodes = 0;
-    for (var child : Objects.requireNonNull(state.tree().find(parent)).children().entrySet()) {
-      Path path = parent.trustedChild(child.getKey());
-      nodes += child.getValue().subtreeNodes();
-      if (nodes > Limits.SUBTREE_DELETE_NODES_MAX || changes.size() == DELETE_BATCH_SUBTREES_MAX) {
-        return changes.isEmpty() ? deleteChildren(state, path) : changes;
-      }
-      changes.add(new Change.DeleteSubtree(path));
-    }
-    return changes;
+  private static Change deletion(State state, Path branch) {
+    return state.settings().has(Feature.SAFE_DEFAULTS)
+        ? new Change.Drop(branch)
+        : new Change.DeleteSubtree(branch);
   }
 
   private static RuntimeException notEmpty(long count, String detail) {
@@ -436,7 +384,7 @@ public class Namespaces {
     if (!force) {
       guards.add(new Guard.Unchanged(branch, node.stat().subtreeRevision()));
     }
-    changes.add(new Change.DeleteSubtree(branch));
+    changes.add(deletion(state, branch));
   }
 
   private static long countChildren(State state, Path branch) {

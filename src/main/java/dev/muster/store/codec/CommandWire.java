@@ -211,7 +211,8 @@ final class CommandWire {
                   ATTRIBUTES.from(Change.Merge::attributes),
                   MERGE_BASE.from(Change.Merge::base),
                   BOOL.from(Change.Merge::sequential))),
-          row(14, Change.Prune.class, record(Change.Prune::new, PATH.from(Change.Prune::path))));
+          row(14, Change.Prune.class, record(Change.Prune::new, PATH.from(Change.Prune::path))),
+          row(15, Change.Drop.class, record(Change.Drop::new, PATH.from(Change.Drop::path))));
 
   private static final Wire<Command.Transact> TRANSACT =
       record(

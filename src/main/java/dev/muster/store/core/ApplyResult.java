@@ -15,4 +15,15 @@ public record ApplyResult(
     Proposer.Verdict verdict,
     List<Reply> replies,
     List<State> states,
-    List<Event> events) {}
+    List<Event> events) {
+
+  /** Returns whether a large {@link Change.Drop} has deleted nodes without an event for each. */
+  public boolean omitsEvents() {
+    for (Event event : events) {
+      if (event.type() == Event.Type.DELETED && !event.node().children().isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

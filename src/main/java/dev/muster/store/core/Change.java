@@ -188,6 +188,18 @@ public sealed interface Change {
   }
 
   /**
+   * Deletes a node and any number of descendants. Beyond {@link Limits#DROP_EVENTS_MAX} nodes, the
+   * descendants get no events, so every watcher of the cluster has to read again, as after a
+   * snapshot. Needs {@link Feature#SAFE_DEFAULTS}.
+   */
+  record Drop(Path path) implements Change {
+    @Override
+    public Reply.@Nullable Rejected applyTo(Draft draft) {
+      return draft.drop(path);
+    }
+  }
+
+  /**
    * Deletes a node and the siblings that sort before it, and does nothing if the node is already
    * gone. It is never rejected: it stops at a sibling that has children, and once the transaction
    * has pruned {@link Limits#SUBTREE_DELETE_NODES_MAX} nodes. Needs {@link

@@ -35,6 +35,7 @@ public final class Draft {
   private final SortedMap<Integer, Long> sums = new TreeMap<>();
 
   private long deletedNodes;
+  private long droppedNodes;
   private long prunedNodes;
 
   Draft(State base) {
@@ -278,6 +279,31 @@ public final class Draft {
     return deleteAll(path);
   }
 
+  Reply.@Nullable Rejected drop(Path path) {
+    if (!settings.has(Feature.SAFE_DEFAULTS)) {
+      return Reply.Rejected.of(RejectionReason.NOT_PERMITTED, "drops are not enabled");
+    }
+    Node node = path.isRoot() ? null : find(path);
+    droppedNodes += node == null ? 0 : node.subtreeNodes();
+    if (node == null || droppedNodes <= Limits.DROP_EVENTS_MAX) {
+      return deleteAll(path);
+    }
+    forgetSubtree(path, node);
+    tree = tree.with(path, null, revision, timeMillis);
+    events.add(new Event(revision, Event.Type.DELETED, path, node));
+    resultPaths.add(path);
+    return null;
+  }
+
+  /** Removes a subtree's nodes from their sessions and from the tree's indexes. */
+  private void forgetSubtree(Path path, Node node) {
+    removeEphemeral(path, node);
+    tree = tree.withoutIndexEntries(path, node);
+    if (!node.children().isEmpty()) {
+      node.children().forEach((name, child) -> forgetSubtree(path.trustedChild(name), child));
+    }
+  }
+
   void prune(Change.Prune prune) {
     for (Map.Entry<String, Node> target : prune.targets(tree).entrySet()) {
       if (prunedNodes == Limits.SUBTREE_DELETE_NODES_MAX
@@ -310,14 +336,18 @@ public final class Draft {
       node.children().forEach((name, child) -> remove(path.trustedChild(name), child));
       last = Objects.requireNonNull(find(path));
     }
-    if (last.stat().lifetime() instanceof NodeLifetime.Ephemeral ephemeral) {
+    removeEphemeral(path, last);
+    tree = tree.with(path, null, revision, timeMillis);
+    events.add(new Event(revision, Event.Type.DELETED, path, last));
+  }
+
+  private void removeEphemeral(Path path, Node node) {
+    if (node.stat().lifetime() instanceof NodeLifetime.Ephemeral ephemeral) {
       Session owner = sessions.get(ephemeral.session());
       if (owner != null) {
         sessions = sessions.plus(owner.id(), owner.withoutEphemeral(path));
       }
     }
-    tree = tree.with(path, null, revision, timeMillis);
-    events.add(new Event(revision, Event.Type.DELETED, path, last));
   }
 
   private void replace(Path path, Node node, Event.Type type) {

@@ -87,7 +87,10 @@ public enum Feature {
   VERSION_SPELLINGS(23),
 
   /** Allows health checks with larger requests, longer intervals and higher thresholds. */
-  LARGE_CHECKS(24);
+  LARGE_CHECKS(24),
+
+  /** Allows {@link Change.Drop}, which deletes a namespace of any size in one revision. */
+  SAFE_DEFAULTS(25);
 
   private final int number;
 

@@ -45,6 +45,9 @@ public final class Limits {
   /** Larger subtrees must be deleted in parts, so that no single revision stalls the cluster. */
   public static final int SUBTREE_DELETE_NODES_MAX = 10_000;
 
+  /** A {@link Change.Drop} creates an event for each node only up to this many per transaction. */
+  public static final int DROP_EVENTS_MAX = 100_000;
+
   /** The approximate memory of a node's stat and map entries, which counts toward its size. */
   public static final int NODE_OVERHEAD_BYTES = 256;
 

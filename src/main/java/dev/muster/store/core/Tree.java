@@ -67,6 +67,14 @@ public record Tree(Node root, PSortedSet<Path> expirable, InstanceIndex instance
         replacement == null ? instances.without(path) : instances.with(path));
   }
 
+  /** Returns a copy whose indexes lack a node that is about to be deleted with an ancestor. */
+  Tree withoutIndexEntries(Path path, Node node) {
+    return new Tree(
+        root,
+        node.stat().lifetime().isExpirable() ? expirable.minus(path) : expirable,
+        instances.without(path));
+  }
+
   private static Node rebuild(
       Node node, Path path, int depth, @Nullable Node replacement, long revision, long timeMillis) {
     String name = path.segment(depth);

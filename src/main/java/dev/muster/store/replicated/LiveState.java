@@ -61,12 +61,16 @@ public final class LiveState implements AutoCloseable {
 
   /** Publishes the result of applying an entry. */
   public void publish(ApplyResult result) {
+    if (result.omitsEvents()) {
+      restore(result.state());
+      return;
+    }
     setState(result.state(), (index, wakeUps) -> index.append(result.events(), wakeUps));
     log.append(result.state().revision(), result.events());
     wakeWaiters(result.state());
   }
 
-  /** Replaces the state with one restored from a snapshot. */
+  /** Replaces the state with one that no events lead to, such as a snapshot's. */
   public void restore(State restored) {
     setState(restored, (index, wakeUps) -> index.reset(restored.revision(), wakeUps));
     log.reset(restored.revision());

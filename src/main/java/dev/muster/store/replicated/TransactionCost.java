@@ -54,7 +54,9 @@ public record TransactionCost(long payloadBytes, long growthBytes, WritePriority
   }
 
   private static long growth(Change change, long bytes, @Nullable Node node) {
-    if (change instanceof Change.Delete || change instanceof Change.DeleteSubtree) {
+    if (change instanceof Change.Delete
+        || change instanceof Change.DeleteSubtree
+        || change instanceof Change.Drop) {
       return node == null ? 0 : -node.subtreeBytes();
     }
     if (creates(change, node)) {

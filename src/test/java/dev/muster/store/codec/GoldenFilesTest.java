@@ -135,7 +135,8 @@ class GoldenFilesTest {
               Change.attributes(Map.of("a", "ä")),
               new Change.Merge.Base(Path.of("/base"), List.of("b", "c.")),
               true),
-          new Change.Prune(PATH));
+          new Change.Prune(PATH),
+          new Change.Drop(PATH));
 
   private static final List<Command> COMMANDS =
       List.of(

@@ -12,9 +12,11 @@ import static dev.muster.store.core.Edits.ttl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
@@ -117,6 +119,37 @@ class TreeTest {
     fixture.commit(delete("/big/0"));
     fixture.commit(deleteSubtree("/big"));
     assertEquals(Limits.SUBTREE_DELETE_NODES_MAX, fixture.last().events().size());
+  }
+
+  @Test
+  void dropNeedsItsFeature() {
+    StateFixture fixture = new StateFixture(stateWithChildren("/big", 1));
+    fixture.assertRejected(RejectionReason.NOT_PERMITTED, new Change.Drop(Path.of("/big")));
+  }
+
+  @Test
+  void dropWithoutEventsLeavesNoPathInSessionsOrIndexes() {
+    Draft draft = new Draft(stateWithChildren("/services", Limits.DROP_EVENTS_MAX));
+    draft.enable(Feature.SAFE_DEFAULTS);
+    draft.openSession(new Command.OpenSession(7, 30_000, "", Bytes.EMPTY));
+    Path service = Path.of("/services/0/cart");
+    assertNull(new Change.Ensure(service, NodeLifetime.container()).applyTo(draft));
+    var lifetime = new NodeLifetime.Ephemeral(7);
+    assertNull(
+        new Change.Create(service.child("host:1"), Bytes.EMPTY, TreePMap.empty(), lifetime, false)
+            .applyTo(draft));
+    assertEquals(1, draft.tree().instances().paths().size());
+    Command drop = new Command.Transact(List.of(), List.of(new Change.Drop(Path.of("/services"))));
+
+    ApplyResult result = draft.toState().apply(1, new Entry(1, "n1", 1, 1, List.of(drop)));
+
+    State after = result.state();
+    assertTrue(result.omitsEvents());
+    assertEquals(1, result.events().size());
+    assertEquals(State.EMPTY.tree().root().subtreeBytes(), after.tree().root().subtreeBytes());
+    assertTrue(after.tree().expirable().isEmpty());
+    assertTrue(after.tree().instances().paths().isEmpty());
+    assertTrue(Objects.requireNonNull(after.sessions().get(7L)).ephemerals().isEmpty());
   }
 
   @Test

@@ -1,28 +1,44 @@
 package dev.muster.config.change.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
+import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.history.Releases;
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.watch.Changes;
+import dev.muster.store.watch.Scope;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Deletes namespaces that have more nodes than one transaction can delete. */
+/** Deletes namespaces that have more nodes than a recursive deletion may remove. */
 class NamespaceDeletionTest extends ChangeRequestFixture {
+  private static final int MANY = Limits.SUBTREE_DELETE_NODES_MAX;
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void changeRequestsDoNotPreventIt(boolean force) {
+    finishUpgrade();
     Proposal[] items =
         IntStream.range(0, 30).mapToObj(i -> proposal("item-" + i, "1")).toArray(Proposal[]::new);
     for (int i = 0; i < 340; i++) {
@@ -34,29 +50,99 @@ class NamespaceDeletionTest extends ChangeRequestFixture {
   }
 
   @Test
-  void queuesAndServicesDoNotPreventIt() {
-    fill(NamespaceNodes.coordination("n").resolve("queues/jobs"));
-    fill(NamespaceNodes.services("n"));
-    assertInstanceOf(WriteResult.Deleted.class, namespaces.delete("n", true, NONE).join());
+  void everythingGoesInOneRevision() {
+    finishUpgrade();
+    List<Path> branches =
+        List.of(
+            NamespaceNodes.configs("n"),
+            Releases.path("n"),
+            Rollouts.path("n"),
+            NamespaceNodes.services("n"),
+            NamespaceNodes.processes("n"),
+            ChangeRecord.path("n"),
+            NamespaceNodes.coordination("n").resolve("queues/jobs"));
+    branches.forEach(branch -> fill(branch, 2 * MANY));
+    long revision = store.local().revision();
+
+    assertEquals(new WriteResult.Deleted(revision + 1), namespaces.delete("n", true, NONE).join());
+
+    branches.forEach(branch -> assertNull(store.local().tree().find(branch), branch.toString()));
+    assertRejected(ErrorCode.UNKNOWN_NAMESPACE, namespaces.delete("n", true, NONE).join());
+    assertInstanceOf(WriteResult.Written.class, namespaces.put("n", "", NONE).join());
+  }
+
+  @Test
+  void watchersOfOtherNamespacesKeepWaiting() throws Exception {
+    finishUpgrade();
+    namespaces.put("other", "", NONE).join();
+    fill(NamespaceNodes.configs("n"), MANY);
+    long revision = store.local().revision();
+    var own = store.changes(Scope.NODE, NamespaceNodes.item("n", "c7"), revision);
+    var other = store.changes(Scope.SUBTREE, NamespaceNodes.configs("other"), revision);
+
+    namespaces.delete("n", true, NONE).join();
+
+    assertInstanceOf(Changes.Batch.class, own.get(30, TimeUnit.SECONDS));
+    assertFalse(other.isDone());
+  }
+
+  @Test
+  void watchersReadAgainIfThereAreTooManyEvents() throws Exception {
+    finishUpgrade();
+    fill(NamespaceNodes.configs("n"), Limits.DROP_EVENTS_MAX);
+    long revision = store.local().revision();
+    Path item = NamespaceNodes.item("n", "c7");
+    var waiting = store.changes(Scope.NODE, item, revision);
+
+    namespaces.delete("n", true, NONE).join();
+
+    var late = store.changes(Scope.NODE, item, revision);
+    assertEquals(new Changes.Compacted(revision + 1), waiting.get(30, TimeUnit.SECONDS));
+    assertEquals(new Changes.Compacted(revision + 1), late.get(30, TimeUnit.SECONDS));
+  }
+
+  @Test
+  void concurrentWritesLeaveNothingBehind() {
+    finishUpgrade();
+    fill(NamespaceNodes.configs("n"), MANY);
+    concurrentWrites.add(() -> put(configs, "late", "1").join());
+
+    WriteResult result = new Namespaces(interleaving).delete("n", true, NONE).join();
+
+    assertInstanceOf(WriteResult.Deleted.class, result);
+    assertTrue(concurrentWrites.isEmpty());
+    assertRejected(ErrorCode.UNKNOWN_NAMESPACE, put(configs, "later", "1").join());
+    assertNull(store.local().tree().find(NamespaceNodes.configs("n")));
+    assertNull(store.local().tree().find(Releases.path("n")));
   }
 
   @Test
   void aRefusedDeletionRemovesNothing() {
     createRequest(proposal("a", "1"));
-    fill(NamespaceNodes.configs("n"));
-    long revision = store.local().revision();
+    fill(NamespaceNodes.configs("n"), MANY);
+    State before = store.local();
     assertRejected(ErrorCode.NAMESPACE_NOT_EMPTY, namespaces.delete("n", false, NONE).join());
+    // A member of the previous release could not apply the deletion.
     assertRejected(ErrorCode.SUBTREE_TOO_LARGE, namespaces.delete("n", true, NONE).join());
-    assertEquals(revision, store.local().revision());
+    assertEquals(before.revision(), store.local().revision());
   }
 
-  private void fill(Path parent) {
-    List<Change> children =
-        IntStream.range(0, Limits.SUBTREE_DELETE_NODES_MAX)
-            .<Change>mapToObj(
-                i -> new Change.Ensure(parent.child("c" + i), NodeLifetime.persistent()))
-            .toList();
+  private void finishUpgrade() {
+    store.submit(new Command.EnableFeature(Feature.SAFE_DEFAULTS)).join();
+  }
+
+  private void fill(Path parent, int children) {
+    commit(List.of(new Change.Ensure(parent, NodeLifetime.persistent())));
+    for (int from = 0; from < children; from += MANY) {
+      commit(
+          IntStream.range(from, from + MANY)
+              .<Change>mapToObj(i -> Change.Create.persistent(parent.child("c" + i), Bytes.EMPTY))
+              .toList());
+    }
+  }
+
+  private void commit(List<Change> changes) {
     assertInstanceOf(
-        Reply.Done.class, store.submit(new Command.Transact(List.of(), children)).join());
+        Reply.Done.class, store.submit(new Command.Transact(List.of(), changes)).join());
   }
 }
