@@ -111,7 +111,7 @@ class SingleNodeIT {
   void deletesNamespaceOfTenThousandItemsDespiteAKill() throws Exception {
     Await.until(
         "the leader allows large deletions",
-        () -> client.get(uri, "/api/v1/cluster/settings").text().contains("SAFE_DEFAULTS"));
+        () -> client.get(uri, "/api/v1/cluster/settings").text().contains("safe_defaults"));
     String keys =
         IntStream.range(0, 10_000)
             .mapToObj(i -> "{\"key\":\"x" + i + "\",\"flags\":0,\"value\":\"\"}")

@@ -150,14 +150,10 @@ class NamespacesResourceTest {
     given().delete(ALL + "/" + name + "?force=true").then().statusCode(200);
   }
 
-  /**
-   * 6,000 items and their releases are more than one revision may delete. The histories remain,
-   * because leader tasks do not run in this test.
-   */
   @Test
-  void nameIsReservedUntilHistoriesAreRemoved() {
+  void deletesTenThousandItemsAndFreesTheName() {
     String name = Http.createNamespace();
-    String[] files = new String[12_000];
+    String[] files = new String[20_000];
     for (int i = 0; i < files.length; i += 2) {
       files[i] = "x" + i;
       files[i + 1] = "";
@@ -168,7 +164,7 @@ class NamespacesResourceTest {
         .post(ALL + "/" + name + "/import")
         .then()
         .statusCode(200)
-        .body("created", equalTo(6_000));
+        .body("created", equalTo(10_000));
     given().delete(ALL + "/" + name + "?force=true").then().statusCode(200);
     given().get(ALL + "/" + name).then().statusCode(404);
     given()
@@ -176,12 +172,8 @@ class NamespacesResourceTest {
         .then()
         .statusCode(404)
         .body("code", equalTo("unknown-namespace"));
-    given()
-        .put(ALL + "/" + name)
-        .then()
-        .statusCode(409)
-        .body("code", equalTo("namespace-not-gone"))
-        .body("actual", equalTo(12_001));
+    given().put(ALL + "/" + name).then().statusCode(201);
+    given().get(ALL + "/" + name + "/history").then().body("items.size()", equalTo(0));
   }
 
   @Test
