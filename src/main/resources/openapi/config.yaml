@@ -36,9 +36,9 @@ ItemWritten:
   warnings: Problems that did not prevent the write, such as an effective configuration that now fails; absent if there are none
 
 MetadataBody:
-  owner: The item's owner; cleared if omitted
-  description: The item's description; cleared if omitted
-  labels: All labels of the item, by name; cleared if omitted
+  owner: The item's owner; kept if omitted, and cleared if empty
+  description: The item's description; kept if omitted, and cleared if empty
+  labels: All labels of the item, by name; kept if omitted, and cleared if empty
 
 ItemProperty, EffectiveProperty, EffectiveChange, PropertyDiff, Key:
   key: The property's dotted key, such as `db.url` or `hosts[0]`

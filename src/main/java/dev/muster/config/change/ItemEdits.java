@@ -53,9 +53,9 @@ public final class ItemEdits {
         validation);
   }
 
-  /** Replaces only the metadata, except for the secret flag. */
-  static ItemEdit setMetadata(ItemMetadata metadata) {
-    return new MetadataReplacement(metadata);
+  /** Updates only the metadata, except for the secret flag. */
+  static ItemEdit setMetadata(MetadataChange change) {
+    return new MetadataUpdate(change);
   }
 
   /** Restores the content and metadata of an old release. */
@@ -195,10 +195,11 @@ public final class ItemEdits {
     }
   }
 
-  private record MetadataReplacement(ItemMetadata metadata) implements ItemEdit {
+  private record MetadataUpdate(MetadataChange change) implements ItemEdit {
     @Override
     public ItemVersion apply(CurrentItem current) {
       Content content = Content.of(current.requireNode());
+      ItemMetadata metadata = change.applyTo(current.metadata());
       return new ItemVersion(content, metadata.withSecret(current.isSecret()), 0, Validation.NONE);
     }
 

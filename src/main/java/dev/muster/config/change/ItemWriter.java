@@ -154,15 +154,14 @@ public class ItemWriter {
                     : publish(namespace, item, edit, publication, precondition));
   }
 
-  /** Replaces an item's metadata, preserving its content and its secret flag. */
+  /** Updates an item's metadata, preserving its content and its secret flag. */
   public CompletableFuture<WriteResult> setMetadata(
       String namespace,
       String item,
-      ItemMetadata metadata,
+      MetadataChange change,
       Publication publication,
       Precondition precondition) {
-    ItemEdit edit = ItemEdits.setMetadata(metadata.validated());
-    return publish(namespace, item, edit, publication, precondition);
+    return publish(namespace, item, ItemEdits.setMetadata(change), publication, precondition);
   }
 
   /** Applies a JSON merge patch (RFC 7396) to the JSON or YAML document at {@code line}. */

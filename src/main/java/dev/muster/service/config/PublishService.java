@@ -4,7 +4,6 @@ import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.request.RequiredCanary;
 import dev.muster.config.item.Content;
-import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
@@ -102,7 +101,7 @@ public class PublishService {
   }
 
   public Uni<Versioned<ItemWritten>> setMetadata(
-      Call call, ItemKey key, ItemMetadata metadata, Precondition precondition) {
+      Call call, ItemKey key, MetadataChange metadata, Precondition precondition) {
     return write(
         call,
         Action.METADATA_PUT,

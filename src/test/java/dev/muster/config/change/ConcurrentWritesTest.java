@@ -264,7 +264,7 @@ class ConcurrentWritesTest {
   }
 
   private static void setLabel(ItemWriter writer, String item, String label) {
-    ItemMetadata metadata = new ItemMetadata("", "", new TreeMap<>(Map.of("l", label)));
+    var metadata = new MetadataChange("", "", new TreeMap<>(Map.of("l", label)), null);
     WriteResult result =
         writer.setMetadata("n", item, metadata, Publication.ANONYMOUS, NO_PRECONDITION).join();
     assertInstanceOf(WriteResult.Written.class, result);

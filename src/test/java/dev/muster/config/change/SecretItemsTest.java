@@ -15,7 +15,6 @@ import dev.muster.config.change.request.Proposal;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
-import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
@@ -47,7 +46,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -143,11 +141,7 @@ class SecretItemsTest {
     assertEquals("password: " + PASSWORD + "!", decrypt("db.yaml"));
     configs
         .setMetadata(
-            "n",
-            "db.yaml",
-            new ItemMetadata("ann", "", new TreeMap<>()),
-            Publication.ANONYMOUS,
-            ANY)
+            "n", "db.yaml", new MetadataChange("ann", null, null, null), Publication.ANONYMOUS, ANY)
         .join();
     assertEquals("password: " + PASSWORD + "!", decrypt("db.yaml"));
     assertThrows(

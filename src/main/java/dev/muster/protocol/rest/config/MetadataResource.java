@@ -4,7 +4,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.MetadataChange;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.Accepts;
@@ -29,7 +29,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and replaces an item's owner, description and labels. */
+/** Reads and updates an item's owner, description and labels. */
 @Path("/api/v1/namespaces/{namespace}/metadata/{item:.+}")
 @Tag(name = "Configuration")
 public class MetadataResource {
@@ -41,14 +41,14 @@ public class MetadataResource {
     this.publisher = publisher;
   }
 
-  /** The new metadata. Omitted fields are cleared. */
+  /** The metadata to change. An omitted field keeps its value, and an empty one is cleared. */
   public record MetadataBody(
       @Schema(maxLength = ConfigLimits.OWNER_BYTES_MAX) @Nullable String owner,
       @Schema(maxLength = ConfigLimits.DESCRIPTION_BYTES_MAX) @Nullable String description,
       @Schema(maxProperties = ConfigLimits.LABELS_MAX)
           @Nullable Map<String, @Nullable String> labels) {
 
-    ItemMetadata metadata() {
+    MetadataChange metadata() {
       TreeMap<String, String> all = new TreeMap<>();
       if (labels != null) {
         labels.forEach(
@@ -62,8 +62,7 @@ public class MetadataResource {
               all.put(name, value);
             });
       }
-      return new ItemMetadata(
-          owner == null ? "" : owner, description == null ? "" : description, all);
+      return new MetadataChange(owner, description, labels == null ? null : all, null);
     }
   }
 
@@ -79,7 +78,7 @@ public class MetadataResource {
   @PUT
   @Operation(
       operationId = "putMetadata",
-      summary = "Replaces an item's owner, description and labels",
+      summary = "Updates an item's owner, description and labels; omitted fields keep their values",
       description = "Creates a `described` release with unchanged content.")
   @Performs(Action.METADATA_PUT)
   @Accepts({ApiHeader.IF_MATCH, ApiHeader.FENCE})

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.RolloutWriter;
-import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule.Freeze;
@@ -65,11 +65,7 @@ class ReviewPolicyTest extends ChangeRequestFixture {
         "metadata",
         () ->
             writer.setMetadata(
-                "n",
-                "x.json",
-                new ItemMetadata("eve", "", new java.util.TreeMap<>(), false),
-                ANN,
-                NONE));
+                "n", "x.json", new MetadataChange("eve", null, null, null), ANN, NONE));
     writes.put("deletion", () -> writer.delete("n", "x.json", ANN, NONE));
     writes.put(
         "rollout", () -> rolloutWriter.put("n", "x.json", content("{}"), plan(all), 0, ANN, NONE));

@@ -83,11 +83,25 @@ class MetadataResourceTest {
   }
 
   @Test
-  void metadataPutReplacesAllFieldsAndCreatesRelease() {
+  void labelsStayUntilTheyAreSentEmpty() {
+    String namespace = Http.createNamespace();
+    put(namespace, "x", "1", Map.of("labels", "zone=eu"));
+    putMetadata(namespace, "x", "{\"owner\":\"ann\"}").statusCode(200);
+    given().get(metadata(namespace, "x")).then().body("labels", equalTo(Map.of("zone", "eu")));
+    putMetadata(namespace, "x", "{\"labels\":{}}").statusCode(200);
+    given()
+        .get(metadata(namespace, "x"))
+        .then()
+        .body("owner", equalTo("ann"))
+        .body("labels", equalTo(Map.of()));
+  }
+
+  @Test
+  void metadataPutKeepsOmittedFieldsAndCreatesRelease() {
     String namespace = Http.createNamespace();
     put(namespace, "x", "1", Map.of("owner", "ann", "description", "d", "labels", "zone=eu"));
     String etag =
-        putMetadata(namespace, "x", "{\"labels\":{\"zone\":\"us\"}}")
+        putMetadata(namespace, "x", "{\"owner\":\"\",\"labels\":{\"zone\":\"us\"}}")
             .statusCode(200)
             .body("release", equalTo(2))
             .extract()
@@ -97,7 +111,7 @@ class MetadataResourceTest {
         .then()
         .header("ETag", etag)
         .body("owner", equalTo(""))
-        .body("description", equalTo(""))
+        .body("description", equalTo("d"))
         .body("labels", equalTo(Map.of("zone", "us")));
     given().get(Http.itemPath(namespace, "x")).then().body(equalTo("1"));
     given()
