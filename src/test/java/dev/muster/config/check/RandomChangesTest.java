@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 class RandomChangesTest {
   private static final long SEED = Long.getLong("muster.seed", 1);
   private static final int HISTORIES = 60;
-  private static final int CHANGES = 80;
+  private static final int CHANGES = 100;
 
   private static final List<String> ITEMS =
       List.of("application.yaml", "cart.yaml", "cart-prod.yaml", "pay.yaml", "pay+eu.yaml", "db.yaml", "shared/mq.yaml");
@@ -107,7 +107,7 @@ class RandomChangesTest {
     }
 
     void step(Publication publication) {
-      if (random.nextInt(6) == 0) {
+      if (random.nextInt(3) == 0) {
         ClientSpec started = pick(CLIENTS);
         running.add(started);
         fixture.run(started);
@@ -155,7 +155,7 @@ String value = pick(List.of("a", "b", "c"));
               new ItemChange(item, ItemEdits.put(text, metadata, ItemVersion.Validation.STRICT)),
               new ItemChange(pick(ITEMS.stream().filter(other -> !other.equals(item)).toList()), ItemEdits.DELETE));
       return switch (random.nextInt(10)) {
-        case 0 -> by -> fixture.items.delete("n", item, by, NONE);
+        case 0, 6 -> by -> fixture.items.delete("n", item, by, NONE);
         case 1, 2 -> by -> fixture.items.withRevealPermission().setProperty("n", item, key, value, 0, by, NONE);
         case 3 -> by -> fixture.items.rollback("n", item, release, by, NONE);
         case 4 -> by -> submit(new ChangeSet("n", several, by));
