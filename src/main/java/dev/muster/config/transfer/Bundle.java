@@ -11,13 +11,17 @@ import dev.muster.store.core.State;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * A set of items to import or export, independent of any namespace.
@@ -27,13 +31,25 @@ import java.util.function.UnaryOperator;
  * @param warnings notes for the user to review; these do not prevent an import
  * @param problems entries that could not be read; any of these prevents an import
  * @param origin a description of the source, or empty if it is unknown
+ * @param omittedSecrets the names of the secrets that the source has and the bundle lacks
  */
 public record Bundle(
     SortedMap<String, Item> items,
     List<SkippedFile> skipped,
     List<String> warnings,
     List<TransferException.FileError> problems,
-    String origin) {
+    String origin,
+    SortedSet<String> omittedSecrets) {
+  /** Creates a bundle that is not known to omit a secret. */
+  public Bundle(
+      SortedMap<String, Item> items,
+      List<SkippedFile> skipped,
+      List<String> warnings,
+      List<TransferException.FileError> problems,
+      String origin) {
+    this(items, skipped, warnings, problems, origin, Collections.emptySortedSet());
+  }
+
   /**
    * An item, with as much as the source says about it.
    *
@@ -61,7 +77,10 @@ public record Bundle(
   /** A file that is not imported, and the reason. The names are part of the REST API. */
   public record SkippedFile(String file, String why) {}
 
-  /** Collects the items of a namespace that have a prefix. Secrets are skipped. */
+  /**
+   * Collects the items of a namespace that have a prefix. Secrets are skipped. Those outside the
+   * prefix count as omitted too, because the collected files may depend on them.
+   */
   public static Bundle of(State state, String namespace, String prefix) {
     SortedMap<String, Item> items = new TreeMap<>();
     List<SkippedFile> secrets = new ArrayList<>();
@@ -75,14 +94,22 @@ public record Bundle(
         items.put(item.name(), new Item(item.name(), content, metadata));
       }
     }
-    return new Bundle(items, List.copyOf(secrets), List.of(), List.of(), "namespace " + namespace);
+    return new Bundle(items, List.copyOf(secrets), List.of(), List.of(), "namespace " + namespace, secretsOf(state, namespace));
+  }
+
+  /** Returns the names of a namespace's secrets. */
+  public static SortedSet<String> secretsOf(State state, String namespace) {
+    return ConfigPages.page(state, namespace, "", "", Integer.MAX_VALUE).items().stream()
+        .filter(item -> Content.of(item.node()).isEncrypted())
+        .map(ConfigPages.Item::name)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Returns this bundle with one more warning. */
   public Bundle withWarning(String warning) {
     List<String> all = new ArrayList<>(warnings);
     all.add(warning);
-    return new Bundle(items, skipped, List.copyOf(all), problems, origin);
+    return new Bundle(items, skipped, List.copyOf(all), problems, origin, omittedSecrets);
   }
 
   /** Returns the same items moved into a folder, or this bundle if the folder name is empty. */
@@ -90,8 +117,12 @@ public record Bundle(
     if (folder.isEmpty()) {
       return this;
     }
-    return map(
-        item -> new Item(folder + '/' + item.name, item.content, item.change, item.isTypeInferred));
+    String prefix = folder + '/';
+    Bundle moved =
+        map(item -> new Item(prefix + item.name, item.content, item.change, item.isTypeInferred));
+    SortedSet<String> secrets = new TreeSet<>();
+    omittedSecrets.forEach(secret -> secrets.add(prefix + secret));
+    return new Bundle(moved.items, skipped, warnings, problems, origin, secrets);
   }
 
   /** Declares a charset for the text items that have none and are not valid UTF-8. */
@@ -135,7 +166,7 @@ public record Bundle(
   private Bundle map(UnaryOperator<Item> change) {
     SortedMap<String, Item> changed = new TreeMap<>();
     items.values().stream().map(change).forEach(item -> changed.put(item.name, item));
-    return new Bundle(changed, skipped, warnings, problems, origin);
+    return new Bundle(changed, skipped, warnings, problems, origin, omittedSecrets);
   }
 
   /** Collects the items of an archive. A duplicate name is recorded as a problem. */
@@ -145,6 +176,7 @@ public record Bundle(
     private final List<SkippedFile> skipped = new ArrayList<>();
     private final Set<String> warnings = new LinkedHashSet<>();
     private final List<TransferException.FileError> problems = new ArrayList<>();
+    private final SortedSet<String> omittedSecrets = new TreeSet<>();
 
     /** Adds a file without metadata, whose type is inferred. */
     public void add(String file, String name, String contentType, byte[] content) {
@@ -166,6 +198,11 @@ public record Bundle(
       skipped.add(new SkippedFile(file, reason));
     }
 
+    public void omitSecret(String name) {
+      omittedSecrets.add(name);
+      skip(name, "is a secret, which the export omits");
+    }
+
     public void warn(String message) {
       warnings.add(message);
     }
@@ -176,7 +213,7 @@ public record Bundle(
 
     public Bundle build(String origin) {
       return new Bundle(
-          items, List.copyOf(skipped), List.copyOf(warnings), List.copyOf(problems), origin);
+          items, List.copyOf(skipped), List.copyOf(warnings), List.copyOf(problems), origin, omittedSecrets);
     }
   }
 }

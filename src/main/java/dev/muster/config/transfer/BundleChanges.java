@@ -28,7 +28,7 @@ public final class BundleChanges {
   public enum Mode {
     /** Keeps them. */
     MERGE,
-    /** Deletes them, except for secrets, which exports omit. */
+    /** Deletes them, except for the secrets of either side, which exports omit. */
     MIRROR
   }
 
@@ -51,6 +51,7 @@ public final class BundleChanges {
       for (ConfigPages.Item stored :
           ConfigPages.page(state, namespace, prefix, "", Integer.MAX_VALUE).items()) {
         if (!bundle.items().containsKey(stored.name())
+            && !bundle.omittedSecrets().contains(stored.name())
             && !Content.of(stored.node()).isEncrypted()) {
           changes.add(new ItemChange(stored.name(), ItemEdits.DELETE));
         }

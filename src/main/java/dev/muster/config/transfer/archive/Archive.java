@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 record Archive(Map<String, byte[]> files, List<String> links, String comment) {
   private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{40}|[0-9a-f]{64}");
   private static final Pattern SYSTEM_FILE =
-      Pattern.compile("(^|/)(__MACOSX/|\\._|\\.DS_Store$|Thumbs\\.db$)");
+      Pattern.compile("(^|/)(__MACOSX/|\\._|\\.DS_Store$|(?i:(eh)?thumbs\\.db|desktop\\.ini)$)");
 
   /** Returns the commit id that {@code git archive} stores in the comment. */
   Optional<String> commit() {
@@ -32,6 +32,11 @@ record Archive(Map<String, byte[]> files, List<String> links, String comment) {
   /** Returns whether this is a metadata file that an operating system adds. */
   private static boolean isSystemFile(String path) {
     return SYSTEM_FILE.matcher(path).find();
+  }
+
+  /** Returns whether a file belongs to Git, such as {@code .gitignore}. */
+  static boolean isGitFile(String path) {
+    return path.startsWith(".git") || path.contains("/.git");
   }
 
   /** Returns the paths of all files except system files. */

@@ -58,7 +58,7 @@ public enum BundleFormat {
     if (archive.files().containsKey(MetadataFile.NAME)) {
       return DIRECTORY;
     }
-    if (archive.files().containsKey(MusterArchive.MANIFEST)) {
+    if (archive.files().containsKey(MusterArchive.MANIFEST) || MusterArchiveReader.matches(archive)) {
       return MUSTER;
     }
     if (NacosArchive.matches(archive)) {
@@ -70,8 +70,12 @@ public enum BundleFormat {
   private Bundle read(Archive archive, ImportOptions options) {
     Bundle bundle =
         switch (this) {
-          case MUSTER -> MusterArchive.read(archive);
-          case DIRECTORY -> DirectoryArchive.read(archive);
+          case MUSTER -> MusterArchiveReader.read(archive);
+          // 'muster apply' sends an unpacked export as a directory.
+          case DIRECTORY ->
+              MusterArchiveReader.matches(archive)
+                  ? MusterArchiveReader.read(archive)
+                  : DirectoryArchive.read(archive);
           case NACOS -> NacosArchive.read(archive);
           case APOLLO -> ApolloArchive.read(archive, options.environment());
           case CONSUL -> throw new IllegalStateException("A Consul export is not an archive");

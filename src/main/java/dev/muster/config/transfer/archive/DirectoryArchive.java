@@ -39,7 +39,7 @@ public final class DirectoryArchive {
     archive.forEachFile(
         bundle,
         (path, content) -> {
-          if (path.startsWith(".git") || path.contains("/.git")) {
+          if (Archive.isGitFile(path)) {
             bundle.skip(path, "belongs to git");
           } else if (!isMetadataFile(path)) {
             files.put(path, content);

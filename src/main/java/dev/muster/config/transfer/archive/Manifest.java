@@ -14,16 +14,20 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.hash.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** An export's {@code muster.json}. The field {@code muster} is the format's version. */
 record Manifest(int muster, String namespace, long revision, List<Item> items) {
   static final int VERSION = 1;
+
+  private static final Pattern VERSION_FIELD = Pattern.compile("\"muster\"\\s*:\\s*\\d");
 
   /** An item and the file that holds its content. The checksum is informational, not verified. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -57,11 +61,21 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
       JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
   byte[] toJson() {
+    return toJson(this);
+  }
+
+  static byte[] toJson(Object value) {
     try {
-      return WRITER.writeValueAsBytes(this);
+      return WRITER.writeValueAsBytes(value);
     } catch (JacksonException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns whether a file has the version field of a manifest, whatever else it has. */
+  static boolean resembles(byte[] json) {
+    return json.length <= TransferLimits.MANIFEST_BYTES_MAX
+        && VERSION_FIELD.matcher(new String(json, StandardCharsets.UTF_8)).find();
   }
 
   static Manifest read(String file, byte[] json) {

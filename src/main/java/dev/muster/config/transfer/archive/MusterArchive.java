@@ -19,14 +19,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Reads and writes Muster's export format: contents as plain files under {@code items/}, and
- * metadata in {@code muster.json}. The same items, namespace and revision always produce the same
- * bytes.
+ * Writes Muster's export format: contents as plain files under {@code items/}, metadata in {@code
+ * muster.json}, and the names of the {@link OmittedSecrets}. The same items, namespace and revision
+ * always produce the same bytes. {@link MusterArchiveReader} reads it.
  */
 public final class MusterArchive {
   static final String MANIFEST = "muster.json";
 
-  private static final String FOLDER = "items/";
+  static final String FOLDER = "items/";
 
   /** A fixed timestamp keeps exports reproducible. Zip timestamps have no time zone. */
   private static final LocalDateTime TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
@@ -48,6 +48,9 @@ public final class MusterArchive {
         throw tooLarge();
       }
       put(zip, MANIFEST, manifest);
+      if (!bundle.omittedSecrets().isEmpty()) {
+        put(zip, OmittedSecrets.FILE, OmittedSecrets.toJson(bundle.omittedSecrets()));
+      }
       Iterator<Bundle.Item> items = bundle.items().values().iterator();
       for (Manifest.Item entry : listed) {
         put(zip, entry.file(), items.next().content().data().array());
@@ -62,7 +65,8 @@ public final class MusterArchive {
   }
 
   private static void checkImportLimits(Bundle bundle) {
-    long bytes = 0;
+    int ownFiles = bundle.omittedSecrets().isEmpty() ? 1 : 2;
+    long bytes = bundle.omittedSecrets().stream().mapToLong(name -> name.length() + 16L).sum();
     for (Bundle.Item item : bundle.items().values()) {
       bytes +=
           item.content().data().length()
@@ -70,7 +74,7 @@ public final class MusterArchive {
               + 512L; // Allows 512 bytes for the manifest entry.
     }
     if (bytes > TransferLimits.CONTENTS_BYTES_MAX
-        || bundle.items().size() >= TransferLimits.FILES_MAX) {
+        || bundle.items().size() + ownFiles > TransferLimits.FILES_MAX) {
       throw tooLarge();
     }
   }
@@ -115,37 +119,5 @@ public final class MusterArchive {
     zip.putNextEntry(entry);
     zip.write(content);
     zip.closeEntry();
-  }
-
-  static Bundle read(Archive archive) {
-    byte[] json = archive.files().get(MANIFEST);
-    if (json == null) {
-      throw new TransferException("The archive has no " + MANIFEST + ".");
-    }
-    Manifest manifest = Manifest.read(MANIFEST, json);
-    Bundle.Builder bundle = new Bundle.Builder();
-    Set<String> listed = new HashSet<>(Set.of(MANIFEST));
-    for (Manifest.Item item : manifest.items()) {
-      byte[] content = archive.files().get(item.file());
-      listed.add(item.file());
-      if (content == null) {
-        bundle.reject(item.file(), "Missing file for item '" + item.name() + "'.");
-      } else {
-        // The checksum is not verified, so that users can edit files before importing them.
-        bundle.add(
-            item.file(),
-            new Bundle.Item(
-                item.name(),
-                new Content(item.contentType(), Bytes.wrap(content)),
-                item.metadata()));
-      }
-    }
-    for (String file : archive.files().keySet()) {
-      if (!listed.contains(file)) {
-        bundle.skip(file, "is not listed in " + MANIFEST);
-      }
-    }
-    return bundle.build(
-        "namespace " + manifest.namespace() + " at revision " + manifest.revision());
   }
 }

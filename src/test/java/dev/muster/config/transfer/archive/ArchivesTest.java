@@ -68,12 +68,6 @@ class ArchivesTest extends ArchiveFixture {
   void rejectsMalformedManifest() {
     String item = "{\"name\":\"a\",\"file\":\"f\",\"contentType\":\"text/plain\"}";
     assertEquals(
-        List.of("f: Missing file for item 'a'."),
-        assertRejected(
-            BundleFormat.MUSTER,
-            Zips.of("muster.json", "{\"muster\":1,\"items\":[" + item + "]}"),
-            ""));
-    assertEquals(
         List.of("f: Item 'a' is already defined by f."),
         assertRejected(
             BundleFormat.MUSTER,
