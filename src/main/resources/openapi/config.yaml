@@ -435,7 +435,7 @@ TimelineChange:
   canaryAt: When its canary started; absent if it had none, or if a member ran 0.7.0 or earlier when it ended
   origin: One of `direct`, `request`, `import`, `promotion`, `git`, `region` and `bridge`; `unknown` if an older version published it
   rollback: Whether it returns to earlier releases
-  outcome: One of `rolling-out`, `paused`, `halted`, `aborted`, `replaced`, `published`, `partly-rolled-back` and `rolled-back`
+  outcome: One of `rolling-out`, `paused`, `halted`, `aborted`, `replaced`, `published`, `incomplete`, `partly-rolled-back` and `rolled-back`
   untried: Whether it was published although an affected application had not tried its canary
   why: Why its canary waits, has halted or is paused, or which failures it was cleared of
   bake: Its bake time, until 15 minutes after the end, or for a week if there is a `why`

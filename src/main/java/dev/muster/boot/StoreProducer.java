@@ -22,6 +22,7 @@ import dev.muster.config.application.process.ProcessReaper;
 import dev.muster.config.change.request.ScheduledRequests;
 import dev.muster.config.history.EvictingStore;
 import dev.muster.config.history.HistoryReaper;
+import dev.muster.config.history.UnfinishedChangeReaper;
 import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.MasterKeyRotation;
 import dev.muster.config.secret.MasterKeys;
@@ -166,6 +167,7 @@ class StoreProducer {
                       zookeeper.containerGrace().toMillis(),
                       clock),
                   new HistoryReaper(taskStore, clock),
+                  new UnfinishedChangeReaper(taskStore),
                   new RolloutProgress(
                       taskStore,
                       new RegisteredInstances(),

@@ -8,6 +8,7 @@ import dev.muster.config.history.Origin;
 import dev.muster.config.history.Point;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
+import dev.muster.config.history.UnfinishedChange;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.store.core.Node;
@@ -15,9 +16,11 @@ import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -48,6 +51,8 @@ public record ChangeTimeline(
     /** A later commit or upload took the place of its canary. */
     REPLACED,
     PUBLISHED,
+    /** It is a batch of a larger change, whose other batches are not all published. */
+    INCOMPLETE,
     PARTLY_ROLLED_BACK,
     ROLLED_BACK;
 
@@ -82,9 +87,12 @@ public record ChangeTimeline(
             entries.computeIfAbsent(entry.revision, first -> new ArrayList<>()).add(entry);
           }
         };
+    Set<Long> incomplete = new HashSet<>();
+    UnfinishedChange.incomplete(state, namespace)
+        .forEach(change -> incomplete.addAll(change.revisions()));
     releases(belowRevision, limit + 1)
-        .values()
-        .forEach(releases -> add.accept(published(releases)));
+        .forEach(
+            (revision, releases) -> add.accept(published(releases, incomplete.contains(revision))));
     for (ChangeRollout rollout : ChangeRollout.list(state, namespace)) {
       Stat canary = rollout.first().content().stat();
       if (isInRange(canary.modifiedRevision(), canary.modifiedMillis(), belowRevision)) {
@@ -130,7 +138,7 @@ public record ChangeTimeline(
     return newest;
   }
 
-  private Entry published(SortedMap<String, Release> releases) {
+  private Entry published(SortedMap<String, Release> releases, boolean isIncomplete) {
     Release any = releases.values().iterator().next();
     ChangeRecord record =
         ChangeRecord.at(state, namespace, any.revision())
@@ -141,12 +149,18 @@ public record ChangeTimeline(
         releases.entrySet().stream()
             .filter(at -> Lineage.of(state, namespace, at.getKey()).includes(at.getValue()))
             .count();
+    Outcome outcome;
+    if (standing == 0) {
+      outcome = Outcome.ROLLED_BACK;
+    } else if (isIncomplete) {
+      outcome = Outcome.INCOMPLETE;
+    } else {
+      outcome = standing < releases.size() ? Outcome.PARTLY_ROLLED_BACK : Outcome.PUBLISHED;
+    }
     return new Entry(
         any.revision(),
         any.millis(),
-        standing == 0
-            ? Outcome.ROLLED_BACK
-            : standing < releases.size() ? Outcome.PARTLY_ROLLED_BACK : Outcome.PUBLISHED,
+        outcome,
         new ChangeRecord(
             record.origin(),
             any.publication(),

@@ -5,6 +5,7 @@ import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.delivery.DeliveryQuota;
+import dev.muster.config.history.UnfinishedChange;
 import dev.muster.config.item.Configs;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.Bake;
@@ -42,6 +43,9 @@ final class DataProblems {
 
   /** How long a failed bake time is listed, because an operator may decide to keep the change. */
   private static final long FAILED_BAKE_MILLIS = Duration.ofHours(1).toMillis();
+
+  /** A change that is published in batches has stopped if it writes none for this long. */
+  private static final long BATCH_PAUSE_MILLIS_MAX = Duration.ofSeconds(30).toMillis();
 
   private final ReplicatedStore store;
   private final State state;
@@ -105,6 +109,7 @@ final class DataProblems {
             (service, condition) -> addCondition(name, service, services.get(service), condition));
     var requests = state.tree().children(ChangeRequest.path(name));
     requests.forEach((number, stored) -> addRequest(name, ChangeRequest.read(number, stored)));
+    UnfinishedChange.incomplete(state, name).forEach(this::addIfStopped);
     for (Bake bake :
         Bake.failed(state, name, at -> store.clock().ageMillis(at) < FAILED_BAKE_MILLIS)) {
       var standing = bake.standing(state).keySet();
@@ -114,6 +119,19 @@ final class DataProblems {
             ProblemKind.BAKE_FAILED.at(name, "", "It is revision " + bake.revision() + ".");
         found.add(problem.ofChange(standing, 0).affecting(readers));
       }
+    }
+  }
+
+  private void addIfStopped(UnfinishedChange change) {
+    if (store.clock().ageMillis(change.lastBatchMillis()) > BATCH_PAUSE_MILLIS_MAX) {
+      List<String> revisions = change.revisions().stream().map(String::valueOf).toList();
+      String detail =
+          "It has %d items, and stopped after %s %s."
+              .formatted(
+                  change.size(),
+                  revisions.size() == 1 ? "revision" : "revisions",
+                  String.join(", ", revisions));
+      found.add(ProblemKind.CHANGE_INCOMPLETE.at(change.namespace(), revisions.get(0), detail));
     }
   }
 

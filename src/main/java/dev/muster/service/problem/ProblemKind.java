@@ -63,6 +63,7 @@ public enum ProblemKind {
   ROLLOUT_STALLED("changes", Severity.WARNING, Scope.ITEM),
   ROLLOUT_WAITING("changes", Severity.NOTICE, Scope.ITEM),
   BAKE_FAILED("changes", Severity.CRITICAL, Scope.ITEM),
+  CHANGE_INCOMPLETE("changes", Severity.WARNING, Scope.NAMESPACE, Harm.NOW),
   REQUESTS_FAILING("changes", Severity.WARNING, Scope.APPLICATION, Harm.NOW),
   APPLICATION_FAILING("changes", Severity.NOTICE, Scope.APPLICATION, Harm.NOW),
   SCHEDULE_MISSED("changes", Severity.WARNING, Scope.REQUEST),

@@ -50,7 +50,9 @@ abstract class PipelineFixture {
   static final Route DIRECT = new Route(ReviewMode.NEVER, null, "ann", 0);
   static final Route REVIEWED = new Route(ReviewMode.ALWAYS, null, "ann", 0);
 
-  final LocalStore store = new LocalStore();
+  long skippedMillis;
+  final LocalStore store =
+      new LocalStore(() -> System.currentTimeMillis() + skippedMillis, Runnable::run);
   final Deque<Runnable> concurrentWrites = new ArrayDeque<>();
   final Secrets secrets = new Secrets(TestMasterKeys.of("k"));
   final ItemWriter items = new ItemWriter(store, secrets);

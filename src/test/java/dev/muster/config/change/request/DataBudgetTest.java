@@ -1,0 +1,128 @@
+package dev.muster.config.change.request;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.RejectedWriteException;
+import dev.muster.config.change.request.ChangePipeline.Route;
+import dev.muster.config.history.EvictingStore;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests that a change is refused before its first write if, and only if, it does not fit. */
+class DataBudgetTest extends PipelineFixture {
+  private static final long MB = 1_000_000;
+
+  /** With their releases, these take 8 MB. They need four batches unless they are staged. */
+  private static final Map<String, String> FILES = files(40, 100_000, "x");
+
+  @BeforeEach
+  void evictHistory() {
+    store.submit(new Command.EnableFeature(Feature.BUDGET_RESERVE)).join();
+    store.submit(new Command.EnableFeature(Feature.CONCURRENT_WRITES)).join();
+    pipeline = new ChangePipeline(requests).withStore(new EvictingStore(store, Runnable::run));
+  }
+
+  private long size() {
+    return store.local().tree().root().subtreeBytes();
+  }
+
+  private void setBudget(long bytes) {
+    store.submit(new Command.SetDataBudget(bytes)).join();
+  }
+
+  private void assertRefused(Map<String, String> files, Route route) {
+    long revision = store.local().revision();
+    Submission submission = prepare(files, route);
+    assertEquals(List.of(ErrorCode.DATA_BUDGET_EXCEEDED), codes(submission.blockers()));
+    assertThrows(RejectedWriteException.class, submission::run);
+    assertEquals(revision, store.local().revision());
+  }
+
+  private void assertPublished(Map<String, String> files) {
+    assertNull(prepare(files, DIRECT).run().join().rejection());
+    assertEquals(files, contents());
+  }
+
+  /** Sets the smallest budget with which the files pass the check, and returns it. */
+  private long setSmallestBudget(Map<String, String> files) {
+    setBudget(2 * MB);
+    var refusal = (RejectedWriteException) prepare(files, DIRECT).blockers().get(0).error();
+    long bytes = (Long) Objects.requireNonNull(refusal.rejection().members().get("actual"));
+    setBudget(bytes);
+    return bytes;
+  }
+
+  @Test
+  void refusesBatchesThatDoNotFitTogether() {
+    setBudget(8 * MB);
+    assertRefused(FILES, DIRECT);
+    assertTrue(setSmallestBudget(FILES) < 8.1 * MB);
+    assertPublished(FILES);
+  }
+
+  @Test
+  void refusesASingleTransactionAndAChangeRequest() {
+    upgrade();
+    setBudget(3 * MB);
+    assertRefused(FILES, DIRECT);
+    assertRefused(FILES, REVIEWED);
+    setSmallestBudget(FILES);
+    assertPublished(FILES);
+  }
+
+  @Test
+  void countsEvictableHistoryAsFree() {
+    for (int i = 0; i < 8; i++) {
+      put("app-0/file-0.txt", i + "y".repeat(900_000));
+    }
+    setBudget(10 * MB);
+    assertTrue(size() > 8 * MB);
+    assertPublished(FILES);
+  }
+
+  @Test
+  void countsTheReleasesThatEarlierBatchesSupersedeAsFree() {
+    assertPublished(FILES);
+    Map<String, String> edited = files(40, 100_000, "y");
+    setBudget(size() + MB / 2);
+    assertRefused(edited, DIRECT);
+    setBudget(size() + MB + MB / 10);
+    assertPublished(edited);
+  }
+
+  @Test
+  void countsTheSpaceThatStagingTakes() {
+    upgrade();
+    assertPublished(FILES);
+    Map<String, String> edited = files(40, 100_000, "y");
+    setBudget(size() + 6 * MB);
+    assertRefused(edited, DIRECT);
+
+    // The store rejects the same change if the budget shrinks after the check.
+    setBudget(size() + 9 * MB);
+    Submission checked = prepare(edited, DIRECT);
+    assertEquals(List.of(), checked.blockers());
+    setBudget(size() + 6 * MB);
+    assertNotNull(checked.run().join().rejection());
+
+    setSmallestBudget(edited);
+    assertPublished(edited);
+  }
+
+  @Test
+  void aFullClusterCanStillDelete() {
+    assertPublished(FILES);
+    setBudget(2 * MB);
+    assertPublished(Map.of());
+  }
+}
