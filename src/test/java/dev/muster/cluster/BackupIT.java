@@ -131,7 +131,7 @@ class BackupIT {
     put(items + "extra.txt", "extra");
     put(items + "rotated.txt", "second-password");
 
-    Response plan = restore(backup, "edited", "mode=mirror&dryRun=true&diff=true").expect(200);
+    Response plan = restore(backup, "edited", "mode=mirror&dryRun=true&diff=true&allow=secret").expect(200);
     assertEquals(
         List.of("replace", "delete", "replace", "unchanged"),
         plan.json().findValuesAsText("action"));
@@ -143,7 +143,7 @@ class BackupIT {
     assertEquals("saved\n", get(items + "a.txt").text());
     assertEquals("second-password", get(items + "rotated.txt").text());
     restore(backup, "edited", "mode=mirror", "If-Match", plan.etag()).expect(412);
-    restore(backup, "edited", "mode=mirror").expect(200);
+    restore(backup, "edited", "mode=mirror&allow=secret").expect(200);
     assertEquals("first-password", get(items + "rotated.txt").text());
     get(items + "extra.txt").expect(404);
   }

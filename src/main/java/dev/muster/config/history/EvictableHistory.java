@@ -10,7 +10,6 @@ public final class EvictableHistory {
 
   /** Returns independent transactions that remove all of it. Scans every history. */
   public static List<Command.Transact> removals(State state) {
-    EvictionPlan plan = new EvictionPlan(state);
-    return plan.free(plan.evictableBytes());
+    return new EvictionPlan(state).free(state.tree().root().subtreeBytes());
   }
 }

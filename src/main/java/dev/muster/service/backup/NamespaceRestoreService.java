@@ -5,10 +5,12 @@ import dev.muster.backup.Backup;
 import dev.muster.backup.BackupFormat;
 import dev.muster.backup.ItemsRestore;
 import dev.muster.backup.SettingsRestore;
+import dev.muster.config.change.HarmRule;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.transfer.Bundle;
+import dev.muster.config.transfer.TransferHarms;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -110,12 +112,13 @@ public class NamespaceRestoreService {
             WriteResults.accepted(namespaces.put(namespace, "", new Precondition.Absent()).join());
           }
         };
+    HarmRule rule = TransferHarms.ofRestore(part.prefix());
     Versioned<Transfer> result =
         TransferService.atVersion(
                 state,
                 version,
                 options,
-                at -> transfers.apply(call, at, namespace, part.prefix(), bundle, options, prepare))
+                at -> transfers.apply(call, at, namespace, part.prefix(), bundle, options, rule, prepare))
             .await()
             .indefinitely();
     Transfer items = result.get();

@@ -1,6 +1,7 @@
 package dev.muster.config.change.request;
 
 import dev.muster.config.change.Blocker;
+import dev.muster.config.change.CheckedPlan;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.Plan.Step;
 import dev.muster.config.history.ChangeRecord;
@@ -16,16 +17,17 @@ import java.util.stream.Stream;
  *
  * @param alongside the other changes of that transaction
  */
-record Batch(Plan plan, List<Change> alongside) {
+record Batch(CheckedPlan part, List<Change> alongside) {
   /**
    * Splits a plan that does not fit in one transaction. The batches then record their progress as
    * an {@link UnfinishedChange}, unless that record could keep deletions from freeing space.
    *
    * @param last more changes for the last transaction
    */
-  static List<Batch> split(Plan whole, List<Change> last) {
+  static List<Batch> split(CheckedPlan checked, List<Change> last) {
+    Plan whole = checked.plan();
     if (fits(whole, last)) {
-      return List.of(new Batch(whole, last));
+      return List.of(new Batch(checked, last));
     }
     List<String> items = whole.steps().stream().map(Step::item).toList();
     var progress = new UnfinishedChange.Progress(whole.namespace(), whole.state().revision(), items);
@@ -43,7 +45,7 @@ record Batch(Plan plan, List<Change> alongside) {
       if (published == items.size()) {
         alongside.addAll(last);
       }
-      batches.add(new Batch(part, alongside));
+      batches.add(new Batch(checked.batch(part.steps()), alongside));
     }
     return batches;
   }
@@ -54,7 +56,7 @@ record Batch(Plan plan, List<Change> alongside) {
 
   /** Returns all changes of the transaction, or throws the plan's first blocker. */
   List<Change> changes() {
-    return plan.toWrite().with(List.of(), alongside).changes();
+    return part.toWrite().with(List.of(), alongside).changes();
   }
 
   /** Halves a plan, and again each half that does not fit in a transaction with more changes. */

@@ -21,10 +21,13 @@ import java.util.List;
  * @param capacityBytes the size to which the cluster's data may grow
  */
 record DataBudget(State state, long capacityBytes) {
+  /** Allows for the folders of staged data. */
+  private static final long MARGIN_BYTES = 4 << 10;
+
   /** Returns whether the changes fit without any eviction, however they are split. */
   boolean isAmple(List<Change> changes) {
     TransactionCost cost = cost(state, changes);
-    return size(state) + cost.growthBytes() + stagedBytes(cost, changes) <= capacityBytes;
+    return size(state) + cost.growthBytes() + stagedBytes(cost, changes) + MARGIN_BYTES <= capacityBytes;
   }
 
   /**
@@ -45,7 +48,7 @@ record DataBudget(State state, long capacityBytes) {
       long bytes = Math.max(size(current), size(before) + stagedBytes(cost, changes));
       // Deletions may use the reserve above the capacity.
       if (bytes > size(before) && cost.priority() == WritePriority.DATA) {
-        peakBytes = Math.max(peakBytes, bytes);
+        peakBytes = Math.max(peakBytes, bytes + MARGIN_BYTES);
       }
     }
     if (peakBytes > capacityBytes) {

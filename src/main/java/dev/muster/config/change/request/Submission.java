@@ -5,7 +5,6 @@ import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.CheckedPlan;
 import dev.muster.config.change.Plan;
-import dev.muster.config.change.Plan.Step;
 import dev.muster.config.change.request.ChangePipeline.ReviewMode;
 import dev.muster.config.change.request.ChangePipeline.Route;
 import dev.muster.config.history.Origin;
@@ -90,12 +89,31 @@ public final class Submission {
 
   /**
    * Returns the changes once they have passed the check, or throws as {@link CheckedPlan#of} does.
+   * Also throws {@code data-budget-exceeded} unless the cluster has room for all of them.
    */
   public CheckedPlan check() {
     if (checked == null) {
-      checked = CheckedPlan.of(changes);
+      CheckedPlan harmless = CheckedPlan.of(changes);
+      checkDataBudget(harmless);
+      checked = harmless;
     }
     return checked;
+  }
+
+  /** Deletions and rollbacks repair a full cluster, so only the store may reject them. */
+  private void checkDataBudget(CheckedPlan whole) {
+    if (Batch.onlyDeletes(changes) || changes.isRollback() || !blockers().isEmpty()) {
+      return;
+    }
+    var budget = new DataBudget(plan.state(), requests.store().capacityBytes());
+    PlannedWrite write = opensRequest() ? planRequest(changes, none -> List.of()) : whole.toWrite();
+    if (!budget.isAmple(write.changes())) {
+      budget.check(
+          plan.namespace(),
+          opensRequest()
+              ? List.of(write.changes())
+              : Batch.split(whole, List.of()).stream().map(Batch::changes).toList());
+    }
   }
 
   /** Returns why {@link #run} would fail now, apart from the {@link #check}. */
@@ -173,11 +191,10 @@ public final class Submission {
     List<Change> last = alongside.apply(0);
     Outcome nothing = new Outcome(plan.state().revision(), 0, Map.of(), null);
     var outcome = CompletableFuture.completedFuture(nothing);
-    List<Plan> batches = hasChanges() || !last.isEmpty() ? split(changes, last) : List.of();
-    for (int i = 0; i < batches.size(); i++) {
-      CheckedPlan batch = whole.batch(batches.get(i).steps());
-      List<Change> more = i == batches.size() - 1 ? last : List.of();
-      outcome = outcome.thenCompose(earlier -> publish(batch, more, earlier));
+    if (hasChanges() || !last.isEmpty()) {
+      for (Batch batch : Batch.split(whole, last)) {
+        outcome = outcome.thenCompose(earlier -> publish(batch.part(), batch.alongside(), earlier));
+      }
     }
     return outcome;
   }
@@ -226,18 +243,6 @@ public final class Submission {
         replaced == null || replaced.resolution() != null ? null : replaced,
         route.editor(),
         alongside);
-  }
-
-  /** Halves a plan until each part fits in a transaction. */
-  private static List<Plan> split(Plan whole, List<Change> more) {
-    List<Step> steps = whole.steps();
-    if (steps.size() < 2 || Blocker.from(null, () -> whole.checkSize(more)).isEmpty()) {
-      return List.of(whole);
-    }
-    int half = steps.size() / 2;
-    return Stream.of(steps.subList(0, half), steps.subList(half, steps.size()))
-        .flatMap(part -> split(whole.withSteps(part), more).stream())
-        .toList();
   }
 
   private CompletableFuture<Outcome> publish(

@@ -1,10 +1,11 @@
 package dev.muster.service.config.promotion;
 
-import dev.muster.config.change.HarmRule;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.history.Origin;
 import dev.muster.config.promotion.Pick;
 import dev.muster.config.promotion.Promotion;
+import dev.muster.config.transfer.Bundle;
+import dev.muster.config.transfer.TransferHarms;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
@@ -49,7 +50,7 @@ public class PromotionService {
                   promotion.changes(),
                   Origin.Kind.PROMOTION,
                   source.origin(),
-                  HarmRule.NONE,
+                  TransferHarms.withoutSecrets(Bundle.secretsOf(state, from)),
                   change);
           return changes.submit(call, submission, source, change);
         });

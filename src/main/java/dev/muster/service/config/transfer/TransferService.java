@@ -13,6 +13,7 @@ import dev.muster.config.label.LabelView;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.BundleChanges;
 import dev.muster.config.transfer.InvalidFiles;
+import dev.muster.config.transfer.TransferHarms;
 import dev.muster.config.transfer.archive.MusterArchive;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -50,7 +51,7 @@ public class TransferService {
     this.queries = queries;
   }
 
-  /** Returns a zip archive of the items with a prefix, without secrets. */
+  /** Returns a zip archive of the items with a prefix. It only names the secrets. */
   public Uni<Versioned<byte[]>> export(
       Call call, String namespace, String prefix, ReadOptions options) {
     Function<State, byte[]> reader =
@@ -89,7 +90,7 @@ public class TransferService {
                         call.require(Verb.READ, Addresses.item(namespace, item));
                       }
                       TransferOptions routed = options.withDefaultRollout(state, namespace);
-                      return apply(call, state, namespace, prefix, placed, routed, () -> {});
+                      return apply(call, state, namespace, prefix, placed, routed, HarmRule.NONE, () -> {});
                     }));
     Address scope =
         folder.isEmpty() ? Addresses.configs(namespace) : Addresses.item(namespace, folder);
@@ -119,7 +120,7 @@ public class TransferService {
                     "No item in namespace '%s' has the prefix '%s'.".formatted(from, prefix));
           }
           return apply(
-              call, state, to, prefix, bundle, options.withDefaultRollout(state, to), () -> {});
+              call, state, to, prefix, bundle, options.withDefaultRollout(state, to), HarmRule.NONE, () -> {});
         });
   }
 
@@ -146,6 +147,7 @@ public class TransferService {
   /**
    * Imports a bundle for a service that has already authorized the call. May block.
    *
+   * @param rule finds harms in addition to those of every import
    * @param prepare runs after validation and before the first write
    * @throws TransferException listing every file that cannot be imported
    */
@@ -156,6 +158,7 @@ public class TransferService {
       String prefix,
       Bundle source,
       TransferOptions options,
+      HarmRule rule,
       Runnable prepare) {
     Bundle bundle = options.keepInvalid() ? InvalidFiles.keep(state, namespace, source) : source;
     List<ItemChange> items = BundleChanges.of(state, namespace, prefix, bundle, options.mode());
@@ -167,7 +170,7 @@ public class TransferService {
             items,
             Origin.Kind.IMPORT,
             bundle.origin(),
-            HarmRule.NONE,
+            TransferHarms.of(bundle).and(rule),
             options.change());
     if (options.change().isDirect()) {
       submission.enforceRulesIfUnchanged(); // A restore also changes settings.

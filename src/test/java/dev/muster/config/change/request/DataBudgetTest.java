@@ -12,7 +12,6 @@ import dev.muster.config.history.EvictingStore;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,7 +42,8 @@ class DataBudgetTest extends PipelineFixture {
   private void assertRefused(Map<String, String> files, Route route) {
     long revision = store.local().revision();
     Submission submission = prepare(files, route);
-    assertEquals(List.of(ErrorCode.DATA_BUDGET_EXCEEDED), codes(submission.blockers()));
+    var refusal = assertThrows(RejectedWriteException.class, submission::check);
+    assertEquals(ErrorCode.DATA_BUDGET_EXCEEDED, refusal.code());
     assertThrows(RejectedWriteException.class, submission::run);
     assertEquals(revision, store.local().revision());
   }
@@ -56,7 +56,7 @@ class DataBudgetTest extends PipelineFixture {
   /** Sets the smallest budget with which the files pass the check, and returns it. */
   private long setSmallestBudget(Map<String, String> files) {
     setBudget(2 * MB);
-    var refusal = (RejectedWriteException) prepare(files, DIRECT).blockers().get(0).error();
+    var refusal = assertThrows(RejectedWriteException.class, prepare(files, DIRECT)::check);
     long bytes = (Long) Objects.requireNonNull(refusal.rejection().members().get("actual"));
     setBudget(bytes);
     return bytes;
@@ -96,7 +96,7 @@ class DataBudgetTest extends PipelineFixture {
     Map<String, String> edited = files(40, 100_000, "y");
     setBudget(size() + MB / 2);
     assertRefused(edited, DIRECT);
-    setBudget(size() + MB + MB / 10);
+    setBudget(size() + 2 * MB);
     assertPublished(edited);
   }
 
@@ -111,7 +111,7 @@ class DataBudgetTest extends PipelineFixture {
     // The store rejects the same change if the budget shrinks after the check.
     setBudget(size() + 9 * MB);
     Submission checked = prepare(edited, DIRECT);
-    assertEquals(List.of(), checked.blockers());
+    checked.check();
     setBudget(size() + 6 * MB);
     assertNotNull(checked.run().join().rejection());
 

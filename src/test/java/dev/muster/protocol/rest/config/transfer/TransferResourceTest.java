@@ -154,7 +154,7 @@ class TransferResourceTest {
         .body("created", equalTo(300));
     given().get(Http.itemPath(namespace, "a/b/299.txt")).then().statusCode(200);
     Http.put(namespace, "beside", "b");
-    importArchive(namespace, "?under=a/b&mode=mirror", Zips.of("one", "1"))
+    importArchive(namespace, "?under=a/b&mode=mirror&allow=delete", Zips.of("one", "1"))
         .statusCode(200)
         .body("deleted", equalTo(300))
         .body("created", equalTo(1));
