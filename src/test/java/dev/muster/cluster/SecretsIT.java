@@ -213,7 +213,7 @@ class SecretsIT {
     send("POST", SHOP + "/change-requests", "{\"changes\":[" + body + "]}").expect(201);
     send("PUT", SHOP + "/rollouts/db.yaml?percent=0", "password: next-" + PASSWORD).expect(201);
     send("PUT", "/api/v1/namespaces/other", "").expect(201);
-    send("POST", "/api/v1/namespaces/other/copy?from=shop", "").expect(200);
+    send("POST", "/api/v1/namespaces/other/copy?from=shop&allow=secret", "").expect(200);
   }
 
   /** Reports a failure that quotes the secret, as a parser's error message might. */

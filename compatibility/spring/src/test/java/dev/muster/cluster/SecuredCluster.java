@@ -93,7 +93,9 @@ final class SecuredCluster implements AutoCloseable {
         HttpRequest.newBuilder(
                 uri()
                     .resolve(
-                        "/api/v1/namespaces/" + namespace + "/import?mode=mirror&invalid=keep"))
+                        "/api/v1/namespaces/"
+                            + namespace
+                            + "/import?mode=mirror&invalid=keep&allow=delete"))
             .header("Authorization", "Bearer " + adminToken)
             .header("Content-Type", "application/zip")
             .timeout(TIMEOUT)

@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.RejectedWriteException;
+import dev.muster.config.change.Blocker;
 import dev.muster.config.change.request.ChangePipeline.Route;
 import dev.muster.config.history.EvictingStore;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,11 +55,19 @@ class DataBudgetTest extends PipelineFixture {
 
   /** Sets the smallest budget with which the files pass the check, and returns it. */
   private long setSmallestBudget(Map<String, String> files) {
-    setBudget(2 * MB);
-    var refusal = assertThrows(RejectedWriteException.class, prepare(files, DIRECT)::check);
-    long bytes = (Long) Objects.requireNonNull(refusal.rejection().members().get("actual"));
-    setBudget(bytes);
-    return bytes;
+    long refused = 2 * MB;
+    long accepted = 20 * MB;
+    while (accepted - refused > 1_000) {
+      long middle = (refused + accepted) / 2;
+      setBudget(middle);
+      if (Blocker.from(null, prepare(files, DIRECT)::check).isEmpty()) {
+        accepted = middle;
+      } else {
+        refused = middle;
+      }
+    }
+    setBudget(accepted);
+    return accepted;
   }
 
   @Test
@@ -85,8 +93,8 @@ class DataBudgetTest extends PipelineFixture {
     for (int i = 0; i < 8; i++) {
       put("app-0/file-0.txt", i + "y".repeat(900_000));
     }
-    setBudget(10 * MB);
     assertTrue(size() > 8 * MB);
+    assertTrue(setSmallestBudget(FILES) < 10 * MB);
     assertPublished(FILES);
   }
 
@@ -96,7 +104,7 @@ class DataBudgetTest extends PipelineFixture {
     Map<String, String> edited = files(40, 100_000, "y");
     setBudget(size() + MB / 2);
     assertRefused(edited, DIRECT);
-    setBudget(size() + 2 * MB);
+    assertTrue(setSmallestBudget(edited) < size() + 2 * MB);
     assertPublished(edited);
   }
 

@@ -334,7 +334,7 @@ class SecretsTest {
     as(admin).put(other).then().statusCode(201);
     String from = shop.substring(shop.lastIndexOf('/') + 1);
     as(admin)
-        .post(other + "/copy?from=" + from)
+        .post(other + "/copy?allow=secret&from=" + from)
         .then()
         .statusCode(200)
         .body("created", equalTo(1))

@@ -241,7 +241,7 @@ class ForeignExportsTest {
     given().get(api + "/metadata/G/a.json").then().body("description", equalTo("one\r\ntwo"));
     given().body("1").put(api + "/properties/G/a.json?key=a").then().statusCode(200);
     assertItem(namespace, "G/a.json", "application/json", "{\n  \"a\": 1\n}\n");
-    given().post(api + "/history/G/a.json?rollback=1").then().statusCode(200);
+    given().post(api + "/history/G/a.json?rollback=1&allow=empty").then().statusCode(200);
     assertItem(namespace, "G/a.json", "application/json", "");
   }
 
