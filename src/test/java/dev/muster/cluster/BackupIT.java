@@ -131,7 +131,8 @@ class BackupIT {
     put(items + "extra.txt", "extra");
     put(items + "rotated.txt", "second-password");
 
-    Response plan = restore(backup, "edited", "mode=mirror&dryRun=true&diff=true&allow=secret").expect(200);
+    Response plan =
+        restore(backup, "edited", "mode=mirror&dryRun=true&diff=true&allow=secret").expect(200);
     assertEquals(
         List.of("replace", "delete", "replace", "unchanged"),
         plan.json().findValuesAsText("action"));

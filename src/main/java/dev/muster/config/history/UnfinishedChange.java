@@ -73,7 +73,8 @@ public record UnfinishedChange(String namespace, Path path, Node node) {
     state
         .tree()
         .children(parent)
-        .forEach((id, node) -> changes.add(new UnfinishedChange(namespace, parent.child(id), node)));
+        .forEach(
+            (id, node) -> changes.add(new UnfinishedChange(namespace, parent.child(id), node)));
     return changes;
   }
 

@@ -94,7 +94,13 @@ public record Bundle(
         items.put(item.name(), new Item(item.name(), content, metadata));
       }
     }
-    return new Bundle(items, List.copyOf(secrets), List.of(), List.of(), "namespace " + namespace, secretsOf(state, namespace));
+    return new Bundle(
+        items,
+        List.copyOf(secrets),
+        List.of(),
+        List.of(),
+        "namespace " + namespace,
+        secretsOf(state, namespace));
   }
 
   /** Returns the names of a namespace's secrets. */
@@ -213,7 +219,12 @@ public record Bundle(
 
     public Bundle build(String origin) {
       return new Bundle(
-          items, List.copyOf(skipped), List.copyOf(warnings), List.copyOf(problems), origin, omittedSecrets);
+          items,
+          List.copyOf(skipped),
+          List.copyOf(warnings),
+          List.copyOf(problems),
+          origin,
+          omittedSecrets);
     }
   }
 }

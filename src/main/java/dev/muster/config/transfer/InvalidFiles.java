@@ -45,7 +45,13 @@ public final class InvalidFiles {
   public static Bundle keep(State state, String namespace, Bundle bundle) {
     InvalidFiles files = new InvalidFiles(state, namespace, bundle);
     bundle.items().values().forEach(files::add);
-    return new Bundle(files.items, files.skipped, files.warnings, files.problems, bundle.origin(), bundle.omittedSecrets());
+    return new Bundle(
+        files.items,
+        files.skipped,
+        files.warnings,
+        files.problems,
+        bundle.origin(),
+        bundle.omittedSecrets());
   }
 
   static boolean mayReplace(@Nullable Node existing) {

@@ -118,7 +118,9 @@ public class NamespaceRestoreService {
                 state,
                 version,
                 options,
-                at -> transfers.apply(call, at, namespace, part.prefix(), bundle, options, rule, prepare))
+                at ->
+                    transfers.apply(
+                        call, at, namespace, part.prefix(), bundle, options, rule, prepare))
             .await()
             .indefinitely();
     Transfer items = result.get();

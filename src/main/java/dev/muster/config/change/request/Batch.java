@@ -30,7 +30,8 @@ record Batch(CheckedPlan part, List<Change> alongside) {
       return List.of(new Batch(checked, last));
     }
     List<String> items = whole.steps().stream().map(Step::item).toList();
-    var progress = new UnfinishedChange.Progress(whole.namespace(), whole.state().revision(), items);
+    var progress =
+        new UnfinishedChange.Progress(whole.namespace(), whole.state().revision(), items);
     boolean recordsProgress =
         !onlyDeletes(whole) || ChangeRecord.hasRoom(whole.state(), Limits.NODE_DATA_BYTES_MAX);
     List<Change> largest = Stream.concat(progress.after(0).stream(), last.stream()).toList();

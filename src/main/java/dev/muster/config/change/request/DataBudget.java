@@ -27,7 +27,8 @@ record DataBudget(State state, long capacityBytes) {
   /** Returns whether the changes fit without any eviction, however they are split. */
   boolean isAmple(List<Change> changes) {
     TransactionCost cost = cost(state, changes);
-    return size(state) + cost.growthBytes() + stagedBytes(cost, changes) + MARGIN_BYTES <= capacityBytes;
+    return size(state) + cost.growthBytes() + stagedBytes(cost, changes) + MARGIN_BYTES
+        <= capacityBytes;
   }
 
   /**
@@ -61,10 +62,12 @@ record DataBudget(State state, long capacityBytes) {
     }
   }
 
-  private static State evicted(State state) {
+  private State evicted(State current) {
     return applied(
-        state,
-        EvictableHistory.removals(state).stream().flatMap(at -> at.changes().stream()).toList());
+        current,
+        EvictableHistory.removals(current, capacityBytes).stream()
+            .flatMap(at -> at.changes().stream())
+            .toList());
   }
 
   /**

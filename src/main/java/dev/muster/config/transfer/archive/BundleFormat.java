@@ -58,7 +58,8 @@ public enum BundleFormat {
     if (archive.files().containsKey(MetadataFile.NAME)) {
       return DIRECTORY;
     }
-    if (archive.files().containsKey(MusterArchive.MANIFEST) || MusterArchiveReader.matches(archive)) {
+    if (archive.files().containsKey(MusterArchive.MANIFEST)
+        || MusterArchiveReader.matches(archive)) {
       return MUSTER;
     }
     if (NacosArchive.matches(archive)) {

@@ -1,10 +1,8 @@
 package dev.muster.config.transfer.archive;
 
-import dev.muster.config.item.Content;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.TransferException;
 import dev.muster.config.transfer.TransferLimits;
-import dev.muster.store.core.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

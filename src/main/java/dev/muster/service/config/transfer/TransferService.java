@@ -90,7 +90,8 @@ public class TransferService {
                         call.require(Verb.READ, Addresses.item(namespace, item));
                       }
                       TransferOptions routed = options.withDefaultRollout(state, namespace);
-                      return apply(call, state, namespace, prefix, placed, routed, HarmRule.NONE, () -> {});
+                      return apply(
+                          call, state, namespace, prefix, placed, routed, HarmRule.NONE, () -> {});
                     }));
     Address scope =
         folder.isEmpty() ? Addresses.configs(namespace) : Addresses.item(namespace, folder);
@@ -120,7 +121,14 @@ public class TransferService {
                     "No item in namespace '%s' has the prefix '%s'.".formatted(from, prefix));
           }
           return apply(
-              call, state, to, prefix, bundle, options.withDefaultRollout(state, to), HarmRule.NONE, () -> {});
+              call,
+              state,
+              to,
+              prefix,
+              bundle,
+              options.withDefaultRollout(state, to),
+              HarmRule.NONE,
+              () -> {});
         });
   }
 

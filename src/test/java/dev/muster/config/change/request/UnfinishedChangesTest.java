@@ -32,9 +32,7 @@ class UnfinishedChangesTest extends PipelineFixture {
 
   private List<ChangeTimeline.Entry> timeline() {
     return new ChangeTimeline(store.local(), "n", item -> true, null, null)
-        .page(Long.MAX_VALUE, 100).entries().stream()
-            .filter(entry -> entry.size() > 1)
-            .toList();
+        .page(Long.MAX_VALUE, 100).entries().stream().filter(entry -> entry.size() > 1).toList();
   }
 
   private List<String> outcomes() {
