@@ -1,0 +1,48 @@
+package dev.muster.cli;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The option with which a user accepts the harms that a change would do. */
+final class AllowOption {
+  private static final List<String> HARMS =
+      List.of("break", "empty", "delete", "shared", "secret", "overwrite");
+
+  @Option(
+      names = "--allow",
+      paramLabel = "HARM",
+      split = ",",
+      converter = Harms.class,
+      completionCandidates = Harms.class,
+      description = "Accept a harm that a refusal has named: ${COMPLETION-CANDIDATES}.")
+  List<String> harms = new ArrayList<>();
+
+  /** Lists the harms for completion, and rejects any other name. */
+  static final class Harms implements Iterable<String>, ITypeConverter<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return HARMS.iterator();
+    }
+
+    @Override
+    public String convert(String name) {
+      if (!HARMS.contains(name)) {
+        throw new TypeConversionException(
+            "'" + name + "' is not one of " + String.join(", ", HARMS));
+      }
+      return name;
+    }
+  }
+
+  boolean isSet() {
+    return !harms.isEmpty();
+  }
+
+  ApiRequest applyTo(ApiRequest request) {
+    return request.param("allow", isSet() ? String.join(",", harms) : null);
+  }
+}
