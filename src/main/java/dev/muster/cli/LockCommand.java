@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
     name = "lock",
     description = "Run a command while holding a lock.",
     footer =
-        "%nThe command gets MUSTER_FENCING_TOKEN and MUSTER_FENCING_CLUSTER.%nIt is stopped if the lock is lost.",
+        "%nThe command gets MUSTER_FENCING_TOKEN and MUSTER_FENCING_CLUSTER.%nIt is stopped if the lock is lost, and killed if this process is.",
     showEndOfOptionsDelimiterInUsageHelp = true)
 final class LockCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "LOCK")
@@ -38,6 +38,7 @@ final class LockCommand implements Callable<Integer> {
   private final ConnectionOptions connection;
   private final Terminal terminal;
   private @Nullable ChildProcess child;
+  private @Nullable OrphanGuard guard;
   private boolean finished;
 
   LockCommand(ConnectionOptions connection, Terminal terminal) {
@@ -79,7 +80,9 @@ final class LockCommand implements Callable<Integer> {
     if (finished) {
       throw new CliException("Interrupted.");
     }
+    guard = new OrphanGuard();
     child = new ChildProcess(builder);
+    guard.guard(List.of(child.pid()));
     return child;
   }
 
@@ -92,6 +95,9 @@ final class LockCommand implements Callable<Integer> {
     if (child != null) {
       // SIGKILL must come before the cluster could reassign the lock.
       child.stop(Duration.ofSeconds(ttlSeconds).dividedBy(5));
+    }
+    if (guard != null) {
+      guard.close();
     }
     lease.close();
   }

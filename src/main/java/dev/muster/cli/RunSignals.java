@@ -2,27 +2,11 @@ package dev.muster.cli;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Passes the wrapper's signals to the program, and kills the program if the wrapper dies.
- *
- * <p>Java can do neither, so a shell does both. It reads commands from a pipe, which the system
- * closes however the wrapper ends.
- */
+/** Passes the wrapper's signals to the program, and kills the program if the wrapper dies. */
 final class RunSignals implements AutoCloseable {
-  /** The shell ignores the signals that a terminal or a supervisor sends to the whole group. */
-  private static final String SCRIPT =
-      """
-      trap '' HUP INT QUIT TERM USR1 USR2 ALRM TSTP TTIN TTOU
-      while read -r command pids; do
-        if [ "$command" = guard ]; then guarded=$pids; else kill -s "$command" "$pids"; fi
-      done
-      kill -s KILL $guarded
-      """;
-
-  private final @Nullable Process shell = startShell();
+  private final OrphanGuard guard = new OrphanGuard();
   private final SignalHandlers handlers = new SignalHandlers();
   private final Terminal terminal;
   private volatile @Nullable ChildProcess program;
@@ -40,65 +24,35 @@ final class RunSignals implements AutoCloseable {
     }
   }
 
-  private static @Nullable Process startShell() {
-    var builder =
-        new ProcessBuilder("/bin/sh", "-c", SCRIPT).redirectError(ProcessBuilder.Redirect.DISCARD);
-    builder.environment().clear();
-    try {
-      return builder.start();
-    } catch (IOException noShell) {
-      return null;
-    }
-  }
-
   private void handle(String name) {
     handlers.add(name, () -> forward(name));
   }
 
   private void forward(String name) {
     ChildProcess target = program;
-    if (target != null && target.isAlive() && !send(name + " " + target.pid())) {
+    if (target != null && target.isAlive() && !guard.signal(name, target.pid())) {
       terminal.note("muster: Cannot pass SIG" + name + " to the program without /bin/sh.");
     }
   }
 
-  /** Returns whether a program ends with its wrapper. A container ends with its first process. */
+  /** Returns whether a program ends with its wrapper. */
   boolean preventsOrphans() {
-    return shell != null || ProcessHandle.current().pid() == 1;
+    return guard.preventsOrphans();
   }
 
   /** Starts the program that gets the signals from now on. */
   ChildProcess start(ProcessBuilder builder) throws IOException {
-    ChildProcess child = new ChildProcess(builder, this::guard);
+    ChildProcess child =
+        new ChildProcess(
+            builder, processes -> guard.guard(processes.stream().map(ProcessHandle::pid).toList()));
     program = child;
     child.trackDescendants();
     return child;
   }
 
-  private void guard(List<ProcessHandle> processes) {
-    send(
-        processes.stream()
-            .map(each -> " " + each.pid())
-            .collect(Collectors.joining("", "guard", "")));
-  }
-
-  private synchronized boolean send(String command) {
-    if (shell == null) {
-      return false;
-    }
-    try {
-      shell.outputWriter().append(command).append('\n').flush();
-      return true;
-    } catch (IOException ended) {
-      return false;
-    }
-  }
-
   @Override
   public void close() {
     handlers.close();
-    if (shell != null) {
-      shell.destroyForcibly();
-    }
+    guard.close();
   }
 }
