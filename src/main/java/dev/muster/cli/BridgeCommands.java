@@ -62,7 +62,7 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
       @Option(
               names = "--anyway",
               description =
-                  "Cut over even if some keys are not synced, or the other server is down.")
+                  "Cut over even if some keys are not synced, a standby has gaps, or the other server is down.")
           boolean anyway,
       @Option(
               names = "--dry-run",

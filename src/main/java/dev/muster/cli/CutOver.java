@@ -17,7 +17,7 @@ record CutOver(Terminal terminal, boolean isDryRun, boolean anyway) {
   }
 
   /**
-   * Returns the exit code. Promotes nothing unless every standby is synced or the loss is accepted.
+   * Returns the exit code. Promotes nothing if a standby has a gap, unless the loss is accepted.
    *
    * @param all whether to include the other namespaces that follow the same cluster
    */
@@ -28,7 +28,9 @@ record CutOver(Terminal terminal, boolean isDryRun, boolean anyway) {
     }
     List<Standby> standbys = clients.stream().map(CutOver::read).toList();
     boolean isSynced = standbys.stream().allMatch(Standby::isSynced);
-    boolean promotes = !isDryRun && (anyway || isSynced);
+    boolean isReady =
+        isSynced && standbys.stream().allMatch(each -> each.check.path("ready").asBoolean());
+    boolean promotes = !isDryRun && (anyway || isReady);
     ArrayNode results = ApiClient.JSON.createArrayNode();
     List<String> lines = new ArrayList<>();
     boolean hasFailed = false;
@@ -55,7 +57,6 @@ record CutOver(Terminal terminal, boolean isDryRun, boolean anyway) {
       lines.add(
           "These namespaces also follow that region, and need --all: " + String.join(", ", others));
     }
-    boolean isReady = standbys.stream().allMatch(each -> each.check.path("ready").asBoolean());
     lines.add(conclusion(promotes, isReady, isSynced, hasFailed));
     terminal.result(all ? results : results.get(0), String.join("\n", lines));
     return (isDryRun ? isReady : promotes && !hasFailed) ? 0 : Cli.EXIT_CHECK_FAILED;
@@ -67,7 +68,9 @@ record CutOver(Terminal terminal, boolean isDryRun, boolean anyway) {
       return "Not ready: the standby is not synced, so a cut-over needs --anyway and can lose changes.";
     }
     if (isDryRun) {
-      return isReady ? "Ready to fail over." : "Not ready: a failover would lack the above.";
+      return isReady
+          ? "Ready to fail over."
+          : "Not ready: a failover would lack the above, so a cut-over needs --anyway.";
     }
     if (hasFailed) {
       return "Some namespaces are not cut over. Repeat the command in one of them.";

@@ -194,7 +194,8 @@ class CutOverIT {
     east.send("POST", "namespaces/shop/bridges/other/sync?force=true", "").expect(202);
     east.awaitState("shop", "synced");
     assertEquals("{\"port\":1}", east.item("shop", "app.json"));
-    east.bridge(0, "shop", "cut-over other");
+    assertTrue(east.bridge(3, "shop", "cut-over other").contains("Gap: old-primary"));
+    east.bridge(0, "shop", "cut-over other --anyway");
     east.send("DELETE", "namespaces/shop/bridges/other", "").expect(200, 202);
     west.follow("shop", east, followEast).expect(200);
     west.awaitState("shop", "synced");
@@ -251,7 +252,9 @@ class CutOverIT {
     east.send("PUT", "namespaces/alone", "{}").expect(201);
     east.publish("alone", "a.json", "1");
     String gap = "Gap: namespace alone";
-    assertTrue(west.bridge(0, "till", "cut-over other").contains(gap));
+    assertTrue(west.bridge(3, "till", "cut-over other").contains(gap));
+    assertTrue(west.send("GET", path, "").json().has("config"), "nothing was cut over");
+    assertTrue(west.bridge(0, "till", "cut-over other --anyway").contains(gap));
     Await.until(
         TIMEOUT,
         () -> "east is told",
