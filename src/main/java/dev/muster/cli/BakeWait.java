@@ -1,7 +1,7 @@
 package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Set;
+import dev.muster.error.SuggestedCommand;
 import org.jspecify.annotations.Nullable;
 
 /** Follows a published change through its bake time, and prints the verdict. */
@@ -42,17 +42,30 @@ record BakeWait(
         waiter.note(text);
       }
       if (!isBaking || !waiter.pause()) {
-        if (state.equals("ended")) {
-          // Nothing has passed, but a pipeline must go on to restart the processes.
-          terminal.warn(text);
-        } else {
-          waiter.note(text);
-        }
+        waiter.note(text);
         terminal.result(change, "");
-        return outcome.equals("published") && Set.of("none", "passed", "ended").contains(state)
-            ? 0
-            : Cli.EXIT_CHECK_FAILED;
+        boolean hasPassed = state.equals("none") ? isExempt(change) : state.equals("passed");
+        return outcome.equals("published") && hasPassed ? 0 : Cli.EXIT_CHECK_FAILED;
       }
     }
+  }
+
+  /**
+   * Returns whether a change has no bake time on purpose: it is a rollback, or it has declined the
+   * namespace's. Otherwise the wait would pass a change that nothing has watched.
+   */
+  private boolean isExempt(JsonNode change) {
+    if (change.path("rollback").asBoolean()
+        || ApiClient.json(waiter.read(() -> connection.request("GET")))
+            .path("rollout")
+            .has("bake")) {
+      return true;
+    }
+    String namespace = connection.namespace();
+    waiter.note(
+        "The namespace has no bake time, so nothing has watched the change. Set one with %s, or use --wait-applied."
+            .formatted(
+                SuggestedCommand.in(namespace, "namespace set " + namespace + " --bake 10m")));
+    return false;
   }
 }

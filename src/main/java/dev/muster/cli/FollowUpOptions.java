@@ -15,7 +15,7 @@ final class FollowUpOptions {
   @Option(
       names = "--wait-bake",
       description =
-          "Wait for the publication and the bake time. Exits with 3 if the change is rolled back, fails or stays unverified.")
+          "Wait for the publication and the bake time. Exits with 3 unless it passes, which needs a process that uses the change.")
   boolean waitsForBake;
 
   boolean isAnySet() {

@@ -130,17 +130,17 @@ class BakeCommandsIT extends CliFixture {
 
   @Test
   void theWaitEndsWhenTheBakeTimeHasPassed() {
-    assertContains("passed", bakeWithReport(Map.of()).err());
+    assertContains("passed", bakeWithReport(0, Map.of()).err());
   }
 
   /** Waits through a short bake time, in which one process reports a result. */
-  private Run bakeWithReport(Map<String, String> result) {
+  private Run bakeWithReport(int exit, Map<String, String> result) {
     // A bake time that ends during a pause of the machine is rightly "unverified".
     put("", Map.of("rollout", Map.of("bake", "12s")));
     startProcess();
     var waiting =
         CompletableFuture.supplyAsync(
-            () -> ok("config", "put", ITEM, changed, "--wait-bake"),
+            () -> exits(exit, "config", "put", ITEM, changed, "--wait-bake"),
             task -> new Thread(task).start());
     Await.until("the change is published", () -> read("web@1", "/effective/web").contains("large"));
     report(result);
@@ -148,10 +148,9 @@ class BakeCommandsIT extends CliFixture {
   }
 
   @Test
-  void theWaitWarnsButSucceedsIfNoProcessHasRestarted() {
-    String notes = bakeWithReport(Map.of("restart", "true")).err();
-    assertContains(
-        "Warning: Revision " + newestRevision() + " is published. Bake time: ended.", notes);
+  void theWaitExitsWith3IfNoProcessHasRestarted() {
+    String notes = bakeWithReport(3, Map.of("restart", "true")).err();
+    assertContains("Revision " + newestRevision() + " is published. Bake time: ended.", notes);
     assertContains("No process of web has used the change", notes);
   }
 

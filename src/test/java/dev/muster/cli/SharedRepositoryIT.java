@@ -125,7 +125,7 @@ class SharedRepositoryIT extends CliFixture {
     assertHidesGate(push(1, "--wait", "gate.yml", "c: ["));
     assertContains("till.yml", push(1, "--wait", "till.yml", "b: [").err());
     assertContains(
-        "No process was seen to use the change", push(0, "--wait-bake", "till.yml", "b: 3").err());
+        "No process was seen to use the change", push(3, "--wait-bake", "till.yml", "b: 3").err());
     assertHidesGate(ok("source", "status", "--json"));
     as(team).post(api("/source/sync?reapply=true")).then().statusCode(403);
     as(token("app", "read:till.yml")).get(api("/source")).then().statusCode(403);
