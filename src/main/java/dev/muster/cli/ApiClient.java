@@ -3,6 +3,7 @@ package dev.muster.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.certificate.Certificates;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,11 +34,21 @@ final class ApiClient {
   private final List<URI> servers;
   private final Supplier<@Nullable String> token;
   private final HttpClient http;
+  private final boolean prefersLocal;
   private volatile int current;
   private volatile String cluster = "";
 
-  /** Creates a client. It asks for the token before each request, because a file may rotate. */
-  ApiClient(List<URI> servers, Supplier<@Nullable String> token, @Nullable Path caFile) {
+  /**
+   * Creates a client. It asks for the token before each request, because a file may rotate.
+   *
+   * @param prefersLocal whether the user accepts reads that may be out of date
+   */
+  ApiClient(
+      List<URI> servers,
+      Supplier<@Nullable String> token,
+      @Nullable Path caFile,
+      boolean prefersLocal) {
+    this.prefersLocal = prefersLocal;
     this.servers = servers;
     this.token = token;
     this.http = client(caFile);
@@ -118,6 +129,20 @@ final class ApiClient {
     return new Entries(all, isFiltered);
   }
 
+  /**
+   * Like {@link #listVisible}, for a list of items or services. The server refuses to filter those
+   * in a linearizable read, so this reads the revision first, and then a state that has it.
+   *
+   * @param barrier any read that the caller is allowed
+   */
+  Entries listVisibleAfter(ApiRequest barrier, String field, Supplier<ApiRequest> request)
+      throws IOException {
+    var response = send(barrier);
+    response.body().close();
+    String revision = response.headers().firstValue("Muster-Revision").orElseThrow();
+    return listVisible(field, () -> request.get().local().header("Muster-Min-Revision", revision));
+  }
+
   /** Returns a successful response, whose body the caller closes, or throws the server's error. */
   HttpResponse<InputStream> send(ApiRequest request) {
     String bearer = token.get();
@@ -128,6 +153,7 @@ final class ApiClient {
     String named = cluster;
     request.header("Muster-Cluster", named.isEmpty() ? null : named);
     int attemptsMax = servers.size();
+    CliException noQuorum = null;
     for (int attempt = 1; ; attempt++) {
       int index = current;
       URI server = servers.get(index);
@@ -135,12 +161,14 @@ final class ApiClient {
       boolean repeatable = request.isRead();
       try {
         var response =
-            http.send(request.toHttpRequest(server), HttpResponse.BodyHandlers.ofInputStream());
+            http.send(
+                request.toHttpRequest(server, prefersLocal),
+                HttpResponse.BodyHandlers.ofInputStream());
         if (named.isEmpty()) {
           response.headers().firstValue("Muster-Cluster").ifPresent(identity -> cluster = identity);
         }
         if (response.statusCode() >= 300 && response.statusCode() != 304) {
-          failure = error(response);
+          failure = withQuorumAdvice(error(response), server, request);
         } else if (request.isIdlePoll(response.statusCode())
             && response.headers().firstValue("Muster-Cut-Off").isPresent()) {
           response.body().close();
@@ -173,13 +201,31 @@ final class ApiClient {
         }
         cluster = failure.problem().path("cluster").asText();
       }
+      if (request.isRead() && failure.hasCode("unavailable")) {
+        noQuorum = failure;
+      }
       if (failure.isTransient()) {
         current = (index + 1) % servers.size();
       }
       if (!failure.isTransient() || !repeatable || attempt >= attemptsMax) {
-        throw failure;
+        // A surviving node's answer explains more than the last dead node's refused connection.
+        throw failure.isTransient() && noQuorum != null ? noQuorum : failure;
       }
     }
+  }
+
+  /** Replaces the server's advice for a read without a quorum, which names a query parameter. */
+  private static CliException withQuorumAdvice(
+      CliException failure, URI server, ApiRequest request) {
+    if (!failure.hasCode("unavailable")
+        || !String.valueOf(failure.getMessage()).contains("consistency=local")) {
+      return failure;
+    }
+    String detail =
+        server
+            + " cannot reach a quorum, so its data may be out of date."
+            + (request.hasChosenConsistency() ? " To read it anyway, add --local." : "");
+    return new CliException(failure.problem().<ObjectNode>deepCopy().put("detail", detail));
   }
 
   private static CliException error(HttpResponse<InputStream> response) throws IOException {

@@ -11,17 +11,34 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A request to the REST API. Names and parameters are percent-encoded. */
+/**
+ * A request to the REST API. Names and parameters are percent-encoded.
+ *
+ * <p>A read is linearizable, unless the user has passed {@code --local}. A long poll is local: its
+ * ETag keeps it from going back in time, and it must outlast an election.
+ */
 final class ApiRequest {
+  private enum Consistency {
+    /** As the user has chosen. */
+    CHOSEN,
+    LINEARIZABLE,
+    /** The request has no parameter {@code consistency}. */
+    OMITTED
+  }
+
   private final String method;
   private final StringBuilder target = new StringBuilder("/api/v1");
   private HttpRequest.Builder builder =
       HttpRequest.newBuilder().timeout(Duration.ofSeconds(30)).header("User-Agent", "muster-cli");
   private BodyPublisher body = BodyPublishers.noBody();
   private boolean waits;
+  private boolean isRead;
+  private Consistency consistency;
 
   ApiRequest(String method, String... segments) {
     this.method = method;
+    isRead = method.equals("GET");
+    consistency = isRead ? Consistency.CHOSEN : Consistency.OMITTED;
     appendPath(segments);
   }
 
@@ -31,6 +48,8 @@ final class ApiRequest {
     copy.builder = builder.copy();
     copy.body = body;
     copy.waits = waits;
+    copy.isRead = isRead;
+    copy.consistency = consistency;
     return copy;
   }
 
@@ -65,8 +84,28 @@ final class ApiRequest {
     return this;
   }
 
+  /** Marks a POST that changes nothing, so that it is treated as a GET. */
+  ApiRequest asRead() {
+    isRead = true;
+    consistency = Consistency.CHOSEN;
+    return this;
+  }
+
+  /** Requires a quorum even with {@code --local}. */
   ApiRequest linearizable() {
-    return param("consistency", "linearizable");
+    consistency = Consistency.LINEARIZABLE;
+    return this;
+  }
+
+  /** Reads the state of the node that responds, which needs no quorum. */
+  ApiRequest local() {
+    consistency = Consistency.OMITTED;
+    return this;
+  }
+
+  /** Returns whether {@code --local} applies to this request. */
+  boolean hasChosenConsistency() {
+    return consistency == Consistency.CHOSEN;
   }
 
   ApiRequest body(BodyPublisher content) {
@@ -91,12 +130,13 @@ final class ApiRequest {
   /** Asks the server to wait, but for less time than proxies usually allow. */
   ApiRequest waiting(long seconds) {
     waits = true;
+    consistency = Consistency.OMITTED;
     long capped = Math.max(0, Math.min(seconds, 30));
     return header("Prefer", "wait=" + capped).timeout(Duration.ofSeconds(capped + 15));
   }
 
   boolean isRead() {
-    return method.equals("GET");
+    return isRead;
   }
 
   /** Returns whether a response means that this long poll has ended without news. */
@@ -104,9 +144,18 @@ final class ApiRequest {
     return waits && (status == 304 || target.toString().equals("/api/v1/poll"));
   }
 
-  HttpRequest toHttpRequest(URI server) {
+  HttpRequest toHttpRequest(URI server, boolean prefersLocal) {
+    String level =
+        switch (consistency) {
+          case CHOSEN -> prefersLocal ? "local" : "linearizable";
+          case LINEARIZABLE -> "linearizable";
+          case OMITTED -> null;
+        };
     return builder
-        .uri(URI.create(server.toString().replaceFirst("/+$", "") + target))
+        .uri(
+            URI.create(
+                server.toString().replaceFirst("/+$", "")
+                    + copy().param("consistency", level).target))
         .method(method, body)
         .build();
   }

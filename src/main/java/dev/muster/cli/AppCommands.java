@@ -30,8 +30,7 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
       @Option(names = "--healthy", description = "Also require a healthy instance.")
           boolean healthy)
       throws IOException {
-    JsonNode detail =
-        connection.open().json(connection.itemRequest("GET", "applications", app).linearizable());
+    JsonNode detail = connection.open().json(connection.itemRequest("GET", "applications", app));
     JsonNode processes = detail.path("processes");
     StringBuilder text =
         new StringBuilder(
@@ -109,8 +108,7 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
                 .param("asApplication", true)
                 .param("profile", profile)
                 .param("labels", labels)
-                .param("as", as)
-                .linearizable();
+                .param("as", as);
     byte[] content;
     try (InputStream body =
         api.send(effective.apply(form != null ? form : terminal.json ? "json" : "properties"))

@@ -60,7 +60,8 @@ final class ApplyCommand implements Callable<Integer> {
     }
     var archive = new ByteArrayOutputStream();
     try (var zip = new ZipOutputStream(archive)) {
-      if (add(zip, directory, "") == 0) {
+      // With --prune, the server refuses the deletions instead.
+      if (add(zip, directory, "") == 0 && !prune) {
         throw new CliException(directory + " has no files.");
       }
     }

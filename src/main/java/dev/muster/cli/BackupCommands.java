@@ -8,25 +8,13 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "backup", description = "Save and verify backups.")
 record BackupCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "Download a backup of the whole cluster and check its checksum.")
-  void save(
-      @Parameters(paramLabel = "FILE") Path file,
-      @Option(
-              names = "--local",
-              description = "Work without a quorum. May miss acknowledged writes.")
-          boolean local)
-      throws IOException {
-    var response =
-        connection
-            .open()
-            .send(
-                new ApiRequest("GET", "cluster", "backup")
-                    .param("consistency", local ? "local" : null));
+  void save(@Parameters(paramLabel = "FILE") Path file) throws IOException {
+    var response = connection.open().send(new ApiRequest("GET", "cluster", "backup"));
     try (InputStream download = terminal.withProgress("Downloading", -1, response.body())) {
       BackupFiles.save(file, download::transferTo);
     }

@@ -61,7 +61,7 @@ final class BridgeClient {
   /** Returns what a promotion would lack. For a server that cannot tell, that is one gap. */
   JsonNode failoverCheck() {
     try {
-      return api.json(request("GET").appendPath("failover").linearizable());
+      return api.json(request("GET").appendPath("failover"));
     } catch (CliException failure) {
       if (!failure.hasCode("not-found")) {
         throw failure;
@@ -82,7 +82,7 @@ final class BridgeClient {
   }
 
   JsonNode get() {
-    return api.json(request("GET").linearizable());
+    return api.json(request("GET"));
   }
 
   /** Returns the bridge, or null if it or its namespace does not exist. */

@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -65,8 +66,7 @@ final class ChangesCommand implements Callable<Integer> {
             .param("since", point(since))
             .param("until", point(until))
             .param("diff", diff)
-            .param("limit", limit)
-            .linearizable();
+            .param("limit", limit);
     JsonNode page = connection.open().json(request);
     JsonNode changes = page.path("changes");
     ArrayNode rows = ApiClient.JSON.createArrayNode();
@@ -78,8 +78,7 @@ final class ChangesCommand implements Callable<Integer> {
                 .valueStream()
                 .map(ChangesCommand::withDiffs)
                 .collect(Collectors.joining("\n\n"))
-            : Terminal.table(
-                rows, "revision", "at", "origin", "outcome", "authors", "items", "message"));
+            : table(rows));
     for (JsonNode change : changes) {
       String why = String.join(" ", change.findValuesAsText("why"));
       if (!diff && !terminal.json && !why.isEmpty()) {
@@ -93,6 +92,16 @@ final class ChangesCommand implements Callable<Integer> {
       terminal.note(Terminal.FILTERED);
     }
     return 0;
+  }
+
+  /** Has the column of allowed harms only if a change has some. */
+  private static String table(ArrayNode rows) {
+    boolean hasAllowed = rows.valueStream().anyMatch(row -> row.has("allowed"));
+    return Terminal.table(
+        rows,
+        Stream.of("revision", "at", "origin", "outcome", "authors", "items", "allowed", "message")
+            .filter(column -> hasAllowed || !column.equals("allowed"))
+            .toArray(String[]::new));
   }
 
   private static ObjectNode row(JsonNode change) {
@@ -120,6 +129,7 @@ final class ChangesCommand implements Callable<Integer> {
             "bake",
             "authors",
             "message",
+            "allowed",
             "request")
         + change
             .path("items")

@@ -26,7 +26,7 @@ import picocli.CommandLine.ScopeType;
     description = "Runs and manages Muster.",
     synopsisSubcommandLabel = "COMMAND")
 public final class Cli {
-  /** The exit code of a command that ran but found a difference, a timeout or a fault. */
+  /** The exit code of a command that ran but found a harm, a difference, a timeout or a fault. */
   static final int EXIT_CHECK_FAILED = 3;
 
   @Mixin final ConnectionOptions connection;
@@ -118,9 +118,14 @@ public final class Cli {
         .setExecutionExceptionHandler(
             (failure, command, parsed) -> {
               CliException error = describe(failure);
+              if (error.problem().has("transfer")) {
+                PlanText.print(terminal, error.problem().path("transfer"));
+              }
               terminal.error(error);
               NameSuggestion.show(connection, terminal, command.getParseResult(), error);
-              return CommandLine.ExitCode.SOFTWARE;
+              return error.hasCode("harmful-change")
+                  ? EXIT_CHECK_FAILED
+                  : CommandLine.ExitCode.SOFTWARE;
             });
     commands
         .getCommandSpec()

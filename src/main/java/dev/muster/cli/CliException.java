@@ -34,9 +34,12 @@ final class CliException extends RuntimeException {
     return problem.path("status").asInt() == status;
   }
 
-  /** Returns whether the server was unreachable or unavailable, so that a retry may succeed. */
+  /**
+   * Returns whether the server was unreachable or unavailable, so that a retry may succeed. A check
+   * that has not finished would only take as long again.
+   */
   boolean isTransient() {
     int status = problem.path("status").asInt(503);
-    return status == 429 || (status >= 502 && status <= 504);
+    return (status == 429 || (status >= 502 && status <= 504)) && !hasCode("check-incomplete");
   }
 }

@@ -1,6 +1,7 @@
 package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -14,7 +15,15 @@ record ClusterCommand(ConnectionOptions connection, Terminal terminal)
     implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
-    JsonNode status = connection.open().json(new ApiRequest("GET", "cluster"));
+    ApiClient api = connection.open();
+    JsonNode status = api.json(new ApiRequest("GET", "cluster").local());
+    if (status.hasNonNull("leader") && !status.path("leader").equals(status.path("node"))) {
+      try {
+        addLags(status, api.json(new ApiRequest("GET", "cluster", "nodes").local()));
+      } catch (CliException failure) {
+        terminal.warn("The lags are unknown: " + failure.getMessage());
+      }
+    }
     terminal.result(
         status,
         "Leader %s, term %s, revision %s%n%s"
@@ -31,6 +40,17 @@ record ClusterCommand(ConnectionOptions connection, Terminal terminal)
                     "reachable",
                     "lag")));
     return 0;
+  }
+
+  /** Only the leader's status has the lags, so a follower's gets those that the nodes report. */
+  private static void addLags(JsonNode status, JsonNode reports) {
+    for (JsonNode member : status.path("members")) {
+      for (JsonNode node : reports.path("nodes")) {
+        if (node.path("name").equals(member.path("name")) && node.hasNonNull("lag")) {
+          ((ObjectNode) member).set("lag", node.path("lag"));
+        }
+      }
+    }
   }
 
   @Command(description = "Add a learner, which receives the data but does not vote yet.")

@@ -2,16 +2,17 @@ package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.error.SuggestedCommand;
 import dev.muster.store.core.Limits;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,12 +26,14 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "List items.")
   void list(@Parameters(paramLabel = "PREFIX", arity = "0..1") @Nullable String prefix)
       throws IOException {
+    ApiClient api = connection.open();
     var items =
-        connection
-            .open()
-            .listVisible(
-                "items", () -> connection.request("GET", "configs").param("prefix", prefix));
+        api.listVisibleAfter(
+            connection.request("GET"),
+            "items",
+            () -> connection.request("GET", "configs").param("prefix", prefix));
     terminal.list(items, "name", "revision", "size", "modified");
+    noteRollouts(api, name -> prefix == null || name.startsWith(prefix));
   }
 
   @Command(description = "Print an item.")
@@ -39,10 +42,33 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
       @Option(names = "--release", description = "Print an earlier release.")
           @Nullable Long release)
       throws IOException {
-    print(
-        item,
-        connection.open().send(request("GET", "configs", item).param("release", release)),
-        false);
+    ApiClient api = connection.open();
+    var response = api.send(request("GET", "configs", item).param("release", release));
+    print(item, response, false);
+    if (release == null) {
+      noteRollouts(api, item::equals);
+    }
+    if (response.headers().firstValue("Muster-Rollout").isPresent()) {
+      terminal.note("This host is a canary, so this is the new content, not the published one.");
+    }
+  }
+
+  /** Says which of the items have a rollout, because not every process then has their content. */
+  private void noteRollouts(ApiClient api, Predicate<String> isShown) {
+    var all = api.listVisible("rollouts", () -> connection.request("GET", "rollouts").local());
+    for (JsonNode rollout : all.rows()) {
+      String item = rollout.path("name").asText();
+      if (isShown.test(item)) {
+        terminal.note(
+            "%s has a %s rollout. See %s."
+                .formatted(
+                    item,
+                    rollout.path("state").asText(),
+                    SuggestedCommand.in(
+                        connection.namespace(),
+                        "rollout status " + SuggestedCommand.operand(item))));
+      }
+    }
   }
 
   @Command(description = "Publish a file as an item.")
@@ -57,7 +83,7 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
           @Nullable Long revision,
       @Mixin ItemWrite.Options options)
       throws IOException {
-    byte[] content = bytes(file, terminal);
+    byte[] content = bytes(file);
     ApiRequest direct =
         request("PUT", "configs", item)
             .param("secret", secret ? true : null)
@@ -95,7 +121,7 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
     ApiRequest request =
         file == null
             ? request("GET", "diff", item)
-            : request("POST", "diff", item).body(read(file, terminal));
+            : request("POST", "diff", item).asRead().body(BodyPublishers.ofByteArray(bytes(file)));
     JsonNode diff = connection.open().json(request.param("from", from).param("to", to));
     boolean same = diff.path("same").asBoolean();
     String lines = diff.path("unified").asText("").stripTrailing();
@@ -159,8 +185,8 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
     long remaining = count == null ? Long.MAX_VALUE : count;
     while (remaining > 0 && !terminal.isClosed()) {
       try {
-        var response =
-            api.send(request("GET", "configs", item).header("If-None-Match", etag).waiting(30));
+        ApiRequest read = request("GET", "configs", item).header("If-None-Match", etag);
+        var response = api.send(etag == null ? read : read.waiting(30));
         if (response.statusCode() == 200) {
           print(item, response, true);
           remaining--;
@@ -191,19 +217,12 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
     return connection.itemRequest(method, collection, item);
   }
 
-  static BodyPublisher read(String file, Terminal terminal) throws IOException {
-    return BodyPublishers.ofByteArray(bytes(file, terminal));
-  }
-
-  static byte[] bytes(String file, Terminal terminal) throws IOException {
+  static byte[] bytes(String file) throws IOException {
     try (InputStream content = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
       byte[] bytes = content.readNBytes(Limits.NODE_DATA_BYTES_MAX + 1);
       if (bytes.length > Limits.NODE_DATA_BYTES_MAX) {
         throw new CliException(
             file + " exceeds the item limit of " + Limits.NODE_DATA_BYTES_MAX + " bytes.");
-      }
-      if (bytes.length == 0) {
-        terminal.note("Warning: " + (file.equals("-") ? "Standard input" : file) + " is empty.");
       }
       return bytes;
     }

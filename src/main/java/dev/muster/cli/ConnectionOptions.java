@@ -43,6 +43,12 @@ final class ConnectionOptions {
       description = "PEM certificates to trust. Default: MUSTER_CA_FILE.")
   @Nullable String caFile;
 
+  @Option(
+      names = "--local",
+      scope = ScopeType.INHERIT,
+      description = "Read without a quorum. The result may miss acknowledged writes.")
+  boolean local;
+
   private final Map<String, String> environment;
 
   ConnectionOptions(Map<String, String> environment) {
@@ -51,7 +57,7 @@ final class ConnectionOptions {
 
   ApiClient open() throws IOException {
     token(); // Fails now if the file is unreadable.
-    return new ApiClient(servers(), this::currentToken, caFile());
+    return new ApiClient(servers(), this::currentToken, caFile(), local);
   }
 
   private @Nullable String currentToken() {

@@ -47,7 +47,7 @@ final class DoctorCommand implements Callable<Integer> {
     list.path("checks").forEach(check -> addCheck(rows, check, list.path("problems")));
     try {
       // Hashing the whole state is too expensive for the list, which the nodes keep computing.
-      var request = new ApiRequest("GET", "cluster", "nodes").param("digest", true);
+      var request = new ApiRequest("GET", "cluster", "nodes").param("digest", true).local();
       addConsistency(rows, api.json(request.timeout(Duration.ofMinutes(1))));
     } finally {
       // A caller who may not read the cluster still gets the own problems, before the error.
@@ -64,7 +64,7 @@ final class DoctorCommand implements Callable<Integer> {
   private JsonNode problems(ApiClient api) {
     for (int left = connection.servers().size(); left > 0; left--) {
       try {
-        return api.json(new ApiRequest("GET", "problems"));
+        return api.json(new ApiRequest("GET", "problems").local());
       } catch (CliException failure) {
         if (failure.problem().path("status").asInt() != 404) {
           throw failure;

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -76,6 +77,26 @@ record EffectiveResponse(JsonNode body, String etag, String cluster, boolean isC
           .ifPresent(each -> values.put(key, reader.apply(each)));
     }
     return values;
+  }
+
+  /** Says where a key has a reference without a value, and how to correct that. */
+  String describeUnresolved(String key, String reference) {
+    JsonNode property = Objects.requireNonNull(byKey(each -> each).get(key));
+    // In a secret, what looks like a reference may be a part of a password.
+    boolean isSecret =
+        body.path("layers")
+            .valueStream()
+            .anyMatch(
+                layer ->
+                    layer.path("item").equals(property.path("item"))
+                        && layer.path("secret").asBoolean());
+    return ("%s, line %d: %s in %s has no value. Define it, give it a default as in"
+            + " ${name:default}, or write \\${ for literal text.")
+        .formatted(
+            property.path("item").asText(),
+            property.path("line").asInt(),
+            isSecret ? "A reference" : "The reference " + reference,
+            key);
   }
 
   /** Undoes the server's resolution. A reference that gave a number or boolean stays typed. */

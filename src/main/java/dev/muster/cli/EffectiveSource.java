@@ -5,8 +5,11 @@ import dev.muster.error.MusterException;
 import dev.muster.format.Property;
 import dev.muster.format.edit.PropertyForm;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -17,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * may name environment variables, which must not be sent to the server.
  */
 final class EffectiveSource implements SyncSource {
+  /** The forms whose usual readers, Spring and Quarkus, resolve the remaining references. */
+  private static final Set<PropertyForm> RESOLVED_BY_READER =
+      Set.of(PropertyForm.PROPERTIES, PropertyForm.YAML);
+
   private final ApiClient api;
   private final Supplier<ApiRequest> request;
   private final PropertyForm form;
@@ -48,15 +55,30 @@ final class EffectiveSource implements SyncSource {
   }
 
   @Override
-  public Snapshot read() throws IOException {
-    var response = EffectiveResponse.of(api.send(request.get().linearizable()));
+  public Snapshot read(boolean isLocal) throws IOException {
+    var response = EffectiveResponse.of(api.send(isLocal ? request.get().local() : request.get()));
     Map<String, Long> revisions = response.revisions();
     SortedMap<String, Property> written = response.written();
     etag = response.etag();
     try {
+      List<String> unresolved = new ArrayList<>();
       var values =
-          environment == null ? written : ReferenceResolver.resolveAll(written, environment);
-      return new Snapshot(Map.of(file, form.write(values, envPrefix)), revisions, null);
+          environment == null
+              ? written
+              : ReferenceResolver.resolveAll(
+                  written,
+                  environment,
+                  (key, reference) -> {
+                    if (unresolved.isEmpty() && !RESOLVED_BY_READER.contains(form)) {
+                      unresolved.add(response.describeUnresolved(key, reference));
+                    }
+                  });
+      return unresolved.isEmpty()
+          ? new Snapshot(Map.of(file, form.write(values, envPrefix)), revisions, null)
+          : new Snapshot(
+              Map.of(),
+              revisions,
+              unresolved.get(0) + " If the program resolves references, add --keep-references.");
     } catch (MusterException e) {
       return new Snapshot(Map.of(), revisions, e.detail());
     }

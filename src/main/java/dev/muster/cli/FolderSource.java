@@ -49,9 +49,10 @@ final class FolderSource implements SyncSource {
   }
 
   @Override
-  public Snapshot read() throws IOException {
+  public Snapshot read(boolean isLocal) throws IOException {
+    UnaryOperator<ApiRequest> read = isLocal ? ApiRequest::local : UnaryOperator.identity();
     do {
-      var first = api.send(listing().param("limit", 1).linearizable());
+      var first = api.send(read.apply(listing().param("limit", 1)));
       first.body().close();
       etag = ApiClient.etag(first);
       if (!cluster.equals(api.cluster())) {
@@ -59,12 +60,12 @@ final class FolderSource implements SyncSource {
         items.clear();
       }
       Set<String> names = new TreeSet<>();
-      api.list("items", () -> listing().linearizable())
+      api.list("items", () -> read.apply(listing()))
           .forEach(item -> names.add(item.path("name").asText()));
       items.keySet().retainAll(names);
       names.forEach(name -> items.putIfAbsent(name, new Item(0, Bytes.EMPTY)));
-      readChangedItems();
-    } while (api.isModified(listing().param("limit", 1).linearizable(), etag));
+      readChangedItems(read);
+    } while (api.isModified(read.apply(listing().param("limit", 1)), etag));
 
     Snapshot snapshot = new Snapshot(new TreeMap<>(), new TreeMap<>(), null);
     items.forEach(
@@ -75,9 +76,9 @@ final class FolderSource implements SyncSource {
     return snapshot;
   }
 
-  private void readChangedItems() throws IOException {
+  private void readChangedItems(UnaryOperator<ApiRequest> read) throws IOException {
     for (boolean more = !items.isEmpty(); more; ) {
-      JsonNode response = api.json(poll(true).linearizable());
+      JsonNode response = api.json(read.apply(poll(true).asRead()));
       for (JsonNode item : response.path("changed")) {
         byte[] content =
             item.has("contentBase64")

@@ -28,6 +28,8 @@ record ItemWrite(ConnectionOptions connection, Terminal terminal, Options option
         description = "Decline the namespace's bake time. Without --review, also its canary.")
     @Nullable String bake;
 
+    @Mixin AllowOption allow = new AllowOption();
+
     @Mixin WaitOptions wait = new WaitOptions();
 
     @Mixin AttributionOptions attribution = new AttributionOptions();
@@ -50,7 +52,7 @@ record ItemWrite(ConnectionOptions connection, Terminal terminal, Options option
     if (options.review) {
       return propose(change);
     }
-    if (options.bake == null) { // A kill switch must not wait.
+    if (options.bake == null && !options.allow.isSet()) { // A kill switch must not wait.
       LossNotice.show(connection, terminal, change);
     }
     JsonNode written;
@@ -84,7 +86,7 @@ record ItemWrite(ConnectionOptions connection, Terminal terminal, Options option
     ApiRequest start = request("POST", number).param("action", "publish").param("version", 1);
     try {
       terminal.result(
-          connection.open().json(options.attribution.applyTo(start)),
+          connection.open().json(options.allow.applyTo(options.attribution.applyTo(start))),
           "The namespace requires a canary. Change request " + number + " is rolling out.");
     } catch (CliException failure) {
       terminal.note("The change is saved as change request " + number + ".");
@@ -98,7 +100,7 @@ record ItemWrite(ConnectionOptions connection, Terminal terminal, Options option
     long number = opened.path("number").asLong();
     terminal.result(opened, PlanText.opened(number));
     try {
-      JsonNode plan = connection.open().json(request("GET", number).linearizable());
+      JsonNode plan = connection.open().json(request("GET", number));
       plan.path("warnings").forEach(warning -> terminal.warn(warning.asText()));
     } catch (CliException unreadable) {
       terminal.note("Its consequences were not checked: " + unreadable.getMessage());
@@ -116,6 +118,6 @@ record ItemWrite(ConnectionOptions connection, Terminal terminal, Options option
   }
 
   private ApiRequest withOptions(ApiRequest request) {
-    return options.attribution.applyTo(request).param("bake", options.bake);
+    return options.allow.applyTo(options.attribution.applyTo(request)).param("bake", options.bake);
   }
 }

@@ -99,7 +99,7 @@ final class LockLease implements AutoCloseable {
       api.json(session("PUT").timeout(timeout));
       if (token != 0) {
         // Fails after a forced release, and on a node that is cut off from the majority.
-        api.json(claim("GET").param("consistency", "linearizable").timeout(timeout));
+        api.json(claim("GET").linearizable().timeout(timeout));
       }
       confirmedNanos = sentNanos;
     } catch (CliException failure) {

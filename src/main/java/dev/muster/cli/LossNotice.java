@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 /**
  * Tells a person at a terminal which keys running applications are about to lose, in time to
  * cancel. It pauses instead of asking, because standard input may be the content, and a script must
- * not hang.
+ * not hang. A user who passes {@code --allow} has read a refusal, and gets no pause.
  */
 final class LossNotice {
   private static final int PAUSE_SECONDS = 5;

@@ -288,7 +288,7 @@ final class Migration {
     if (isNewNamespace
         || connection
             .open()
-            .json(connection.request("GET", "configs").param("limit", 1).linearizable())
+            .json(connection.request("GET", "configs").param("limit", 1))
             .path("items")
             .isEmpty()) {
       paragraphs.add("Namespace " + connection.namespace() + " has no configuration yet.");
@@ -305,7 +305,7 @@ final class Migration {
 
   private boolean hasNamespace() throws IOException {
     try {
-      connection.open().json(connection.request("GET").linearizable());
+      connection.open().json(connection.request("GET"));
       return true;
     } catch (CliException failure) {
       if (failure.hasCode("unknown-namespace")) {

@@ -45,7 +45,7 @@ final class NameSuggestion {
   private static Stream<String> names(ConnectionOptions connection, Listing listing) {
     try {
       ApiClient api = connection.open();
-      Supplier<ApiRequest> request = () -> connection.request("GET", listing.path);
+      Supplier<ApiRequest> request = () -> connection.request("GET", listing.path).local();
       JsonNode entries =
           listing.isPaged
               ? api.listVisible(listing.field, request).rows()

@@ -34,8 +34,7 @@ record NamespaceCommands(ConnectionOptions connection, Terminal terminal) {
 
   @Command(description = "Show a namespace's default rollout.")
   void show(@Parameters(paramLabel = "NAME") String name) throws IOException {
-    JsonNode namespace =
-        connection.open().json(new ApiRequest("GET", "namespaces", name).linearizable());
+    JsonNode namespace = connection.open().json(new ApiRequest("GET", "namespaces", name));
     JsonNode rollout = namespace.path("rollout");
     terminal.result(
         namespace,
@@ -88,7 +87,7 @@ record NamespaceCommands(ConnectionOptions connection, Terminal terminal) {
           String file)
       throws IOException {
     var request = new ApiRequest("PUT", "namespaces", name, "prometheus");
-    byte[] settings = TextFiles.toPlainUtf8(ConfigCommands.bytes(file, terminal));
+    byte[] settings = TextFiles.toPlainUtf8(ConfigCommands.bytes(file));
     request.header("Content-Type", "application/json").body(BodyPublishers.ofByteArray(settings));
     terminal.result(connection.open().json(request), "Saved the connection to Prometheus.");
   }

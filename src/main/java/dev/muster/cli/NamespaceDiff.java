@@ -63,6 +63,7 @@ record NamespaceDiff(ApiClient api, String from, String to) {
         api.json(
             new ApiRequest("POST", "namespaces", to, "diff")
                 .appendPath(name.split("/", -1))
+                .linearizable()
                 .header("Content-Type", source.path("contentType").asText())
                 .body(BodyPublishers.ofByteArray(content(source))));
     return diff.hasNonNull("keys") ? diff.path("keys") : ApiClient.JSON.createArrayNode();

@@ -41,6 +41,8 @@ final class PlanOptions {
   @Option(names = "--if-revision", description = "Require the revision that a dry run printed.")
   @Nullable Long revision;
 
+  @Mixin AllowOption allow = new AllowOption();
+
   @Mixin CheckOptions checks = new CheckOptions();
 
   @Mixin WaitOptions wait = new WaitOptions();
@@ -57,7 +59,7 @@ final class PlanOptions {
   /** Adds the options that are set, so that a plain write also works with an older server. */
   ApiRequest applyTo(ApiRequest request, boolean preview) {
     return checks
-        .applyTo(request)
+        .applyTo(allow.applyTo(request))
         .param("dryRun", preview ? true : null)
         .param("diff", preview ? true : null)
         .param("review", review ? "always" : reviewIfRequired ? "auto" : null)
@@ -109,7 +111,7 @@ final class PlanOptions {
   /** Like {@link #run}, but shows the {@link LossNotice} before anything reaches a client. */
   int runWithNotice(ConnectionOptions connection, Terminal terminal, ApiRequest request)
       throws IOException {
-    if (!dryRun && !review) {
+    if (!dryRun && !review && !allow.isSet()) {
       LossNotice.show(connection.open(), terminal, applyTo(request.copy(), true));
     }
     return run(connection, terminal, request);
@@ -118,7 +120,7 @@ final class PlanOptions {
   /** Like {@link #runWithNotice}, for a rollback to a point. Also says how to undo it. */
   int runRollback(ConnectionOptions connection, Terminal terminal, ApiRequest request)
       throws IOException {
-    if (!dryRun && !review) {
+    if (!dryRun && !review && !allow.isSet()) {
       LossNotice.showForRollback(connection.open(), terminal, applyTo(request.copy(), true));
     }
     return run(

@@ -38,7 +38,7 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
       description =
           "Show a request's diffs, approvals and comments, and what prevents its publication.")
   void show(@Parameters(paramLabel = "NUMBER") long number) throws IOException {
-    JsonNode view = connection.open().json(request("GET", number).linearizable());
+    JsonNode view = connection.open().json(request("GET", number));
     List<String> lines = new ArrayList<>();
     lines.add(
         Terminal.details(
@@ -49,6 +49,7 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
             "version",
             "author",
             "message",
+            "allowed",
             "bake",
             "at",
             "missed"));
@@ -69,7 +70,7 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
       lines.add(Terminal.table(view.path("comments"), "at", "by", "action", "message"));
     }
     if (view.hasNonNull("why")) {
-      lines.add("Cannot be published yet: " + view.path("why").asText());
+      lines.add("Cannot be published yet: " + HarmText.withOption(view.path("why").asText()));
     }
     if (view.path("changes").valueStream().anyMatch(change -> change.path("moved").asBoolean())) {
       lines.add(
@@ -134,9 +135,12 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
   }
 
   @Command(description = "Base a request on the current items. It loses its approvals.")
-  void rebase(@Parameters(paramLabel = "NUMBER") long number, @Mixin AttributionOptions attribution)
+  void rebase(
+      @Parameters(paramLabel = "NUMBER") long number,
+      @Mixin AllowOption allow,
+      @Mixin AttributionOptions attribution)
       throws IOException {
-    send(action("rebase", number, attribution), "Rebased");
+    send(allow.applyTo(action("rebase", number, attribution)), "Rebased");
   }
 
   @Command(description = "Publish a request, or start its canary.")
@@ -149,6 +153,7 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
           @Nullable String at,
       @Option(names = "--force", description = "Publish during a freeze. Requires admin.")
           boolean force,
+      @Mixin AllowOption allow,
       @Mixin WaitOptions wait,
       @Mixin AttributionOptions attribution)
       throws IOException {
@@ -156,7 +161,8 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
         connection
             .open()
             .json(
-                action("publish", number, attribution)
+                allow
+                    .applyTo(action("publish", number, attribution))
                     .param("at", at)
                     .param("force", force ? true : null));
     terminal.result(

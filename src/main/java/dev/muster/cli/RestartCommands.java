@@ -20,7 +20,7 @@ record RestartCommands(ConnectionOptions connection, Terminal terminal) {
   int status(@Parameters(paramLabel = "APP", arity = "0..1") @Nullable String app)
       throws IOException {
     ApiClient api = connection.open();
-    ObjectNode restarts = api.json(connection.request("GET", "restarts").linearizable()).deepCopy();
+    ObjectNode restarts = api.json(connection.request("GET", "restarts")).deepCopy();
     ArrayNode rows = restarts.withArrayProperty("applications");
     if (app != null) {
       api.json(connection.itemRequest("GET", "applications", app)); // Fails for a misspelt name.

@@ -20,7 +20,9 @@ final class RollbackCommand implements Callable<Integer> {
   @Option(names = "--app", description = "Only this application's items, including shared ones.")
   @Nullable String app;
 
-  @Option(names = "--no-shared", description = "With --app, leave the shared files as they are.")
+  @Option(
+      names = "--no-shared",
+      description = "With --app, roll back only its own files, and no shared ones.")
   boolean keepsShared;
 
   @Mixin PlanOptions plan = new PlanOptions();

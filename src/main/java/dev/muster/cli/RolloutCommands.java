@@ -58,8 +58,7 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
 
   @Command(description = "Show a rollout's progress. Exits with 3 if it is halted.")
   int status(@Parameters(paramLabel = "ITEM") String item) throws IOException {
-    JsonNode status =
-        connection.open().json(connection.itemRequest("GET", "rollouts", item).linearizable());
+    JsonNode status = connection.open().json(connection.itemRequest("GET", "rollouts", item));
     JsonNode rollout = status.path("rollout");
     terminal.result(
         status,
@@ -94,15 +93,18 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
       @Parameters(paramLabel = "FILE", description = "The content, or - for standard input.")
           String file,
       @Mixin Targeting targeting,
+      @Mixin AllowOption allow,
       @Mixin WaitOptions wait,
       @Mixin AttributionOptions attribution)
       throws IOException {
-    byte[] content = ConfigCommands.bytes(file, terminal);
-    LossNotice.show(
-        connection,
-        terminal,
-        ApiClient.JSON.createObjectNode().put("item", item).put("contentBase64", content));
-    ApiRequest request = targeting.applyTo(request("PUT", item, attribution));
+    byte[] content = ConfigCommands.bytes(file);
+    if (!allow.isSet()) {
+      LossNotice.show(
+          connection,
+          terminal,
+          ApiClient.JSON.createObjectNode().put("item", item).put("contentBase64", content));
+    }
+    ApiRequest request = allow.applyTo(targeting.applyTo(request("PUT", item, attribution)));
     JsonNode started = connection.open().json(request.body(BodyPublishers.ofByteArray(content)));
     terminal.result(started, "Started the rollout of " + item + ".");
     if (started.path("result").asText().equals("replaced") && !terminal.json) {

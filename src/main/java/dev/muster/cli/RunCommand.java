@@ -88,7 +88,13 @@ final class RunCommand implements Callable<Integer> {
     for (int attempt = 0; ; attempt++) {
       try {
         // A node without a quorum can still serve its last state.
-        return client.read(attempt == 0 ? client.effective().linearizable() : client.effective());
+        ApiRequest request = client.effective();
+        RunValues values = client.read(attempt == 0 ? request.linearizable() : request.local());
+        if (!isSuccessor) {
+          ApplicationTypo.check(
+              client.api, connection, options.app, values.response().revisions().keySet());
+        }
+        return values;
       } catch (CliException e) {
         boolean isOutage = e.isTransient() || e.hasStatus(500);
         // An election must not turn a permitted restart into one on the old values.
@@ -136,13 +142,10 @@ final class RunCommand implements Callable<Integer> {
         : OptionalInt.of(outcome.exitCode());
   }
 
-  /**
-   * Names the items in use, and warns if all are shared, as after a typing error in {@code --app}.
-   */
+  /** Names the items in use, and warns if all are shared. */
   private void announce(RunClient client, RunValues values) {
     Set<String> items = values.response().revisions().keySet();
     client.note("Using " + String.join(", ", items) + ".");
-    values.warnings().forEach(warning -> client.note("Warning: " + warning));
     if (options.envFiles.isEmpty()
         && items.stream().noneMatch(item -> LayerName.isNamedAfter(item, options.app))) {
       client.note(

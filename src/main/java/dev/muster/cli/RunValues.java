@@ -11,14 +11,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param variables those that Muster adds to the real environment
  * @param keys the state of each key in the configuration, by its variable
- * @param warnings what may not be as its author has meant it
  * @param problem why no program can get this version, in which case it has no variables or keys
  */
 record RunValues(
     EffectiveResponse response,
     Map<String, String> variables,
     SortedMap<String, Key> keys,
-    List<String> warnings,
     @Nullable String problem) {
 
   /**
@@ -29,7 +27,7 @@ record RunValues(
   record Key(String name, String value, String item, boolean isSecret, boolean isOverridden) {}
 
   static RunValues unusable(EffectiveResponse response, String problem) {
-    return new RunValues(response, Map.of(), new TreeMap<>(), List.of(), problem);
+    return new RunValues(response, Map.of(), new TreeMap<>(), problem);
   }
 
   boolean hasVariablesOf(@Nullable RunValues other) {

@@ -12,8 +12,6 @@ import dev.muster.format.parse.EnvFile;
 import java.io.File;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +33,6 @@ final class RunVariables {
   private final RunOptions options;
   private final ConnectionOptions environment;
   private final SortedMap<String, RunValues.Key> keys = new TreeMap<>();
-  private final List<String> warnings = new ArrayList<>();
 
   private RunVariables(RunOptions options, ConnectionOptions environment) {
     this.options = options;
@@ -67,7 +64,7 @@ final class RunVariables {
             variables.put(name, key.value());
           }
         });
-    return new RunValues(response, variables, keys, warnings, null);
+    return new RunValues(response, variables, keys, null);
   }
 
   private void addEnvFile(JsonNode layer) {
@@ -82,16 +79,17 @@ final class RunVariables {
             name,
             new RunValues.Key(
                 name, expansion.valueOf(each), item, isSecret, inherited(name).isPresent()));
+        if (expansion.hasUnsetReference() && inherited(name).isEmpty()) {
+          // The variable is not named, because it may be the rest of a password.
+          throw new CliException(
+              ("%s, line %d: The value of %s refers to a variable that is not set. Write $$ for a"
+                      + " dollar sign, or give a default as in ${NAME:-default}.")
+                  .formatted(item, each.line(), name));
+        }
       }
     } catch (FormatException e) {
       Problem problem = e.problems().get(0);
       throw new CliException("%s, line %d: %s".formatted(item, problem.line(), problem.message()));
-    }
-    for (int line : expansion.unsetLines()) {
-      // The variable is not named, because it may be the rest of a password.
-      warnings.add(
-          "%s, line %d: A reference to an unset variable is empty. Write $$ for a dollar sign."
-              .formatted(item, line));
     }
   }
 
@@ -116,7 +114,10 @@ final class RunVariables {
                         () ->
                             written.containsKey(key)
                                 ? Optional.empty()
-                                : serviceLink(EnvText.variable(key))));
+                                : serviceLink(EnvText.variable(key))),
+            (key, reference) -> {
+              throw new CliException(response.describeUnresolved(key, reference));
+            });
     response
         .byKey(property -> key(property, resolved))
         .forEach((name, key) -> keys.putIfAbsent(variable(name), key));

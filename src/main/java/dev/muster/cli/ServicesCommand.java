@@ -59,7 +59,9 @@ final class ServicesCommand implements Callable<Integer> {
           api.json(
               connection.request("GET", "services", name, "history").param("instance", instance)));
     } else if (name == null) {
-      var all = api.listVisible("services", () -> connection.request("GET", "services"));
+      var all =
+          api.listVisibleAfter(
+              connection.request("GET"), "services", () -> connection.request("GET", "services"));
       terminal.list(all, "name", "instances", "serving", "passing", "drained");
     } else {
       JsonNode all =

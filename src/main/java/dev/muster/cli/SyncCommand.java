@@ -127,11 +127,19 @@ final class SyncCommand implements Callable<Integer> {
     SyncSource source = source(api);
     SyncDirectory files =
         new SyncDirectory(
-            directory, permissions(Objects.requireNonNullElse(mode, "640")), mode != null);
+            directory,
+            permissions(Objects.requireNonNullElse(mode, "640")),
+            mode != null,
+            terminal::note);
     for (int failures = 0; ; ) {
       boolean hasRead = false;
       try {
-        SyncSource.Snapshot snapshot = source.read();
+        // Without a quorum, old files are better than none. The next update replaces them.
+        boolean isLocal = failures > 0 && !started && files.isUnused();
+        SyncSource.Snapshot snapshot = source.read(isLocal);
+        if (app != null && !started) {
+          ApplicationTypo.check(api, connection, app, snapshot.revisions().keySet());
+        }
         hasRead = true;
         accept(api, snapshot);
         do {
@@ -140,7 +148,7 @@ final class SyncCommand implements Callable<Integer> {
             for (boolean isHeld = false; turn != null && !isHeld; ) {
               isHeld = turn.acquire(LOCK_TTL.toSeconds());
               // The change may have been withdrawn meanwhile, and a silent process counts as ended.
-              snapshot = source.read();
+              snapshot = source.read(false);
               accept(api, snapshot);
             }
             failure = install(files, snapshot.files());

@@ -5,6 +5,7 @@ import dev.muster.file.Platform;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -20,11 +21,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * The files that {@code muster sync} manages in a directory. A manifest records their names, so
  * that no other file is ever deleted, and whether a reload is pending, so that a crash cannot skip
- * it.
+ * it. Before it replaces a file that the manifest lacks, it keeps a copy.
  */
 final class SyncDirectory {
   private static final String MANIFEST = ".muster-sync";
@@ -32,6 +34,7 @@ final class SyncDirectory {
   private final Path root;
   private final Set<PosixFilePermission> permissions;
   private final boolean mayWiden;
+  private final Consumer<String> notes;
   private final Set<String> managed = new TreeSet<>();
 
   /** What each file was last seen with, so that a rollback of its deletion restores that too. */
@@ -44,8 +47,13 @@ final class SyncDirectory {
    * Opens or creates a directory.
    *
    * @param mayWiden whether an existing file also gets the permissions that it lacks
+   * @param notes gets what the user needs to know
    */
-  SyncDirectory(Path directory, Set<PosixFilePermission> permissions, boolean mayWiden)
+  SyncDirectory(
+      Path directory,
+      Set<PosixFilePermission> permissions,
+      boolean mayWiden,
+      Consumer<String> notes)
       throws IOException {
     if (Files.exists(directory) && !Files.isDirectory(directory)) {
       throw new CliException(directory + " is not a directory.");
@@ -56,6 +64,7 @@ final class SyncDirectory {
             : Files.createDirectories(directory).toRealPath();
     this.permissions = permissions;
     this.mayWiden = mayWiden;
+    this.notes = notes;
     try (var leftovers = Files.newDirectoryStream(root, MANIFEST + "*.tmp")) {
       for (Path temporary : leftovers) {
         Files.delete(temporary); // A killed process may have left a secret in it.
@@ -66,6 +75,11 @@ final class SyncDirectory {
       manifest.path("files").forEach(name -> managed.add(name.asText()));
       reloadPending = manifest.path("reloadPending").asBoolean();
     }
+  }
+
+  /** Returns whether no file has been written to the directory yet. */
+  boolean isUnused() {
+    return managed.isEmpty();
   }
 
   boolean isReloadPending() {
@@ -116,8 +130,10 @@ final class SyncDirectory {
       Platform.ownership(path).ifPresent(found -> ownerships.put(name, found));
       if (!permissionsChecked
           && !changed.contains(name)
-          && !Platform.hasPermissions(path, permissionsOf(name))) {
-        replace(stage(name, file.getValue()), path); // Unlike chmod, this works for another's file.
+          && !Platform.hasPermissions(path, permissionsOf(name, mayWiden))) {
+        replace(
+            stage(name, file.getValue(), mayWiden),
+            path); // Unlike chmod, this works for another's file.
       }
     }
     permissionsChecked = true;
@@ -130,7 +146,12 @@ final class SyncDirectory {
         byte[] content = files.get(name);
         if (content != null) {
           requireNoFolderConflict(name, files.keySet());
-          staged.put(name, stage(name, content));
+          staged.put(name, stage(name, content, mayWiden));
+        }
+      }
+      for (var file : current.entrySet()) {
+        if (changed.contains(file.getKey()) && !managed.contains(file.getKey())) {
+          keepCopy(file.getKey(), file.getValue());
         }
       }
       managed.addAll(files.keySet());
@@ -151,6 +172,21 @@ final class SyncDirectory {
     managed.retainAll(files.keySet());
     writeManifest(reloadPending);
     return changed;
+  }
+
+  /**
+   * Copies {@code site.conf} to {@code .site.conf.orig}, which neither {@code *} nor {@code *.conf}
+   * matches. An earlier copy stays, and the new one gets a number.
+   */
+  private void keepCopy(String name, byte[] content) throws IOException {
+    Path file = resolve(name);
+    String first = "." + file.getFileName() + ".orig";
+    Path copy = file.resolveSibling(first);
+    for (int number = 2; Files.exists(copy, LinkOption.NOFOLLOW_LINKS); number++) {
+      copy = file.resolveSibling(first + number);
+    }
+    replace(stage(name, content, false), copy);
+    notes.accept("%s was not written by muster sync. It is kept as %s.".formatted(file, copy));
   }
 
   void markReloaded() throws IOException {
@@ -205,15 +241,15 @@ final class SyncDirectory {
   private void writeManifest(boolean pending) throws IOException {
     byte[] manifest =
         ApiClient.JSON.writeValueAsBytes(Map.of("files", managed, "reloadPending", pending));
-    replace(stage(MANIFEST, manifest), root.resolve(MANIFEST));
+    replace(stage(MANIFEST, manifest, mayWiden), root.resolve(MANIFEST));
     reloadPending = pending;
   }
 
-  private Path stage(String name, byte[] content) throws IOException {
+  private Path stage(String name, byte[] content, boolean widens) throws IOException {
     Path temporary = Files.createTempFile(root, MANIFEST, ".tmp");
     try (var out =
         Files.newOutputStream(temporary, StandardOpenOption.DSYNC, StandardOpenOption.WRITE)) {
-      protect(temporary, name);
+      protect(temporary, name, widens);
       out.write(content);
       return temporary;
     } catch (IOException e) {
@@ -223,12 +259,12 @@ final class SyncDirectory {
   }
 
   /** Gives a new file its permissions, and the owner and group of the one that it will replace. */
-  private void protect(Path temporary, String name) throws IOException {
+  private void protect(Path temporary, String name, boolean widens) throws IOException {
     PosixFileAttributes previous = ownerships.get(name);
-    Set<PosixFilePermission> allowed = permissionsOf(name);
+    Set<PosixFilePermission> allowed = permissionsOf(name, widens);
     if (previous != null
         && !Platform.trySetGroup(temporary, previous.group())
-        && !mayWiden
+        && !widens
         && !previous.permissions().contains(PosixFilePermission.OTHERS_READ)) {
       allowed.remove(PosixFilePermission.GROUP_READ); // The new group could not read it before.
     }
@@ -238,10 +274,10 @@ final class SyncDirectory {
     }
   }
 
-  private Set<PosixFilePermission> permissionsOf(String name) {
+  private Set<PosixFilePermission> permissionsOf(String name, boolean widens) {
     PosixFileAttributes previous = ownerships.get(name);
     Set<PosixFilePermission> allowed = EnumSet.copyOf(permissions);
-    if (previous != null && !mayWiden) {
+    if (previous != null && !widens) {
       allowed.retainAll(previous.permissions());
     }
     return allowed;

@@ -14,8 +14,12 @@ interface SyncSource {
   record Snapshot(
       Map<String, byte[]> files, Map<String, Long> revisions, @Nullable String problem) {}
 
-  /** Reads all files from one state of the cluster. */
-  Snapshot read() throws IOException;
+  /**
+   * Reads all files from one state of the cluster.
+   *
+   * @param isLocal whether the state may be out of date, so that no quorum is needed
+   */
+  Snapshot read(boolean isLocal) throws IOException;
 
   /** Long-polls once, and returns whether the last snapshot may be out of date. */
   boolean awaitChange() throws IOException, InterruptedException;

@@ -115,11 +115,14 @@ final class Terminal {
       err.println(failure.problem());
       return;
     }
-    note(
-        "Error: "
-            + (failure.hasCode("token-needed")
-                ? "Authentication required. Set MUSTER_TOKEN or --token-file."
-                : failure.getMessage()));
+    String message =
+        switch (failure.problem().path("code").asText()) {
+          case "token-needed" -> "Authentication required. Set MUSTER_TOKEN or --token-file.";
+          case "harmful-change" -> HarmText.refusal(failure.problem());
+          case "check-incomplete" -> HarmText.withOption(failure.problem().path("detail").asText());
+          default -> failure.getMessage();
+        };
+    note("Error: " + message);
     problems(failure.problem());
   }
 

@@ -18,7 +18,7 @@ class ApiClientTest {
   void aHandshakeThatTimesOutIsTriedOnceMore() throws IOException {
     try (var silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
       URI url = URI.create("https://127.0.0.1:" + silent.getLocalPort());
-      var client = new ApiClient(List.of(url), () -> null, null);
+      var client = new ApiClient(List.of(url), () -> null, null, false);
       String message =
           assertThrows(
                   CliException.class,

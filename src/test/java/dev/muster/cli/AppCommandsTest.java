@@ -183,7 +183,6 @@ class AppCommandsTest extends CliFixture {
     assertEquals("", ok("app", "config", "cart", "--profile", "default,prod").err());
     assertContains("'prd' is not", ok("app", "config", "cart", "--profile", "prd").err());
     assertContains("No instance of 'crat'", ok("services", "crat").err());
-    assertContains("is empty", ok("config", "put", "cart.yaml", file("empty.yaml", "")).err());
   }
 
   @Test

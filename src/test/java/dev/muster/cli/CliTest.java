@@ -47,6 +47,33 @@ class CliTest extends CliFixture {
   }
 
   @Test
+  void getAndListMentionARolloutBesideTheirOutput() throws IOException {
+    ok("config", "put", "web/a.yaml", file("1", "a: 1\n"));
+    ok("config", "put", "db.yaml", file("1", "a: 1\n"));
+    ok("rollout", "start", "web/a.yaml", file("2", "a: 2\n"), "--clients", "web-1");
+
+    Run get = ok("config", "get", "web/a.yaml");
+    assertEquals("a: 1\n", get.out());
+    assertContains("web/a.yaml has a running rollout", get.err());
+    assertEquals(get.err(), ok("config", "list").err());
+    assertEquals("", ok("config", "get", "db.yaml").err());
+    assertEquals("", ok("config", "list", "db").err());
+    assertEquals("", ok("config", "get", "web/a.yaml", "--release", "1").err());
+  }
+
+  @Test
+  void waitBakeFailsWithoutABakeTimeUnlessTheChangeIsExempt() throws IOException {
+    assertContains(
+        "no bake time",
+        exits(3, "config", "put", "a.yaml", file("1", "a: 1"), "--wait-bake").err());
+    ok("config", "put", "a.yaml", file("1", "a: 2"));
+    ok("config", "rollback", "a.yaml", "1", "--wait-bake");
+
+    ok("namespace", "set", namespace, "--bake", "10m");
+    ok("config", "put", "a.yaml", file("1", "a: 3"), "--bake", "0s", "--wait-bake");
+  }
+
+  @Test
   void diffsDoNotSendEscapeSequences() throws IOException {
     ok("config", "put", "a.txt", file("1", "\u001b[2J\n"));
     assertContains("-?[2J", exits(3, "config", "diff", "a.txt", file("2", "x\n")).out());
@@ -66,7 +93,7 @@ class CliTest extends CliFixture {
   @Test
   void applyValidatesPreviewsAndPrunes() throws IOException {
     String folder = directory.toString();
-    assertContains("has no files", exits(1, "apply", folder, "--prune").err());
+    assertContains("has no files", exits(1, "apply", folder).err());
     ok("config", "put", "old.txt", file(".git/config", "x"));
     file("web/a.yaml", "a: 1\n");
     file("web/b.json", "{");

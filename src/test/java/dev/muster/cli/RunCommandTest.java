@@ -242,7 +242,7 @@ class RunCommandTest extends CliFixture {
     environment.putAll(Map.of("REGION", "real", "MUSTER_PASSWORD", "hidden"));
     put("web.properties", "pool=1\nspare=1\nlink=${pool}/${mail__host}");
     put("a.env", "POOL=2\nmail__host=a\nREGION=a\nspare=a\nX='${Y}'\nY='${X}'");
-    put("b.env", "POOL=${POOL}3\nTF_VAR_zone=$REGION$MUSTER_PASSWORD");
+    put("b.env", "POOL=${POOL}3\nTF_VAR_zone=$REGION${MUSTER_PASSWORD:-}");
 
     List<String> variables = variables("--env-file=a.env", "--env-file=b.env");
 
@@ -315,10 +315,9 @@ class RunCommandTest extends CliFixture {
   void anEnvFileAloneHasStatusesAndWarnings() throws IOException {
     ok("config", "delete", "application.properties");
     ok("config", "delete", "web.properties");
-    put("web.env", "POOL=1\nSPARE=pa$word");
+    put("web.env", "POOL=1\nSPARE=pa$$word");
     start("--env-file=web.env");
     await(List.of("applied"), () -> reports("web.env", "result"));
-    assertContains("web.env, line 2: A reference to an unset", log.toString(UTF_8));
 
     Run write = ok("config", "put", "web.env", file("upload", "POOL=2"), "--bake=0s");
 
@@ -341,12 +340,45 @@ class RunCommandTest extends CliFixture {
   }
 
   @Test
-  void warnsOfAMisspeltApplicationAndOfAPortInUse() throws IOException {
+  void anUnsetVariableInAnEnvFileKeepsTheProgramFromStarting() throws IOException {
+    put("web.env", "POOL=1\nPASSWORD=pa$word1");
+    String error = exits(1, arguments("--env-file=web.env", "true")).err();
+    assertContains("web.env, line 2", error);
+    assertContains("$$", error);
+    assertFalse(error.contains("word1"), error);
+
+    environment.put("PASSWORD", "real");
+    ok(arguments("--env-file=web.env", "true"));
+    environment.remove("PASSWORD");
+    put("web.env", "A=pa$$word1\nB='pa$word1'\nC=${UNSET:-}\nD=${UNSET:+x}");
+    assertTrue(
+        variables("--env-file=web.env")
+            .containsAll(List.of("A=pa$word1", "B=pa$word1", "C=", "D=")));
+  }
+
+  @Test
+  void anUnresolvedReferenceKeepsTheProgramFromStarting() throws IOException {
+    put("web.properties", "link=${url}\nurl=${missing.key}");
+    assertContains(
+        "web.properties, line 2: The reference ${missing.key}", exits(1, arguments("true")).err());
+
+    environment.put("MISSING_KEY", "real");
+    assertTrue(variables().contains("LINK=real"));
+    environment.remove("MISSING_KEY");
+    put("web.properties", "a=${missing.key:none}\nb=\\\\${missing.key}\nc=${b}");
+    assertTrue(variables().containsAll(List.of("A=none", "B=${missing.key}", "C=${missing.key}")));
+  }
+
+  @Test
+  void refusesAMisspeltApplicationAndWarnsOfAPortInUse() throws IOException {
     assertFalse(ok(arguments("true")).err().contains("Warning"));
-    String misspelt =
-        ok("run", "--app=wbe", "--cache-dir=" + directory.resolve("cache"), "true").err();
-    assertContains("Using application.properties.", misspelt);
-    assertContains("'wbe' has no item of its own", misspelt);
+
+    String cache = "--cache-dir=" + directory.resolve("cache");
+    assertContains("Did you mean --app web?", exits(1, "run", "--app=wbe", cache, "true").err());
+    String other = ok("run", "--app=reports", cache, "true").err();
+    assertContains("Using application.properties.", other);
+    assertContains("'reports' has no item of its own", other);
+
     file("up", "");
     assertContains("health check of port " + proxy.port(), ok(arguments("true")).err());
   }

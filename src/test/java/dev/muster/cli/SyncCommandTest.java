@@ -278,6 +278,45 @@ class SyncCommandTest extends CliFixture {
   }
 
   @Test
+  void aHandWrittenFileIsKeptThroughAFailedReload() throws IOException {
+    put("conf.d/site.conf", "published");
+    file("out/conf.d/site.conf", "by hand");
+
+    assertContains(".site.conf.orig", exits(3, "sync", out(), "--once", "--", "false").err());
+    assertEquals("by hand", read("out/conf.d/site.conf"));
+    ok("sync", out(), "--once", "--", "true");
+
+    assertEquals("published", read("out/conf.d/site.conf"));
+    assertEquals("by hand", read("out/conf.d/.site.conf.orig"));
+  }
+
+  @Test
+  void refusesAMisspeltApplicationUntilItHasAnItem() throws IOException {
+    put("application.yaml", "pool: 1\n");
+    put("cart.yaml", "pool: 8\n");
+    put("card-prod.yaml", "pool: 4\n");
+
+    assertContains("--app cart", exits(1, "sync", out(), "--app=crat").err());
+    assertNull(read("out/application.properties"));
+    ok("sync", out(), "--app=reports", "--once");
+    ok("sync", out(), "--app=card", "--once");
+    put("crat.yaml", "");
+    ok("sync", out(), "--app=crat", "--once");
+  }
+
+  @Test
+  void anUnresolvedReferenceIsWrittenOnlyForAReaderThatResolvesIt() throws IOException {
+    put("web.yaml", "pool: 1\nurl: ${db.url}\n");
+
+    assertContains(
+        "web.yaml, line 2", exits(1, "sync", out(), "--app=web", "--as=env", "--once").err());
+    assertNull(read("out/.env"));
+    ok("sync", out(), "--app=web", "--as=env", "--once", "--keep-references");
+    ok("sync", out(), "--app=web", "--once");
+    assertContains("url=${db.url}", read("out/application.properties"));
+  }
+
+  @Test
   void rejectsMistakesWithoutWriting() throws IOException {
     assertContains("no items", exits(1, "sync", out(), "--prefix", "typo").err());
     assertContains("No item configures", exits(1, "sync", out(), "--app", "typo").err());

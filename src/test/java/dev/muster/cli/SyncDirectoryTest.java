@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -20,9 +22,10 @@ class SyncDirectoryTest {
   private static final Map<String, byte[]> FILES = Map.of("a", new byte[] {1});
 
   @TempDir Path root;
+  private final List<String> notes = new ArrayList<>();
 
   private SyncDirectory open(String permissions) throws IOException {
-    return new SyncDirectory(root, PosixFilePermissions.fromString(permissions), true);
+    return new SyncDirectory(root, PosixFilePermissions.fromString(permissions), true, notes::add);
   }
 
   @Test
@@ -41,7 +44,7 @@ class SyncDirectoryTest {
   @Test
   void theDefaultModeNeverOpensAFileFurther() throws IOException {
     open("rw-------").write(FILES);
-    new SyncDirectory(root, PosixFilePermissions.fromString("rw-r-----"), false)
+    new SyncDirectory(root, PosixFilePermissions.fromString("rw-r-----"), false, notes::add)
         .write(Map.of("a", new byte[] {2}, "b", new byte[] {3}));
     assertEquals(
         "rw-------",
@@ -65,6 +68,25 @@ class SyncDirectoryTest {
     files.write(Map.of());
     files.write(FILES);
     assertEquals(Map.of("uid", 1234, "gid", 5678), Files.readAttributes(file, "unix:uid,gid"));
+  }
+
+  @Test
+  void keepsAPrivateCopyOfEachFileThatItHasNotWritten() throws IOException {
+    Files.writeString(root.resolve("a"), "by hand");
+    Files.setPosixFilePermissions(root.resolve("a"), PosixFilePermissions.fromString("rw-------"));
+    Files.writeString(root.resolve(".a.orig"), "older");
+    Files.write(root.resolve("same"), new byte[] {1});
+
+    open("rw-r--r--").write(Map.of("a", new byte[] {1}, "same", new byte[] {1}));
+    open("rw-r--r--").write(Map.of("a", new byte[] {2}, "same", new byte[] {2}));
+    open("rw-r--r--").write(Map.of());
+
+    assertEquals(Set.of(".muster-sync", ".a.orig", ".a.orig2"), Set.of(root.toFile().list()));
+    assertEquals("older", Files.readString(root.resolve(".a.orig")));
+    Path copy = root.resolve(".a.orig2");
+    assertEquals("by hand", Files.readString(copy));
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(copy)));
+    assertEquals(1, notes.size(), notes::toString);
   }
 
   @Test

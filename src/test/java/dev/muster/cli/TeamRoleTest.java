@@ -90,6 +90,21 @@ class TeamRoleTest extends CliFixture {
   }
 
   @Test
+  void theTeamListsWhatItMayRead() {
+    ok("apply", files);
+
+    Run list = ok("config", "list");
+    assertContains("storefront.yml", list.out());
+    assertFalse(list.out().contains("storefronts.yml"), list::out);
+    assertContains(Terminal.FILTERED, list.err());
+    assertEquals("pool: 8\n", ok("config", "get", "storefront.yml").out());
+    for (String line :
+        List.of("services", "app list", "rollout list", "request list", "namespace list")) {
+      ok(line.split(" "));
+    }
+  }
+
+  @Test
   void applyWritesNothingUnlessEveryFileIsTheTeams() throws IOException {
     assertDenied("apply", files, "--prune");
     // An unchanged file would confirm a guess of the content.

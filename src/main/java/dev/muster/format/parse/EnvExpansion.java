@@ -5,8 +5,6 @@ import dev.muster.format.FormatLimits;
 import dev.muster.format.Problem;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,8 +24,8 @@ public final class EnvExpansion {
 
   private final Function<String, Optional<String>> variables;
   private final boolean isPartial;
-  private final SortedSet<Integer> unsetLines = new TreeSet<>();
   private final StringBuilder value = new StringBuilder();
+  private boolean hasUnsetReference;
   private int line;
   private int chars;
 
@@ -55,13 +53,14 @@ public final class EnvExpansion {
   public String valueOf(EnvFile.Assignment assignment) {
     line = assignment.line();
     value.setLength(0);
+    hasUnsetReference = false;
     expand(assignment.template(), 0);
     return value.toString();
   }
 
-  /** Returns the lines in which an unset variable without a default has become empty text. */
-  public SortedSet<Integer> unsetLines() {
-    return unsetLines;
+  /** Returns whether an unset variable without a default has become empty in the last value. */
+  public boolean hasUnsetReference() {
+    return hasUnsetReference;
   }
 
   private void expand(String template, int depth) {
@@ -118,7 +117,7 @@ public final class EnvExpansion {
     } else if (isSet) {
       append(found.orElseThrow());
     } else if (operator.isEmpty()) {
-      unsetLines.add(line);
+      hasUnsetReference = true;
     } else {
       require(!lacksRequired, "A required variable has no value.");
     }

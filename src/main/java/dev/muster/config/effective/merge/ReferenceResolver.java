@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -87,15 +88,20 @@ public final class ReferenceResolver {
   /**
    * Resolves merged properties on a client, where a reference to an undefined key may name an
    * environment variable. The variable's value is literal text.
+   *
+   * @param onUnresolved gets the key and the text of each reference that stays as written
    */
   public static SortedMap<String, Property> resolveAll(
-      SortedMap<String, Property> merged, Function<String, Optional<String>> environment) {
+      SortedMap<String, Property> merged,
+      Function<String, Optional<String>> environment,
+      BiConsumer<String, String> onUnresolved) {
     List<Layer> layers = List.of(new Layer("", 0, 0, "", "", false, false, -1, merged, null));
     var resolver = new ReferenceResolver(key -> Definition.find(layers, key), true, environment);
     SortedMap<String, Property> values = new TreeMap<>(merged);
     values.replaceAll(
         (key, written) -> {
           Resolved result = resolver.resolve(key, new Definition(layers.get(0), written, null));
+          result.unresolved().forEach(reference -> onUnresolved.accept(key, reference));
           return written.withValue(result.value(), result.kind());
         });
     return values;
