@@ -1,16 +1,17 @@
 package dev.muster.cli;
 
+import dev.muster.config.harm.Harm;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** The option with which a user accepts the harms that a change would do. */
 final class AllowOption {
-  private static final List<String> HARMS =
-      List.of("break", "empty", "delete", "shared", "secret", "overwrite");
+  private static final List<String> HARMS = Stream.of(Harm.values()).map(Harm::text).toList();
 
   @Option(
       names = "--allow",

@@ -7,43 +7,46 @@ import java.util.regex.Pattern;
 
 /** Words the server's refusal of a harmful change for the command line. */
 final class HarmText {
-  private static final Pattern PARAMETER = Pattern.compile("['`]?\\ballow=([a-z,]*[a-z])['`]?");
+  /** The server's advice for callers of the REST API, before or around the option's name. */
+  private static final Pattern PARAMETER =
+      Pattern.compile(
+          "the request with allow=[a-z,]+, or |\\b[a-z]+=[a-z]+ \\((?<option>--[a-z-]+)\\)");
 
   private HarmText() {}
 
-  /** Lists the harms of a {@code harmful-change} error, and ends with the ways to go on. */
+  /** Lists the harms of a {@code harmful-change} error, and ends with the option to add. */
   static String refusal(JsonNode problem) {
-    List<String> lines = new ArrayList<>(List.of("The change is refused. Nothing was written."));
-    for (JsonNode harm : problem.path("harms")) {
-      String detail = harm.path("detail").asText();
+    return "Nothing was written, because the change is harmful.\n%s\nIf you intend that, add --allow %s"
+        .formatted(list(problem.path("harms")), problem.path("allow").asText());
+  }
+
+  /** Says why a change request cannot be published without {@code --allow}. */
+  static String ofRequest(JsonNode harms) {
+    return "The change is harmful now.\n%s\nIf you intend that, publish it with --allow %s"
+        .formatted(list(harms), String.join(",", harms.findValuesAsText("harm")));
+  }
+
+  private static String list(JsonNode harms) {
+    List<String> lines = new ArrayList<>();
+    for (JsonNode harm : harms) {
+      String detail = withoutParameters(harm.path("detail").asText());
       lines.add("  " + harm.path("harm").asText() + ": " + detail);
       addNames(lines, "Items", harm.path("items"), detail);
       addNames(lines, "Applications", harm.path("applications"), detail);
     }
-    if (problem.path("harms").findValuesAsText("harm").contains("shared")) {
-      lines.add("To roll back only the application's own files, add --no-shared.");
-    }
-    lines.add("To make the change anyway, add --allow " + problem.path("allow").asText() + ".");
     return String.join("\n", lines);
   }
 
   /** Adds a line with the names, unless the detail already has all of them. */
   private static void addNames(List<String> lines, String label, JsonNode array, String detail) {
     List<String> names = array.valueStream().map(JsonNode::asText).toList();
-    if (!names.stream().allMatch(name -> mentions(detail, name))) {
+    if (!names.stream().allMatch(name -> detail.contains("'" + name + "'"))) {
       lines.add("    " + label + ": " + String.join(", ", names));
     }
   }
 
-  /** Looks for a whole name, so that {@code cart.yaml} does not count as {@code cart}. */
-  private static boolean mentions(String text, String name) {
-    return Pattern.compile("(?<![\\w./-])" + Pattern.quote(name) + "(?!\\.?[\\w/-])")
-        .matcher(text)
-        .find();
-  }
-
-  /** Replaces the query parameter {@code allow} in a server's message with the option. */
-  static String withOption(String message) {
-    return PARAMETER.matcher(message).replaceAll("--allow $1");
+  /** Keeps only the options of a message that names query parameters and options. */
+  static String withoutParameters(String message) {
+    return PARAMETER.matcher(message).replaceAll("${option}");
   }
 }

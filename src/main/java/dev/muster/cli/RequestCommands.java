@@ -69,8 +69,12 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
     if (!view.path("comments").isEmpty()) {
       lines.add(Terminal.table(view.path("comments"), "at", "by", "action", "message"));
     }
-    if (view.hasNonNull("why")) {
-      lines.add("Cannot be published yet: " + HarmText.withOption(view.path("why").asText()));
+    if (view.hasNonNull("why") && !view.path("blocked").asText().equals("harmful-change")) {
+      lines.add(
+          "Cannot be published yet: " + HarmText.withoutParameters(view.path("why").asText()));
+    }
+    if (view.hasNonNull("harms")) {
+      lines.add(HarmText.ofRequest(view.path("harms")));
     }
     if (view.path("changes").valueStream().anyMatch(change -> change.path("moved").asBoolean())) {
       lines.add(

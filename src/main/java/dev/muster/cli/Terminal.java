@@ -119,7 +119,8 @@ final class Terminal {
         switch (failure.problem().path("code").asText()) {
           case "token-needed" -> "Authentication required. Set MUSTER_TOKEN or --token-file.";
           case "harmful-change" -> HarmText.refusal(failure.problem());
-          case "check-incomplete" -> HarmText.withOption(failure.problem().path("detail").asText());
+          case "check-incomplete" ->
+              HarmText.withoutParameters(failure.problem().path("detail").asText());
           default -> failure.getMessage();
         };
     note("Error: " + message);

@@ -240,7 +240,7 @@ class RunCommandTest extends CliFixture {
   @Test
   void envFilesLieBetweenTheLayersAndTheRealEnvironment() throws IOException {
     environment.putAll(Map.of("REGION", "real", "MUSTER_PASSWORD", "hidden"));
-    put("web.properties", "pool=1\nspare=1\nlink=${pool}/${mail__host}");
+    put("web.properties", "pool=1\nspare=1\nlink=${pool}/${mail__host:none}");
     put("a.env", "POOL=2\nmail__host=a\nREGION=a\nspare=a\nX='${Y}'\nY='${X}'");
     put("b.env", "POOL=${POOL}3\nTF_VAR_zone=$REGION${MUSTER_PASSWORD:-}");
 

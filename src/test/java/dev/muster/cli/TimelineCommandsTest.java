@@ -50,12 +50,12 @@ class TimelineCommandsTest extends CliFixture {
         ok("changes", "--app", "cart", "--diff").out());
     assertContains("has no application 'crat'", exits(1, "changes", "--app", "crat").err());
 
-    Run plan = ok("rollback", "--to", good, "--app", "cart", "--dry-run");
-    assertContains("'application.yml' is shared", plan.err());
+    Run plan = exits(3, "rollback", "--to", good, "--app", "cart", "--dry-run");
+    assertContains("--allow shared", plan.err());
     assertContains("gives 'pay' a mix", plan.err());
     assertEquals(List.of(), timeline("--since", last));
 
-    ok("rollback", "--to", good, "--app", "cart");
+    ok("rollback", "--to", good, "--app", "cart", "--allow", "shared");
     assertEquals("timeout: 5", ok("config", "get", "application.yml").out());
     assertEquals("fee: 2", ok("config", "get", "pay.yml").out());
     assertEquals("application.yml rolled-back", timeline("--app", "cart").get(1));

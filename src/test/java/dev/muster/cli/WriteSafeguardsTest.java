@@ -57,8 +57,9 @@ class WriteSafeguardsTest extends CliFixture {
   void aPlanAndAWriteNameOnlyWhatARunningProfileLoses(String item, String text, String lost) {
     List<String> expected = lost == null ? List.of() : List.of(LOSE + lost);
     assertEquals(
-        expected, warnings(propose("?dryRun=true", Map.of("item", item, "content", text))));
-    assertEquals(expected, warnings(put(item, text)));
+        expected,
+        warnings(propose("?dryRun=true&allow=empty", Map.of("item", item, "content", text))));
+    assertEquals(expected, warnings(put(item + "?allow=empty", text)));
   }
 
   @ParameterizedTest
@@ -162,7 +163,9 @@ class WriteSafeguardsTest extends CliFixture {
     start("two", "/configs/site.txt");
     assertEquals(List.of("Running processes lose the key a."), warnings(put("rules.json", "{}")));
     assertEquals(List.of(), warnings(put("site.txt", "bye")));
-    assertEquals(List.of("Running processes lose all of site.txt."), warnings(put("site.txt", "")));
+    assertEquals(
+        List.of("Running processes lose all of site.txt."),
+        warnings(put("site.txt?allow=empty", "")));
   }
 
   @ParameterizedTest
@@ -176,7 +179,7 @@ class WriteSafeguardsTest extends CliFixture {
       })
   void aTerminalNamesTheKeysInTimeToCancel(String line) throws Exception {
     attached = new Terminal.Attached(false, true);
-    file("till.yml", "");
+    file("till.yml", "other: 1");
     var err = new ByteArrayOutputStream();
     var command =
         new Thread(
