@@ -182,7 +182,7 @@ class SharedRepositoryIT extends CliFixture {
     push(0, "--wait", "gate.yml", "c: 2");
     String platform = token("platform", "read,publish:application.yml", "read:till.yml");
     String plan = as(platform).post(api("/rollback?dryRun=true&revision=" + revision)).asString();
-    assertContains("'till' and 1 more", plan);
+    assertContains("gives 1 application(s) a mix", plan);
     assertHidesGate(plan);
   }
 }
