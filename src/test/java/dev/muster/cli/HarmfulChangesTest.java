@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,6 +135,16 @@ class HarmfulChangesTest extends CliFixture {
 
     refused("empty", line);
     passes(line + " --allow break,delete --allow empty");
+  }
+
+  @Test
+  void pruningWithTheWrongDirectoryDeletesNothing() throws IOException {
+    String line = "apply " + Files.createDirectory(directory.resolve("in")) + " --prune";
+    refused("delete", line);
+    file("in/README.txt", "Not the configuration");
+    refused("delete", line);
+
+    assertContains("4 deleted", passes(line + " --allow delete").out());
   }
 
   @Test
