@@ -99,13 +99,13 @@ class CliTest extends CliFixture {
     file("web/b.json", "{");
     assertContains("web/b.json", exits(1, "apply", folder).err());
     file("web/b.json", "{}");
-    Run preview = ok("apply", folder, "--dry-run", "--prune");
+    Run preview = ok("apply", folder, "--dry-run", "--prune", "--allow", "delete");
     assertContains("+a: 1", preview.out());
     assertContains("2 created, 0 replaced, 1 deleted", preview.out());
     assertContains("[" + "#".repeat(30) + "]", preview.err());
     assertEquals(
         List.of("old.txt"), ok("config", "list", "--json").json().findValuesAsText("name"));
-    ok("apply", folder, "--prune");
+    ok("apply", folder, "--prune", "--allow", "delete");
     assertEquals(
         List.of("web/a.yaml", "web/b.json"),
         ok("config", "list", "--json").json().findValuesAsText("name"));

@@ -121,6 +121,7 @@ class TeamRoleTest extends CliFixture {
   void pruningAFolderNeedsOnlyThatFolder() throws IOException {
     environment.put("MUSTER_TOKEN", admin);
     ok("config", "put", "cart/old.yml", file("old", "a: 1\n"));
+    ok("config", "put", "cart/storefront.yml", file("old", "a: 1\n"));
     ok("config", "put", "carts/other.yml", file("old", "a: 1\n"));
     ok(
         "role",
