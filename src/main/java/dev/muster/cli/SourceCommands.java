@@ -1,5 +1,6 @@
 package dev.muster.cli;
 
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.error.SuggestedCommand;
@@ -20,6 +21,8 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
 
   /** A dry run responds only after it has fetched every repository. */
   private static final Duration DRY_RUN_TIMEOUT = Duration.ofMinutes(5);
+
+  private static final Set<String> STOPPED = Set.of("failed", "blocked", "halted", "rejected");
 
   @Command(description = "Set the source. Its first sync deletes the items that have no file.")
   void set(
@@ -59,9 +62,12 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
             .formatted(preview.path("commit").asText(), preview.path("unchanged"));
   }
 
-  @Command(description = "Show the source's status.")
-  void status() throws IOException {
-    print(connection.open().json(connection.request("GET", "source")));
+  @Command(
+      description = "Show the source's status. Exits with 3 if a commit has failed or is stopped.")
+  int status() throws IOException {
+    JsonNode source = connection.open().json(connection.request("GET", "source"));
+    print(source);
+    return STOPPED.contains(source.path("state").asText()) ? Cli.EXIT_CHECK_FAILED : 0;
   }
 
   @Command(

@@ -35,7 +35,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,6 +54,10 @@ final class CommitPlan {
   private final Bundle bundle;
   private final Map<String, ItemChange> changes = new TreeMap<>();
   private final Set<String> secrets;
+
+  /** The files that fail their change, whatever is published with them. */
+  private final Map<String, CommitProblem> invalid = new HashMap<>();
+
   private final Fingerprints fingerprints;
   private final boolean lacksFingerprintKey;
   private final Set<String> layerWarnings = new LinkedHashSet<>();
@@ -83,13 +86,18 @@ final class CommitPlan {
             .map(Bundle.Item::name)
             .collect(Collectors.toSet());
     this.bundle = InvalidFiles.keep(state, namespace, files);
+    invalid.putAll(UnusableLayers.find(state, source, items, bundle, secrets));
+    for (FileError at : bundle.problems()) {
+      invalid.put(
+          at.file(), CommitProblem.syntax(at.file(), at.message(), secrets.contains(at.file())));
+    }
 
-    this.fingerprints = fingerprint(files, fingerprintKey, items.isKept());
+    this.fingerprints = fingerprint(items, fingerprintKey);
     this.lacksFingerprintKey =
         fingerprintKey.isEmpty()
             && !secrets.isEmpty()
             && state.settings().has(Feature.WHOLE_CHANGES);
-    if (bundle.items().isEmpty() && bundle.problems().isEmpty()) {
+    if (bundle.items().isEmpty() && invalid.isEmpty()) {
       throw new SyncException("The commit has no files. Nothing was deleted.", List.of(), false);
     }
     BundleChanges.of(
@@ -99,12 +107,12 @@ final class CommitPlan {
             change ->
                 bundle.items().containsKey(change.item()) || !items.isKept().test(change.item()))
         .forEach(change -> changes.put(change.item(), change));
-    for (var problem : bundle.problems()) {
-      ItemEdit invalid =
+    for (CommitProblem problem : invalid.values()) {
+      ItemEdit refusal =
           current -> {
-            throw new MusterException(ErrorCode.INVALID_CONTENT, problem.message());
+            throw new MusterException(ErrorCode.INVALID_CONTENT, problem.cause());
           };
-      changes.put(problem.file(), new ItemChange(problem.file(), invalid));
+      changes.put(problem.item(), new ItemChange(problem.item(), refusal));
     }
   }
 
@@ -185,16 +193,10 @@ final class CommitPlan {
    * Throws a {@link SyncException} unless the files of a change, and its applications, are valid.
    */
   void check(Plan plan) {
-    Map<String, String> malformed = new HashMap<>();
-    bundle.problems().forEach(at -> malformed.put(at.file(), at.message()));
     List<CommitProblem> problems = new ArrayList<>();
-    for (Blocker invalid : plan.problems()) {
-      String item = String.valueOf(invalid.item());
-      String syntax = malformed.get(item);
-      problems.add(
-          syntax == null
-              ? CommitProblem.of(invalid, secrets.contains(item))
-              : CommitProblem.syntax(item, syntax, secrets.contains(item)));
+    for (Blocker blocker : plan.problems()) {
+      String item = String.valueOf(blocker.item());
+      problems.add(invalid.getOrDefault(item, CommitProblem.of(blocker, secrets.contains(item))));
     }
     CommitProblem.requireNone(problems);
     checkApplications(plan);
@@ -254,7 +256,7 @@ final class CommitPlan {
             bundle.warnings().stream()
                 .filter(
                     warning ->
-                        secrets.stream().noneMatch(item -> warning.contains("'" + item + "'"))))
+                        Stream.concat(secrets.stream(), invalid.keySet().stream()).noneMatch(item -> warning.contains("'" + item + "'"))))
         .limit(LISTED_MAX)
         .map(warning -> DisplayText.oneLine(warning, DETAIL_CHARS_MAX))
         .toList();
@@ -273,18 +275,22 @@ final class CommitPlan {
     return lacksFingerprintKey;
   }
 
-  /** A file that is excluded or unreadable keeps its fingerprint, because its item stays. */
-  private Fingerprints fingerprint(Bundle files, String key, Predicate<String> isKept) {
+  /**
+   * A file that is excluded or unreadable keeps its fingerprint, because its item stays. A layer
+   * that is unreadable gets another one, so that its commit has a change that can fail.
+   */
+  private Fingerprints fingerprint(SourceFiles.Items items, String key) {
     boolean isWhole = state.settings().has(Feature.WHOLE_CHANGES);
     SortedMap<String, String> hashes =
         new TreeMap<>(source.fingerprints(source.status().latest()).hashes());
-    hashes.keySet().removeIf(isKept.negate());
-    Set<String> malformed =
-        bundle.problems().stream().map(FileError::file).collect(Collectors.toSet());
-    for (Bundle.Item file : files.items().values()) {
+    hashes.keySet().removeIf(items.isKept().negate());
+    items.unreadable().keySet().stream()
+        .filter(invalid::containsKey)
+        .forEach(item -> hashes.put(item, Fingerprints.UNREADABLE));
+    for (Bundle.Item file : items.bundle().items().values()) {
       Bytes content = file.content().data();
       boolean isSecret = secrets.contains(file.name());
-      if (bundle.items().containsKey(file.name()) || malformed.contains(file.name())) {
+      if (bundle.items().containsKey(file.name()) || invalid.containsKey(file.name())) {
         hashes.put(
             file.name(),
             isWhole

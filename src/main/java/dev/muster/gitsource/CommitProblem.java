@@ -29,6 +29,11 @@ record CommitProblem(String item, String cause, String detail) {
     return new CommitProblem(item, SYNTAX, isSecret ? SECRET : detail);
   }
 
+  /** Returns this problem with a sentence that says how to go on. */
+  CommitProblem with(String remedy) {
+    return new CommitProblem(item, cause + remedy, detail);
+  }
+
   static CommitProblem of(Blocker invalid, boolean isSecret) {
     ErrorCode code = invalid.error() instanceof MusterException error ? error.code() : null;
     String detail = isSecret ? SECRET : invalid.detail();

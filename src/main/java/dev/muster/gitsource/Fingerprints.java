@@ -39,6 +39,9 @@ public record Fingerprints(SortedMap<String, String> hashes) {
   private static final int HASH_CHARS = 16;
   private static final int METADATA_CHARS = 4;
 
+  /** Stands for a file without content, and differs from the fingerprint of any other file. */
+  static final String UNREADABLE = SECRET + "?".repeat(HASH_CHARS);
+
   /** How an item differs from the commit. */
   public enum Drift {
     ADDED,

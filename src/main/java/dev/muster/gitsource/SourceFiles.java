@@ -16,7 +16,7 @@ import dev.muster.store.hash.Sha256;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,13 +105,14 @@ record SourceFiles(SourceSettings settings, Commit commit, Map<String, Checkout>
    * The items that mirror the files.
    *
    * @param isKept whether an item without a file stays, because its file is excluded or unreadable
+   * @param unreadable why a file has no content, as in "is a submodule", by its item
    */
-  record Items(Bundle bundle, Predicate<String> isKept) {}
+  record Items(Bundle bundle, Predicate<String> isKept, Map<String, String> unreadable) {}
 
   /** Names the files as items of a source's namespace, and reads their metadata. */
   Items items(State state, Source source) {
     var bundle = new Bundle.Builder();
-    Set<String> unreadable = new HashSet<>();
+    Map<String, String> unreadable = new HashMap<>();
     String owner = source.definition().owner();
     for (SourceRepository repository : settings.allRepositories()) {
       Checkout checkout = checkouts.get(repository.name());
@@ -146,7 +147,7 @@ record SourceFiles(SourceSettings settings, Commit commit, Map<String, Checkout>
       }
       skipped.forEach(
           (path, reason) -> {
-            unreadable.add(prefix + path);
+            unreadable.put(prefix + path, reason);
             bundle.warn(
                 "'%s' is skipped, and its items stay as they are: it %s."
                     .formatted(prefix + path, reason));
@@ -163,7 +164,7 @@ record SourceFiles(SourceSettings settings, Commit commit, Map<String, Checkout>
       bundle.add(name, name, "text/plain", Bytes.utf8(layout(settings, checkouts).text()).array());
     }
     return new Items(
-        bundle.build(""), settings.excludedItems().or(item -> isAtOrBelow(item, unreadable)));
+        bundle.build(""), settings.excludedItems().or(item -> isAtOrBelow(item, unreadable.keySet())), unreadable);
   }
 
   /** Returns the item that each symbolic link leads to, by the link's item. */

@@ -103,7 +103,8 @@ class SourceCommandsTest extends CliFixture {
     repository.commit("Break", "cart.yml", "size: [");
     assertContains("cart.yml", exits(1, "source", "set", settings, "--dry-run").err());
     assertContains("cart.yml", exits(1, "source", "sync").err());
-    assertContains("failed", ok("source", "status").out());
+    assertContains("failed", exits(3, "source", "status").out());
+    given().formParam("path", "cart.yml").post("/ns/" + namespace + "/spring/monitor").then().statusCode(200);
     assertContains("The Git sync fails in [" + namespace + "]", doctor());
 
     ok("source", "delete");

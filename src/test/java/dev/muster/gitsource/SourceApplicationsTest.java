@@ -38,7 +38,7 @@ class SourceApplicationsTest extends SourceFixture {
       delimiter = '|',
       value = {
         "application.yml | a: *hunter2 | does not parse",
-        "cart-prod.yml | a: [ | with profile prod",
+        "cart-prod.yml | a: [ | does not parse",
         "cart.yml | muster.include: nope.yaml | does not exist",
         "cart.yml | {hunter2: \"${a}\", a: \"${hunter2}\"} | circular",
         "cart.yml | spring.config.import: db.txt | does not exist"
@@ -81,7 +81,7 @@ class SourceApplicationsTest extends SourceFixture {
   @Test
   void keepsUnrelatedFilesAndToleratesExistingFailures() {
     follow("application.yml", "a: 1", "cart.yml", "a: 1", "old.yml", "muster.include: nope.yaml");
-    push("chart.yaml", "a: [", "templates/pod.yaml", "a: [", "application.yml", "a: 2");
+    push("chart/values.yaml", "a: [", "templates/pod.yaml", "a: [", "application.yml", "a: 2");
     assertEquals(Phase.SYNCED, progress().phase());
     assertEquals(2, progress().status().warnings().size());
     assertEquals("a: 2", content("application.yml"));

@@ -1,5 +1,9 @@
 package dev.muster.gitsource;
 
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.Arguments;
+import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -28,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SourceFilesTest extends SourceFixture {
   private static final String LFS_POINTER =
       "version https://git-lfs.github.com/spec/v1\noid sha256:" + "0".repeat(64) + "\nsize 9\n";
+  private static final String LARGE = "x".repeat(1 << 20);
 
   @Test
   void aFileThatBecomesALinkFollowsItsTarget() {
@@ -56,20 +61,20 @@ class SourceFilesTest extends SourceFixture {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"missing.yml", "cart.yml", "../other.yml", "/other.yml", ".", "other.yml/x"})
+      strings = {"missing.yml", "cart.txt", "../other.yml", "/other.yml", ".", "other.yml/x"})
   void anUnusableLinkKeepsItsItem(String target) {
-    follow("cart.yml", "a: 1", "other.yml", "b: 1");
-    repository.link("cart.yml", target);
+    follow("cart.txt", "a: 1", "other.yml", "b: 1");
+    repository.link("cart.txt", target);
     push("other.yml", "b: 2");
-    assertKept("cart.yml", "symbolic link");
+    assertKept("cart.txt", "symbolic link");
   }
 
   @Test
   void anLfsPointerKeepsItsItem() {
-    follow("cart.properties", "a: 1", "other.yml", "b: 1");
-    push("cart.properties", LFS_POINTER, "new.properties", LFS_POINTER, "other.yml", "b: 2");
-    assertKept("cart.properties", "LFS pointer");
-    assertNull(content("new.properties"));
+    follow("logo.svg", "a: 1", "other.yml", "b: 1");
+    push("logo.svg", LFS_POINTER, "new.svg", LFS_POINTER, "other.yml", "b: 2");
+    assertKept("logo.svg", "LFS pointer");
+    assertNull(content("new.svg"));
   }
 
   @Test
@@ -80,6 +85,66 @@ class SourceFilesTest extends SourceFixture {
     repository.git("commit", "-m", "Add a submodule");
     poll();
     assertKept("lib/cart.yml", "submodule");
+  }
+
+  static Stream<Arguments> unusableLayers() {
+    return Stream.of(
+        arguments("orders.yaml", "a: [", "does not parse"),
+        arguments("orders/application-prod.json", "{", "does not parse"),
+        arguments("orders.yaml", "greeting: Hello {{name}}\na: [", "does not parse"),
+        arguments("orders.yaml", "a: " + LARGE, "is larger than"),
+        arguments("orders.yaml", LFS_POINTER, "LFS pointer"),
+        arguments("cart.yml", LFS_POINTER, "LFS pointer"));
+  }
+
+  @ParameterizedTest(name = "{0} {2}")
+  @MethodSource("unusableLayers")
+  void anUnusableLayerFailsItsCommitUntilItIsFixed(String file, String text, String cause) {
+    follow("cart.yml", "a: 1", "pay.yml", "a: 1");
+    String before = content(file);
+    push(file, text, "note.txt", "1");
+    String error = syncError().detail();
+    assertTrue(error.contains(file) && error.contains(cause) && error.contains("exclude"), error);
+    assertEquals(before, content(file));
+    assertNull(content("note.txt"));
+    assertEquals(List.of(), progress().warnings());
+    assertIdle();
+
+    push("pay.yml", "a: 2");
+    assertEquals("a: 2", content("pay.yml"));
+    assertEquals(Phase.FAILED, progress().phase());
+
+    push(file, "{\"a\": 3}");
+    assertEquals(Phase.SYNCED, progress().phase());
+    assertEquals("1", content("note.txt"));
+  }
+
+  @Test
+  void anUnusableLayerCanBeExcluded() {
+    follow("cart.yml", "a: 1", "orders.yaml", "a: [");
+    assertNull(content("cart.yml"));
+    followWith(Map.of("exclude", List.of("orders.yaml")));
+    assertEquals(Phase.SYNCED, progress().phase());
+    assertEquals("a: 1", content("cart.yml"));
+  }
+
+  @Test
+  void templatesAndTheFilesOfToolsDoNotFailACommit() {
+    Map<String, String> files =
+        Map.of(
+            "deployment.yaml", "{{- if .Values.on }}\nimage: {{ .Values.image }}:1\n{{- end }}",
+            "settings.json", "{\"port\": {{ port }}}",
+            "orders.template.yaml", "a: @value@",
+            "templates/pod.yaml", "a: [",
+            "src/main/resources/application.yml", "version: @project.version@",
+            ".gitlab-ci.yml", "a: [",
+            ".renovaterc.json", "{ // comment",
+            "tsconfig.base.json", "{ // comment\n}",
+            "package-lock.json", '"' + LARGE + '"');
+    files.forEach((file, text) -> repository.commit("Add", file, text));
+    follow("cart.yml", "a: 1");
+    assertEquals(Phase.SYNCED, progress().phase(), progress().status()::toString);
+    assertEquals(8, progress().warnings().size(), progress().warnings()::toString);
   }
 
   private void assertKept(String item, String reason) {

@@ -62,7 +62,7 @@ class SourceSecrecyTest extends SourceFixture {
     done(new ItemWriter(store).delete(NS, "db.yaml", Publication.ANONYMOUS, NONE));
     sources.trigger(NS, true).join();
     push(".muster.yaml", null);
-    assertEquals(Phase.SYNCED, progress().phase());
+    assertEquals(Phase.FAILED, progress().phase());
     assertFalse(isQuoted());
   }
 

@@ -99,9 +99,9 @@ class SourceSyncTest extends SourceFixture {
 
   @Test
   void keepsNewFilesThatDoNotParseAndSkipsLargeOnes() {
-    follow("a.yaml", "a: 1", "chart.yaml", "a: [", "logo.png", "x".repeat(2 << 20));
+    follow("a.yaml", "a: 1", "chart/values.yaml", "a: [", "logo.png", "x".repeat(2 << 20));
     assertEquals(Phase.SYNCED, progress().phase());
-    assertTrue(Content.of(Configs.find(store.local(), NS, "chart.yaml")).isOpaque());
+    assertTrue(Content.of(Configs.find(store.local(), NS, "chart/values.yaml")).isOpaque());
     assertNull(content("logo.png"));
     assertEquals(2, progress().status().warnings().size());
     assertEquals(Map.of(), progress().drift(store.local()));

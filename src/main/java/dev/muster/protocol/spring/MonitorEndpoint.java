@@ -22,6 +22,9 @@ import java.util.Set;
 /**
  * Config Server's {@code /monitor}, which Git hosts and scripts call after a push. It syncs the Git
  * source, and responds with the applications that the changed files may belong to.
+ *
+ * <p>The response is 200 even if the sync fails. The original never reads the repository here, so
+ * it accepts the notification of a broken commit too.
  */
 @Singleton
 class MonitorEndpoint {
