@@ -96,6 +96,7 @@ SourceError:
   message: What went wrong
   commit: The commit that could not be applied; absent if none could be read
   problems: The invalid files, at most 20
+  harms: What the waiting commits would do, and what a sync can name in `allow`; absent if none waits for that
   since: When this failure first occurred
 
 FileProblem:

@@ -1,6 +1,5 @@
 package dev.muster.cli;
 
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.error.SuggestedCommand;
@@ -10,6 +9,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,33 +19,57 @@ import picocli.CommandLine.Parameters;
 @Command(name = "source", description = "Make a namespace follow Git.")
 record SourceCommands(ConnectionOptions connection, Terminal terminal) {
 
-  /** A dry run responds only after it has fetched every repository. */
-  private static final Duration DRY_RUN_TIMEOUT = Duration.ofMinutes(5);
+  /** A dry run, and the check of a first sync, respond after fetching every repository. */
+  private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(5);
 
   private static final Set<String> STOPPED = Set.of("failed", "blocked", "halted", "rejected");
 
-  @Command(description = "Set the source. Its first sync deletes the items that have no file.")
-  void set(
+  @Command(description = "Set the source, and wait for the result of its first sync.")
+  int set(
       @Parameters(paramLabel = "FILE", description = "The source's settings, as JSON.") Path file,
       @Option(names = "--dry-run", description = "Only list what the first sync would change.")
-          boolean dryRun)
+          boolean dryRun,
+      @Mixin AllowOption allow)
       throws IOException {
     ApiRequest request =
-        dryRun
-            ? connection.request("POST", "source", "preview").timeout(DRY_RUN_TIMEOUT)
-            : connection.request("PUT", "source");
-    request
+        dryRun ? connection.request("POST", "source", "preview") : connection.request("PUT", "source");
+    allow.applyTo(request)
+        .timeout(FETCH_TIMEOUT)
         .header("Content-Type", "application/json")
         .body(BodyPublishers.ofString(TextFiles.read(file)));
     JsonNode result = connection.open().json(request);
-    terminal.result(
-        result,
-        dryRun
-            ? plan(result)
-            : "Saved. "
-                + SuggestedCommand.in(connection.namespace(), "source sync")
-                + " shows the result of the sync.");
-    terminal.problems(result);
+    if (dryRun) {
+      terminal.result(result, plan(result));
+      terminal.problems(result);
+      return 0;
+    }
+    terminal.note("Stored the settings. Waiting for their first sync.");
+    JsonNode source;
+    try {
+      source = firstSync();
+    } catch (CliException failure) {
+      if (!failure.hasCode("inapplicable-change")) {
+        throw failure;
+      }
+      terminal.result(result, failure.getMessage()); // A standby syncs once it is promoted.
+      return 0;
+    }
+    print(source);
+    return source.path("state").asText().equals("syncing") ? Cli.EXIT_CHECK_FAILED : 0;
+  }
+
+  /** Returns the source once its sync has ended or the time is up. Throws if the sync fails. */
+  private JsonNode firstSync() throws IOException {
+    var waiter = new ChangeWait(connection, terminal, (int) FETCH_TIMEOUT.toSeconds());
+    JsonNode source = connection.open().json(connection.request("POST", "source", "sync"));
+    while (source.path("state").asText().equals("syncing") && waiter.pause()) {
+      source = ApiClient.json(waiter.read(() -> connection.request("GET", "source")));
+    }
+    if (STOPPED.contains(source.path("state").asText())) {
+      print(source);
+      throw new CliException("The first sync did not succeed.");
+    }
+    return source;
   }
 
   private static String plan(JsonNode preview) {
@@ -83,6 +107,7 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
               description =
                   "The pushed commit, or 'newest'. With --wait in a clone of the source, the default is the one that is checked out.")
           @Nullable String commit,
+      @Mixin AllowOption allow,
       @Mixin WaitOptions wait)
       throws IOException {
     var checkout = new Checkout(connection);
@@ -90,12 +115,12 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
     String fallback = wait.isRequested() ? PushWait.NEWEST : null;
     JsonNode source;
     try {
-      source = trigger(reapply, pushed != null ? pushed : fallback, wait);
+      source = trigger(reapply, pushed != null ? pushed : fallback, allow, wait);
     } catch (CliException failure) {
       if (commit != null || pushed == null || !failure.hasCode("not-found")) {
         throw failure;
       }
-      source = trigger(false, fallback, wait);
+      source = connection.open().json(connection.request("GET", "source"));
       boolean isLabel = source.path("servedLabels").findValuesAsText("fetched").contains(pushed);
       if (!isLabel && checkout.isCloneOf(source)) {
         terminal.note(
@@ -106,6 +131,8 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
       terminal.note(
           "The checkout is a label or another repository. Following the source's newest commit.");
       pushed = null;
+      // What was allowed for a label's commit is not meant for the source's own.
+      source = trigger(false, fallback, isLabel ? new AllowOption() : allow, wait);
     }
     if (wait.isRequested()) {
       var waiter = new ChangeWait(connection, terminal, wait.timeoutSeconds);
@@ -136,13 +163,12 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
   }
 
   /** With {@code --wait}, a halt is reported in the same way however soon it has happened. */
-  private JsonNode trigger(boolean reapply, @Nullable String commit, WaitOptions wait)
+  private JsonNode trigger(boolean reapply, @Nullable String commit, AllowOption allow, WaitOptions wait)
       throws IOException {
     ApiClient api = connection.open();
     try {
       return api.json(
-          connection
-              .request("POST", "source", "sync")
+          allow.applyTo(connection.request("POST", "source", "sync"))
               .param("reapply", reapply)
               .param("commit", commit));
     } catch (CliException failure) {

@@ -5,15 +5,19 @@ import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.application.process.EnvFileReaders;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.CheckedPlan;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdit;
 import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.Plan;
+import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.Planner;
 import dev.muster.config.change.source.Backlog;
-import dev.muster.config.effective.Preview;
+import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.effective.parse.SpringItems;
 import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.BundleChanges;
@@ -32,6 +36,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -97,9 +102,6 @@ final class CommitPlan {
         fingerprintKey.isEmpty()
             && !secrets.isEmpty()
             && state.settings().has(Feature.WHOLE_CHANGES);
-    if (bundle.items().isEmpty() && invalid.isEmpty()) {
-      throw new SyncException("The commit has no files. Nothing was deleted.", List.of(), false);
-    }
     BundleChanges.of(
             state, namespace, source.settings().prefix(), bundle, BundleChanges.Mode.MIRROR)
         .stream()
@@ -121,16 +123,24 @@ final class CommitPlan {
     return items.stream().map(changes::get).filter(Objects::nonNull).toList();
   }
 
-  /** Returns the source's backlog with what this commit adds to it. */
+  /** Returns the source's backlog with what this commit adds to it, and with its allowances. */
   Backlog addTo(
       SourceProgress progress, Planner planner, NewCommits.History history, SourceFiles files) {
-    Commit before = progress.status().latest();
+    Backlog backlog = Allowance.applyToWaiting(source, progress.backlog());
+    if (source.wantsReapply()) {
+      backlog = backlog.retrying(state.revision());
+    }
+    return Allowance.applyToCommit(
+        source, addTo(backlog, progress.status(), planner, history, files), files.commit());
+  }
+
+  private Backlog addTo(
+      Backlog backlog, SourceStatus status, Planner planner, NewCommits.History history, SourceFiles files) {
+    Commit before = status.latest();
     Commit commit = files.commit();
-    Backlog backlog =
-        source.wantsReapply() ? progress.backlog().retrying(state.revision()) : progress.backlog();
     boolean isFirst = !source.hasFingerprints(before);
     boolean revertsDrift =
-        isFirst || source.wantsReapply() || progress.status().deletionsPostponed();
+        isFirst || source.wantsReapply() || status.deletionsPostponed();
     Set<String> others =
         revertsDrift || !commit.hasFilesOf(before)
             ? otherDifferences(planner, revertsDrift)
@@ -145,7 +155,23 @@ final class CommitPlan {
         before == null || !others.isEmpty() || source.hasNewSettings()
             ? NewCommits.asOne(commit, changed)
             : NewCommits.of(history, files, before, changed);
-    return backlog.plus(found.changes(), found.commits(), state.revision());
+    // The author of a later commit means its deletions, unless they leave nothing.
+    boolean isSuspect = isFirst || status.reconnected() || !keepsAnItem();
+    List<PendingChange> added =
+        found.changes().stream()
+            .map(at -> at.withDeletesUnnamed(isSuspect && at.items().stream().anyMatch(this::deletes)))
+            .toList();
+    return backlog.plus(added, found.commits(), state.revision());
+  }
+
+  /** Returns whether any file of the commit is an item already. */
+  private boolean keepsAnItem() {
+    return Stream.concat(bundle.items().keySet().stream(), bundle.problems().stream().map(FileError::file))
+        .anyMatch(item -> Configs.find(state, namespace, item) != null);
+  }
+
+  private boolean deletes(String item) {
+    return changes.containsKey(item) && !bundle.items().containsKey(item) && !invalid.containsKey(item);
   }
 
   /** Returns the items whose files have changed since the last accepted commit. */
@@ -168,17 +194,19 @@ final class CommitPlan {
     if (!revertsDrift) {
       candidates.removeIf(item -> fingerprints.isComplete(item) && before.isComplete(item));
     }
-    Plan plan = plan(planner, candidates);
+    Plan plan = planner.plan(state, changeSet(candidates, Publication.ANONYMOUS));
     return Stream.concat(
             plan.changedSteps().stream().map(Plan.Step::item), plan.invalidItems().stream())
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  /** Plans the edits of some items as one change. */
-  Plan plan(Planner planner, Set<String> items) {
-    return planner.plan(
-        state,
-        new ChangeSet(namespace, changes(items), Publication.ANONYMOUS).withReveal(item -> true));
+  /** Returns the edits of some items as one change. */
+  ChangeSet changeSet(Set<String> items, Publication publication) {
+    return new ChangeSet(namespace, changes(items), publication).withReveal(item -> true);
+  }
+
+  boolean hasSecret(String item) {
+    return secrets.contains(item);
   }
 
   private boolean isSecret(Bundle.Item item) {
@@ -190,7 +218,8 @@ final class CommitPlan {
   }
 
   /**
-   * Throws a {@link SyncException} unless the files of a change, and its applications, are valid.
+   * Throws a {@link SyncException} if a file of a change is invalid, and otherwise what {@link
+   * CheckedPlan#of} throws.
    */
   void check(Plan plan) {
     List<CommitProblem> problems = new ArrayList<>();
@@ -199,54 +228,22 @@ final class CommitPlan {
       problems.add(invalid.getOrDefault(item, CommitProblem.of(blocker, secrets.contains(item))));
     }
     CommitProblem.requireNone(problems);
-    checkApplications(plan);
+    CheckedPlan.of(plan);
+    addLayerWarnings(plan);
   }
 
-  /** Throws a {@link SyncException} if a configuration that loads now would fail, or might. */
-  private void checkApplications(Plan plan) {
-    List<Preview.Edit> edits = new ArrayList<>();
-    Set<String> readSecrets = new HashSet<>();
+  private void addLayerWarnings(Plan plan) {
+    boolean mayMisdecode = false;
     for (Plan.Step step : plan.changedSteps()) {
       ItemVersion after = step.after();
-      Bundle.Item file = bundle.items().get(step.item());
-      if (after == null) {
-        edits.add(new Preview.Edit(step.item(), null));
-      } else if (file != null && file.content().isOpaque() && secrets.contains(step.item())) {
-        // A preview treats a secret as empty, which would hide that it does not parse.
-        edits.add(new Preview.Edit(step.item(), file.content()));
-        readSecrets.add(step.item());
-      } else {
-        edits.add(new Preview.Edit(step.item(), after.content(), after.metadata()));
+      if (after != null && !EnvFileReaders.isEnvFile(plan.state(), namespace, step.item())) {
+        Optional.ofNullable(LayerName.misspelling(step.item())).ifPresent(layerWarnings::add);
+        mayMisdecode |= SpringItems.misdecodes(step.item(), after.content());
       }
     }
-
-    if (!edits.isEmpty()) {
-      Set<String> edited = edits.stream().map(Preview.Edit::item).collect(Collectors.toSet());
-      ChangeAnalysis analysis = ChangeAnalysis.of(plan.state(), namespace, edits);
-      CommitProblem.requireNone(
-          analysis.regressions().stream()
-              .map(regression -> CommitProblem.of(regression, edited, readSecrets))
-              .toList());
-      if (!analysis.hasCheckedCandidates()) {
-        throw new SyncException(
-            "Nothing was published. "
-                + ChangeAnalysis.INCOMPLETE
-                + " Split the commit, or the namespace.",
-            List.of(),
-            false);
-      }
-      edited.stream()
-          .filter(item -> bundle.items().containsKey(item))
-          .filter(item -> !EnvFileReaders.isEnvFile(plan.state(), namespace, item))
-          .sorted()
-          .map(LayerName::misspelling)
-          .filter(Objects::nonNull)
-          .forEach(layerWarnings::add);
-      layerWarnings.addAll(analysis.encodingWarnings());
-
-      if (!analysis.isComplete()) {
-        layerWarnings.add(ChangeAnalysis.INCOMPLETE);
-      }
+    if (mayMisdecode) {
+      var edits = plan.changedSteps().stream().map(PlanReaders::edit).toList();
+      layerWarnings.addAll(ChangeAnalysis.of(plan.state(), namespace, edits).encodingWarnings());
     }
   }
 

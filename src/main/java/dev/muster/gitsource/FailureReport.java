@@ -43,10 +43,7 @@ record FailureReport(Source source, Throwable cause, Failure failure, boolean is
                 || code == ErrorCode.SYNC_BLOCKED;
     // A schema's error or a parser's exception can quote a secret.
     Throwable safe = commit == null || isExpected(cause) ? cause : withoutMessages(cause);
-    String message =
-        code == ErrorCode.INVALID_CONTENT || code == ErrorCode.SCHEMA_VIOLATION
-            ? "The content of an item is invalid."
-            : Objects.requireNonNullElse(safe.getMessage(), safe.toString());
+    String message = message(source, safe, code);
     Failure before = source.hasNewSettings() ? null : source.status().failure();
     String missingRef = commit == null ? missingRef(source, cause) : null;
     Failure same =
@@ -66,6 +63,15 @@ record FailureReport(Source source, Throwable cause, Failure failure, boolean is
             same != null && same.message().equals(line) ? same.sinceMillis() : nowMillis,
             missingRef);
     return new FailureReport(source, safe, failure, same == null);
+  }
+
+  private static String message(Source source, Throwable cause, @Nullable ErrorCode code) {
+    if (code == ErrorCode.HARMFUL_CHANGE) {
+      return WaitingHarms.message(source.namespace(), WaitingHarms.of(cause));
+    }
+    return code == ErrorCode.INVALID_CONTENT || code == ErrorCode.SCHEMA_VIOLATION
+        ? "The content of an item is invalid."
+        : Objects.requireNonNullElse(cause.getMessage(), cause.toString());
   }
 
   /** Returns the ref that is missing. It stays missing while fetches fail for other reasons. */

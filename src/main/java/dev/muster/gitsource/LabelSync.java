@@ -15,7 +15,7 @@ import dev.muster.config.check.BreakCheck;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.harm.Refusal;
-import dev.muster.config.harm.RefusalReader;
+import dev.muster.config.harm.RefusedHarm;
 import dev.muster.config.item.Publication;
 import dev.muster.config.label.LabelView;
 import dev.muster.config.label.SharedLabel;
@@ -26,6 +26,7 @@ import dev.muster.config.secret.Secrets;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.BundleChanges;
 import dev.muster.config.transfer.InvalidFiles;
+import dev.muster.error.MusterException;
 import dev.muster.gitsource.git.Commit;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.State;
@@ -208,14 +209,25 @@ final class LabelSync {
           "Nothing was published. " + ChangeAnalysis.INCOMPLETE, List.of(), false);
     }
     var planned = plan.changedSteps().stream().map(PlanReaders::edit).toList();
-    var running = new BreakCheck(state, namespace, planned, secrets).run(rollout -> false);
-    Refusal.throwUnlessAllowed(running.findings(), Set.of(), RefusalReader.NONE);
+    requireNoBreak(new BreakCheck(state, namespace, planned, secrets));
     edits.stream()
         .filter(edit -> edit.content() != null)
         .map(edit -> LayerName.misspelling(edit.item()))
         .filter(Objects::nonNull)
         .forEach(warnings::add);
     warnings.addAll(analysis.encodingWarnings());
+  }
+
+  /** Refuses to break a running process. The error omits {@code allow}, which a label lacks. */
+  private static void requireNoBreak(BreakCheck check) {
+    try {
+      var findings = check.run(rollout -> false).findings();
+      Refusal.throwUnlessAllowed(findings, Set.of(), CommitHarms.Reader.STORED);
+    } catch (MusterException refusal) {
+      List<RefusedHarm> harms = Refusal.harmsOf(refusal);
+      String cause = harms.isEmpty() ? ChangeAnalysis.INCOMPLETE : harms.get(0).detail();
+      throw new SyncException("Nothing was published. " + cause, List.of(), false);
+    }
   }
 
   private List<Change> audit(Commit commit) {

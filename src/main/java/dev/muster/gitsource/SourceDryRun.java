@@ -11,6 +11,8 @@ import dev.muster.config.change.request.Submission;
 import dev.muster.config.change.source.Backlog;
 import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.change.source.PendingChange.Stage;
+import dev.muster.config.harm.Harm;
+import dev.muster.config.item.Publication;
 import dev.muster.config.restart.Restarts;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.secret.Secrets;
@@ -22,6 +24,7 @@ import dev.muster.gitsource.git.GitClient;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
+import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
@@ -29,6 +32,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /** Plans the first sync of a source that is not stored, on any node. */
 @Singleton
@@ -58,16 +62,48 @@ public class SourceDryRun {
       List<String> downDuringRestart,
       List<String> warnings) {}
 
+  private record Planned(Commit commit, SourcePreview preview) {}
+
   /**
    * Fetches the commit and plans it as a sync would, but writes nothing. Blocks.
    *
-   * @throws MusterException with {@code sync-failed} if the sync would fail
+   * @throws MusterException with {@code sync-failed} if the sync would fail, or the refusal of the
+   *     check
    */
   public SourcePreview run(
-      State current,
-      String namespace,
-      SourceSettings settings,
-      SourceWriter.CredentialUpdate update) {
+      State current, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update, Set<Harm> allowed) {
+    return plan(current, namespace, settings, update, allowed).preview();
+  }
+
+  /** Returns whether settings must be {@linkplain #admit admitted} before they are stored. */
+  public static boolean needsAdmission(State state, String namespace, SourceSettings settings, Set<Harm> allowed) {
+    Source stored = Source.find(state, namespace);
+    boolean connects = stored == null || !stored.settings().mirrorsSameAs(settings);
+    return !allowed.isEmpty()
+        || (connects && !state.tree().children(NamespaceNodes.configs(namespace)).isEmpty());
+  }
+
+  /**
+   * Refuses settings whose first sync would do a harm that is not allowed. Settings whose sync would
+   * fail for another reason pass, as a repository may be down: that sync is checked when it runs.
+   * Blocks.
+   *
+   * @return the allowance for the commit that was planned
+   */
+  public Allowance admit(
+      State current, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update, Set<Harm> allowed) {
+    try {
+      return Allowance.ofCommit(allowed, plan(current, namespace, settings, update, allowed).commit());
+    } catch (MusterException failure) {
+      if (failure.code() != ErrorCode.SYNC_FAILED) {
+        throw failure;
+      }
+      return Allowance.NONE;
+    }
+  }
+
+  private Planned plan(
+      State current, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update, Set<Harm> allowed) {
     State state = sources.preview(current, namespace, settings, update);
     Source source = Source.require(state, namespace);
     Commit commit = null;
@@ -78,7 +114,10 @@ public class SourceDryRun {
       var planner = new Planner(secrets);
       Backlog backlog =
           commitPlan.addTo(SourceProgress.of(state, source), planner, fetch::stepsTo, files);
-      Plan plan = commitPlan.plan(planner, PendingChange.merge(backlog.at(Stage.NEW)).items());
+      PendingChange change = PendingChange.merge(backlog.at(Stage.NEW)).allowing(allowed);
+      Plan plan = planner.plan(state, commitPlan.changeSet(change.items(), Publication.ANONYMOUS.allowing(change.allowed()))
+          .withRule(CommitHarms.rule(backlog))
+          .withInitiator(new CommitHarms.Reader(item -> !commitPlan.hasSecret(item))));
       commitPlan.check(plan);
       RolloutPlan canary = source.canary(state);
       var route =
@@ -88,11 +127,13 @@ public class SourceDryRun {
               source.settings().canary() == null,
               CommitPlan.EDITOR,
               0);
-      return describe(
-          commit,
-          commitPlan,
-          new ChangePipeline(new ChangeRequests(store, secrets)).prepare(plan, route));
+      var pipeline = new ChangePipeline(new ChangeRequests(store, secrets));
+      return new Planned(commit, describe(commit, commitPlan, pipeline.prepare(plan, route)));
     } catch (IOException | RuntimeException thrown) {
+      if (thrown instanceof MusterException refusal
+          && (refusal.code() == ErrorCode.HARMFUL_CHANGE || refusal.code() == ErrorCode.CHECK_INCOMPLETE)) {
+        throw refusal;
+      }
       var failure = FailureReport.of(source, GuardedStore.unwrap(thrown), commit, 0).failure();
       throw new MusterException(ErrorCode.SYNC_FAILED, failure.message())
           .with(

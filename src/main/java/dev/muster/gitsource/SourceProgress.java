@@ -5,6 +5,9 @@ import dev.muster.config.change.source.Backlog.FoundCommit;
 import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.change.source.PendingChange.Obstacle;
 import dev.muster.config.change.source.PendingChange.Stage;
+import dev.muster.config.harm.Harm;
+import dev.muster.config.harm.Refusal;
+import dev.muster.config.harm.RefusedHarm;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
@@ -196,7 +199,7 @@ public record SourceProgress(State state, Source source, SourceStatus status, Ba
   }
 
   /**
-   * Throws {@code sync-failed} or {@code sync-blocked} unless the newest commit is published, or
+   * Throws {@code sync-failed}, {@code sync-blocked} or the refusal of the check, unless the newest commit is published, or
    * waits for its sync, review or rollout.
    *
    * @param disclosure what the caller may learn about the failure
@@ -207,6 +210,9 @@ public record SourceProgress(State state, Source source, SourceStatus status, Ba
     if (failure != null && phase != Phase.SYNCING) {
       ErrorCode code = failure.blocked() ? ErrorCode.SYNC_BLOCKED : ErrorCode.SYNC_FAILED;
       Failure shown = disclosure.failure(this);
+      if (shown != null) {
+        requireNoRefusal(failure.message(), shown.message(), disclosure);
+      }
       throw shown != null
           ? new MusterException(code, shown.message()).with("problems", problems(shown))
           : new MusterException(
@@ -222,6 +228,23 @@ public record SourceProgress(State state, Source source, SourceStatus status, Ba
                   disclosure.reason(leading), "A change has halted, and stays unpublished.")
               + REMEDY
               + request);
+    }
+  }
+
+  /** Throws {@code harmful-change} or {@code check-incomplete} if that is why the sync failed. */
+  private void requireNoRefusal(String reason, String shownReason, Disclosure disclosure) {
+    for (PendingChange change : backlog.changes()) {
+      Obstacle obstacle = change.obstacle();
+      if (obstacle == null || !obstacle.mayBeAllowed() || !obstacle.reason().equals(reason)) {
+        continue;
+      }
+      if (obstacle.unchecked()) {
+        throw new MusterException(ErrorCode.CHECK_INCOMPLETE, shownReason);
+      }
+      List<RefusedHarm> harms = disclosure.harms(this);
+      throw new MusterException(ErrorCode.HARMFUL_CHANGE, WaitingHarms.message(source.namespace(), harms))
+          .with(Refusal.HARMS, harms)
+          .with("allow", Harm.join(Harm.union(change.allowed(), WaitingHarms.kinds(harms))));
     }
   }
 

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -119,6 +120,17 @@ public record SourceSettings(
         // Each repository compares these for its own credential.
         .allow("repositories", "url", "ref", "pin", "folder", "exclude")
         .allow("username", "hostKeys", "caCertificate");
+  }
+
+  /** Returns whether other settings mirror the same folders of the same refs to the same items. */
+  boolean mirrorsSameAs(SourceSettings other) {
+    return into.equals(other.into) && locations().equals(other.locations());
+  }
+
+  private Set<List<String>> locations() {
+    return allRepositories().stream()
+        .map(at -> List.of(at.name(), at.url(), at.ref(), at.folder()))
+        .collect(Collectors.toSet());
   }
 
   /** Returns whether a member without {@code Feature.WHOLE_CHANGES} would sync this correctly. */

@@ -1,5 +1,6 @@
 package dev.muster.gitsource;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.muster.config.change.source.Backlog;
 import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.change.source.PendingChange.Stage;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param withheld the items of those and of its rollbacks, for older members
  * @param failure why the last sync did not succeed
  * @param handledTrigger the revision of the last trigger that a sync has responded to
+ * @param reconnected whether a URL, ref or folder has changed since a sync last accepted a commit
  */
 public record SourceStatus(
     @Nullable Commit current,
@@ -34,9 +36,10 @@ public record SourceStatus(
     List<Stopped> stopped,
     List<String> withheld,
     @Nullable Failure failure,
-    long handledTrigger) {
+    long handledTrigger,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean reconnected) {
   static final SourceStatus NEW =
-      new SourceStatus(null, null, null, List.of(), false, List.of(), List.of(), null, 0);
+      new SourceStatus(null, null, null, List.of(), false, List.of(), List.of(), null, 0, false);
 
   public SourceStatus { // Older versions store neither list.
     stopped = Objects.requireNonNullElse(stopped, List.of());
@@ -86,7 +89,7 @@ public record SourceStatus(
   /** Returns the status after a sync has accepted a commit. */
   SourceStatus withFetched(Commit commit, List<String> newWarnings) {
     return new SourceStatus(
-        current, commit, proposal, newWarnings, false, stopped, withheld, failure, handledTrigger);
+        current, commit, proposal, newWarnings, false, stopped, withheld, failure, handledTrigger, false);
   }
 
   /** Forgets which files were applied, so that the next commit that is fetched counts as new. */
@@ -100,7 +103,12 @@ public record SourceStatus(
         stopped,
         withheld,
         failure,
-        handledTrigger);
+        handledTrigger, reconnected);
+  }
+
+  SourceStatus asReconnected() {
+    return new SourceStatus(
+        current, fetched, proposal, warnings, deletionsPostponed, stopped, withheld, failure, handledTrigger, true);
   }
 
   SourceStatus withResult(@Nullable Failure newFailure, long trigger) {
@@ -113,7 +121,7 @@ public record SourceStatus(
         stopped,
         withheld,
         newFailure,
-        trigger);
+        trigger, reconnected);
   }
 
   /** Returns the status whose commits and request agree with a backlog. */
@@ -158,6 +166,6 @@ public record SourceStatus(
             .toList(),
         List.copyOf(PendingChange.merge(earlier).items()),
         failure,
-        handledTrigger);
+        handledTrigger, reconnected);
   }
 }

@@ -2,6 +2,8 @@ package dev.muster.gitsource;
 
 import dev.muster.audit.AuditOutbox;
 import dev.muster.audit.AuditedOperation;
+import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.HarmRule;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.Planner;
@@ -11,12 +13,15 @@ import dev.muster.config.change.source.BacklogUpdate;
 import dev.muster.config.change.source.ChangeSource;
 import dev.muster.config.change.source.PendingChange.Obstacle;
 import dev.muster.config.change.source.Reconciler;
+import dev.muster.config.harm.Harm;
 import dev.muster.config.history.Origin.GitCommit;
 import dev.muster.config.item.Publication;
 import dev.muster.config.label.SharedLabel;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceStatus.Failure;
 import dev.muster.gitsource.git.Commit;
 import dev.muster.gitsource.git.GitClient;
@@ -141,7 +146,7 @@ final class SourceSync {
                         List.of(),
                         List.of(),
                         null,
-                        atStart.trigger()),
+                        atStart.trigger(), false),
                     null));
   }
 
@@ -184,7 +189,7 @@ final class SourceSync {
       return;
     }
     Backlog backlog = plan.addTo(progress, new Planner(secrets), history, files);
-    var changes = new GitChanges(plan, commit, status);
+    var changes = new GitChanges(plan, commit, status, CommitHarms.rule(backlog));
     Reconciler.Result result = new Reconciler(store, secrets, changes, backlog).run();
 
     Source after = progress(store.local()).source();
@@ -211,8 +216,10 @@ final class SourceSync {
     private final CommitPlan plan;
     private final Commit commit;
     private final SourceStatus before;
+    private final HarmRule rule;
 
-    GitChanges(CommitPlan plan, Commit commit, SourceStatus before) {
+    GitChanges(CommitPlan plan, Commit commit, SourceStatus before, HarmRule rule) {
+      this.rule = rule;
       this.plan = plan;
       this.commit = commit;
       this.before = before;
@@ -280,6 +287,11 @@ final class SourceSync {
     }
 
     @Override
+    public ChangeSet withTerms(ChangeSet changeSet) {
+      return changeSet.withRule(rule).withInitiator(CommitHarms.Reader.STORED);
+    }
+
+    @Override
     public void check(Plan change) {
       plan.check(change);
     }
@@ -288,7 +300,8 @@ final class SourceSync {
     public Obstacle describe(RuntimeException cause) {
       Failure failure = FailureReport.of(atStart, cause, commit, 0).failure();
       return new Obstacle(
-          failure.blocked() ? Obstacle.Kind.BLOCKED : Obstacle.Kind.FAILED, failure.message());
+          failure.blocked() ? Obstacle.Kind.BLOCKED : Obstacle.Kind.FAILED, failure.message(), WaitingHarms.of(cause),
+          cause instanceof MusterException error && error.code() == ErrorCode.CHECK_INCOMPLETE);
     }
 
     @Override
@@ -306,6 +319,10 @@ final class SourceSync {
       Map<String, String> facts = new HashMap<>(Map.of("commit", last.id()));
       if (request != 0) {
         facts.put("request", Long.toString(request));
+      }
+      Set<Harm> allowed = change.changeSet().publication().allowed();
+      if (!allowed.isEmpty()) {
+        facts.put("allow", Harm.join(allowed));
       }
       String subject = "namespaces/" + namespace + "/source";
       return AuditOutbox.recordSuccess(

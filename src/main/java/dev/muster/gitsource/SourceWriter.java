@@ -106,15 +106,21 @@ public class SourceWriter {
   /** Stores a source and triggers a sync. */
   public CompletableFuture<Written> put(
       String namespace, SourceSettings settings, CredentialUpdate update) {
+    return put(namespace, settings, update, Allowance.NONE);
+  }
+
+  /** Stores a source, and triggers a sync that may do some harms. */
+  public CompletableFuture<Written> put(
+      String namespace, SourceSettings settings, CredentialUpdate update, Allowance allowance) {
     return CompletableFuture.runAsync(
             () -> validate(settings, update), Infrastructure.getDefaultWorkerPool())
-        .thenCompose(valid -> write(namespace, state -> put(state, namespace, settings, update)));
+        .thenCompose(valid -> write(namespace, state -> put(state, namespace, settings, update, allowance)));
   }
 
   /** Returns the state that {@link #put} would produce, without writing it. Blocks. */
   State preview(State state, String namespace, SourceSettings settings, CredentialUpdate update) {
     validate(settings, update);
-    var result = Preview.apply(state, put(state, namespace, settings, update).command().changes());
+    var result = Preview.apply(state, put(state, namespace, settings, update, Allowance.NONE).command().changes());
     if (result.rejection() != null) {
       throw new RejectedException(result.rejection());
     }
@@ -130,7 +136,7 @@ public class SourceWriter {
   }
 
   private WriteDecision.Submit<Written> put(
-      State state, String namespace, SourceSettings settings, CredentialUpdate update) {
+      State state, String namespace, SourceSettings settings, CredentialUpdate update, Allowance allowance) {
     if (!state.settings().has(Feature.CHANGE_PIPELINE)) {
       throw new MusterException(
           ErrorCode.INAPPLICABLE_CHANGE,
@@ -179,10 +185,12 @@ public class SourceWriter {
             namespace,
             new Source.Definition(
                 settings.replacing(before), first, webhookSecret, encrypted, "")));
-    if (before != null && !before.settings().into().equals(settings.into())) {
+    if (before != null && !before.settings().mirrorsSameAs(settings)) {
+      boolean keepsItems = before.settings().into().equals(settings.into());
       guards.add(before.unchanged());
-      changes.addAll(before.putStatus(before.status().withoutFiles()));
+      changes.addAll(before.putStatus(keepsItems ? before.status().asReconnected() : before.status().withoutFiles()));
     }
+    changes.addAll(allowance.put(namespace, before));
     changes.add(Source.putTrigger(namespace, before != null && before.wantsReapply()));
     return new WriteDecision.Submit<>(
         new Command.Transact(guards, changes),
@@ -229,6 +237,11 @@ public class SourceWriter {
    * @return the trigger's revision
    */
   public CompletableFuture<Long> trigger(String namespace, boolean reapply) {
+    return trigger(namespace, reapply, (state, source) -> Allowance.NONE);
+  }
+
+  /** Like {@link #trigger(String, boolean)}, with harms that are allowed in the trigger's state. */
+  public CompletableFuture<Long> trigger(String namespace, boolean reapply, BiFunction<State, Source, Allowance> allow) {
     return update(
         namespace,
         (state, source) -> {
@@ -238,7 +251,9 @@ public class SourceWriter {
                 "The source of '%s' is dormant, because another region is the primary."
                     .formatted(namespace));
           }
-          return Source.putTrigger(namespace, reapply || source.wantsReapply());
+          List<Change> changes = new ArrayList<>(allow.apply(state, source).put(namespace, source));
+          changes.add(Source.putTrigger(namespace, reapply || source.wantsReapply()));
+          return changes;
         });
   }
 
@@ -248,7 +263,7 @@ public class SourceWriter {
         namespace,
         (state, source) -> {
           SharedLabel.requireNone(state, namespace);
-          return new Change.DeleteSubtree(source.path());
+          return List.of(new Change.DeleteSubtree(source.path()));
         });
   }
 
@@ -260,14 +275,14 @@ public class SourceWriter {
   }
 
   private CompletableFuture<Long> update(
-      String namespace, BiFunction<State, Source, Change> change) {
+      String namespace, BiFunction<State, Source, List<Change>> changes) {
     return write(
         namespace,
         state -> {
           Source source = Source.require(state, namespace);
           return new WriteDecision.Submit<>(
               new Command.Transact(
-                  List.of(source.unchanged()), List.of(change.apply(state, source))),
+                  List.of(source.unchanged()), changes.apply(state, source)),
               Reply.Done::revision);
         });
   }

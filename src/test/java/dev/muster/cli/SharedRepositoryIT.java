@@ -126,9 +126,22 @@ class SharedRepositoryIT extends CliFixture {
     assertContains("till.yml", push(1, "--wait", "till.yml", "b: [").err());
     assertContains(
         "No process was seen to use the change", push(3, "--wait-bake", "till.yml", "b: 3").err());
-    assertHidesGate(ok("source", "status", "--json"));
+    assertHidesGate(exits(3, "source", "status", "--json"));
     as(team).post(api("/source/sync?reapply=true")).then().statusCode(403);
     as(token("app", "read:till.yml")).get(api("/source")).then().statusCode(403);
+  }
+
+  @Test
+  void aTeamAllowsOnlyTheHarmsOfFilesThatItMayPublish() {
+    repository.commit("Empty", "gate.yml", "");
+    assertHidesGate(as(team).post(api("/source/sync")).then().statusCode(409).extract().asString());
+    assertHidesGate(as(team).post(api("/source/sync?allow=empty")).then().statusCode(403).extract().asString());
+
+    repository.commit("Empty", "till.yml", "");
+    as(team).post(api("/source/sync")).then().statusCode(409);
+    assertHidesGate(as(team).post(api("/source/sync?allow=empty")).asString());
+    assertEquals("", content("till.yml"));
+    assertEquals("c: 1", content("gate.yml"));
   }
 
   @Test

@@ -84,11 +84,13 @@ class SourceCommandsTest extends CliFixture {
     ok("config", "put", "old.txt", file("old.txt", "1"));
     repository.git("branch", "next");
     String settings = settings(Map.of("labels", List.of("*")));
+    assertRefused("--allow delete", "source", "set", settings, "--dry-run");
+    assertRefused("old.txt", "source", "set", settings);
     assertContains(
-        "create cart.yml\ndelete old.txt", ok("source", "set", settings, "--dry-run").out());
+        "create cart.yml\ndelete old.txt", ok("source", "set", settings, "--dry-run", "--allow", "delete").out());
     assertContains("unknown-source", exits(1, "source", "status", "--json").err());
 
-    ok("source", "set", settings);
+    assertContains("state: synced", ok("source", "set", settings, "--allow", "delete").out());
     assertContains(namespace + ".next.", sync().out());
     assertEquals("size: 1", ok("config", "get", "cart.yml").out());
     assertFalse(doctor().contains(namespace));
@@ -112,6 +114,33 @@ class SourceCommandsTest extends CliFixture {
     Await.until(
         "the label's namespace is deleted",
         () -> !ok("namespace", "list").out().contains(namespace + ".next."));
+  }
+
+  @Test
+  void connectingFailsIfTheFirstSyncDoes() throws IOException {
+    assertContains("no branch", exits(1, "source", "set", settings(Map.of("ref", "nope"))).err());
+  }
+
+  @Test
+  void aHarmfulCommitIsPublishedOnlyWithAllow() throws IOException {
+    ok("source", "set", settings(Map.of()));
+    repository.commit("Empty it", "cart.yml", "");
+    assertRefused("--allow empty", "source", "sync", "--allow", "empty"); // It was not waiting yet.
+    JsonNode harm = exits(3, "source", "status", "--json").json().at("/error/harms/0");
+    assertEquals("empty [\"cart.yml\"]", harm.path("harm").asText() + " " + harm.path("items"));
+    given().post(api("/source/sync?allow=all")).then().statusCode(400);
+
+    ok("source", "sync", "--allow", "empty");
+    assertEquals("", ok("config", "get", "cart.yml").out());
+    assertEquals("[empty]", given().get(api("/changes")).jsonPath().getString("changes[0].allowed"));
+
+    String pushed = repository.commit("Delete all", "cart.yml", null);
+    ok("source", "sync", "--wait", "--commit", pushed, "--allow", "delete");
+    exits(1, "config", "get", "cart.yml");
+  }
+
+  private void assertRefused(String text, String... arguments) {
+    assertContains(text, exits(1, arguments).err());
   }
 
   @Test
@@ -243,8 +272,7 @@ class SourceCommandsTest extends CliFixture {
     String backup = directory.resolve("muster.backup").toString();
     ok("backup", "save", backup);
 
-    ok("source", "set", settings(Map.of()));
-    sync();
+    ok("source", "set", settings(Map.of()), "--allow", "delete");
     ok("source", "delete");
     assertEquals("size: 1\n", cart());
     ok("restore", "namespace", namespace, backup, "--yes");

@@ -27,7 +27,10 @@ class SourceApplicationsTest extends SourceFixture {
   private void assertFails(String file, String cause) {
     assertEquals(Phase.FAILED, progress().phase());
     var failure = progress().status().failure();
-    assertEquals(file, failure.problems().get(0).item());
+    List<String> blamed =
+        harms().isEmpty() ? List.of(failure.problems().get(0).item()) : harms().get(0).items();
+    assertTrue(blamed.contains(file), blamed::toString);
+    assertFalse(progress().backlog().toString().contains("hunter2"));
     assertTrue(failure.message().contains("'" + file + "'"), failure::message);
     assertTrue(failure.message().contains(cause), failure::message);
     assertFalse(failure.message().contains("hunter2"), failure::message);
@@ -66,7 +69,7 @@ class SourceApplicationsTest extends SourceFixture {
     follow("cart.yml", "muster.include: db.yaml", "db.yaml", "a: 1", "a.txt", "1");
     follow("", "", new SourceSettings.Canary("10:1h,100", "", 0, ""));
     push("db.yaml", null, "a.txt", "2");
-    assertFails("cart.yml", "does not exist");
+    assertFails("db.yaml", "does not exist");
     assertNull(progress().status().proposal());
   }
 
@@ -75,6 +78,14 @@ class SourceApplicationsTest extends SourceFixture {
     follow("cart.yml", "a: 1");
     push("cart-prod.yml", "a: *hunter2", ".muster.yaml", "items: {cart-prod.yml: {secret: true}}");
     assertFails("cart-prod.yml", "does not parse");
+    assertFalse(progress().status().toString().contains("hunter2"));
+  }
+
+  @Test
+  void rejectsImportOfNewSecretThatDoesNotParse() {
+    follow("cart.yml", "spring.config.import: lib/db.yml");
+    push("lib/db.yml", "a: *hunter2", ".muster.yaml", "items: {lib/db.yml: {secret: true}}");
+    assertFails("lib/db.yml", "does not parse");
     assertFalse(progress().status().toString().contains("hunter2"));
   }
 
@@ -146,7 +157,8 @@ class SourceApplicationsTest extends SourceFixture {
 
     push("lib/db.yml", null, "application.yml", shared + "added: 1");
 
-    assertFails("zoo.yml", "does not exist");
+    assertFails("lib/db.yml", "does not exist");
+    assertEquals(List.of("zoo"), harms().get(0).applications());
     assertEquals("a: 1", content("lib/db.yml"));
   }
 
@@ -156,7 +168,7 @@ class SourceApplicationsTest extends SourceFixture {
 
     push("shared/db-prod.yml", "a: [");
 
-    assertFails("shared/db-prod.yml", "with profile prod");
+    assertFails("shared/db-prod.yml", "does not parse");
   }
 
   @Test

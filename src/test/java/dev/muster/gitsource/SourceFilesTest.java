@@ -1,18 +1,16 @@
 package dev.muster.gitsource;
 
-import static org.junit.jupiter.params.provider.Arguments.arguments;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.Arguments;
-import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.muster.config.application.process.ManualProcesses;
 import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.Reading;
 import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.harm.Harm;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.restart.Consent;
@@ -20,12 +18,15 @@ import dev.muster.config.restart.RestartWriter;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceProgress.Phase;
-import dev.muster.gitsource.git.GitClient;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks links, unreadable files, exclusions, pinned commits and dry runs. */
@@ -283,7 +284,6 @@ class SourceFilesTest extends SourceFixture {
   }
 
   private SourceDryRun.SourcePreview dryRun(Map<String, ?> fields) {
-    return new SourceDryRun(store, sources, secrets, () -> new GitClient(vertx, LOOPBACK))
-        .run(store.local(), NS, settings(fields), SourceWriter.CredentialUpdate.NONE);
+    return dryRuns().run(store.local(), NS, settings(fields), SourceWriter.CredentialUpdate.NONE, Set.of(Harm.DELETE));
   }
 }

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.NamespaceQuota;
+import dev.muster.config.harm.Harm;
+import dev.muster.config.harm.RefusedHarm;
 import dev.muster.config.history.Retention;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -45,6 +47,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,6 +59,7 @@ abstract class SourceFixture {
   static final String NS = "shop";
   static final Precondition NONE = new Precondition.None();
   static final OutboundPolicy LOOPBACK = OutboundPolicy.of("127.0.0.1/32");
+  static final Disclosure ADMIN = new Disclosure(NS, true, item -> true, name -> true, text -> text);
   private static final AtomicInteger REPOSITORIES = new AtomicInteger();
 
   @TempDir static Path root;
@@ -259,10 +263,33 @@ abstract class SourceFixture {
     assertEquals(applied, store.local().revision());
   }
 
+  /** Returns the harms that the waiting changes would do. */
+  List<RefusedHarm> harms() {
+    return ADMIN.harms(progress());
+  }
+
+  /** Asks for a sync that allows harms to the changes that wait, without running it. */
+  void requestAllowing(String harms, String commit, boolean reapply) {
+    sources.trigger(NS, reapply, (state, source) -> Allowance.of(Harm.parse(harms), Allowance.waiting(SourceProgress.of(state, source), commit))).join();
+  }
+
+  void allow(String harms) {
+    requestAllowing(harms, null, false);
+    tick();
+  }
+
+  static Disclosure readerOf(Predicate<String> names) {
+    return new Disclosure(NS, false, names, names, text -> text);
+  }
+
+  SourceDryRun dryRuns() {
+    return new SourceDryRun(store, sources, secrets, () -> new GitClient(vertx, LOOPBACK));
+  }
+
   /** Returns the error that a request to sync would get. */
   MusterException syncError() {
     return assertThrows(
         MusterException.class,
-        () -> progress().requireNoFailure(new Disclosure(true, item -> true, text -> text)));
+        () -> progress().requireNoFailure(ADMIN));
   }
 }

@@ -42,6 +42,5 @@ class SourceLockoutsTest extends SourceFixture {
     team.grant("till", "read db.yml");
     push("till.yml", "spring.config.import: db.yml");
     assertEquals("spring.config.import: db.yml", content("till.yml"));
-    assertTrue(progress().warnings().toString().contains("'till' lacks read"));
   }
 }

@@ -63,7 +63,7 @@ class SourceReviewTest extends SourceFixture {
     String second = push("a.txt", "2");
     poll();
     assertEquals(Phase.IN_REVIEW, progress().phase());
-    progress().requireNoFailure(new Disclosure(true, item -> true, text -> text));
+    progress().requireNoFailure(ADMIN);
     assertEquals(first, progress().current().id());
     assertTrue(request(1).publication().message().contains(second));
     assertNull(request(2));

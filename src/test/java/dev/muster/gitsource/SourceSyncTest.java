@@ -85,7 +85,7 @@ class SourceSyncTest extends SourceFixture {
     var hidden =
         assertThrows(
             MusterException.class,
-            () -> progress().requireNoFailure(new Disclosure(false, item -> false, text -> text)));
+            () -> progress().requireNoFailure(readerOf(name -> false)));
     assertFalse((hidden.detail() + hidden.members()).contains("a.yaml"));
     assertIdle();
     leader = elect(Runnable::run);
@@ -116,7 +116,7 @@ class SourceSyncTest extends SourceFixture {
     poll();
     assertEquals("1", content("a.txt"));
     push("a.txt", null);
-    assertTrue(progress().status().failure().message().contains("no files"));
+    assertTrue(progress().status().failure().message().contains("--allow delete"));
     repository.git("branch", "-m", "other");
     poll();
     assertTrue(progress().status().failure().message().contains("no branch"));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.config.change.source.Backlog;
 import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.change.source.PendingChange;
+import dev.muster.config.harm.RefusedHarm;
 import dev.muster.config.history.Origin;
 import dev.muster.config.label.SharedLabel;
 import dev.muster.config.rollout.ChangeRollout;
@@ -75,12 +76,14 @@ public record GitSource(
       String message,
       @Nullable SourceCommit commit,
       List<SourceStatus.FileProblem> problems,
+      @Nullable List<RefusedHarm> harms,
       String since) {
-    static SourceError of(SourceStatus.Failure failure) {
+    static SourceError of(SourceStatus.Failure failure, List<RefusedHarm> harms) {
       return new SourceError(
           failure.message(),
           SourceCommit.of(failure.commit()),
           failure.problems(),
+          harms.isEmpty() ? null : harms,
           timestamp(failure.sinceMillis()));
     }
   }
@@ -208,7 +211,7 @@ public record GitSource(
         SourceCommit.of(status.current()),
         proposal == null ? null : SourceCommit.of(proposal.commit()),
         request == 0 ? null : request,
-        failure == null ? null : SourceError.of(failure),
+        failure == null ? null : SourceError.of(failure, disclosure.harms(progress)),
         followed == null ? null : followed.commit().id(),
         progress.backlog().changes().stream()
             .limit(CHANGES_LISTED_MAX)

@@ -3,8 +3,11 @@ package dev.muster.gitsource.service;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.concurrent.Threads;
+import dev.muster.config.change.source.PendingChange;
+import dev.muster.config.harm.Harm;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.gitsource.Allowance;
 import dev.muster.gitsource.Disclosure;
 import dev.muster.gitsource.LabelNamespaces;
 import dev.muster.gitsource.PushSignature;
@@ -38,10 +41,13 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Configures, reads and triggers the Git sources of namespaces. */
@@ -90,7 +96,7 @@ public class SourceService {
                 queries.readOnWorker(call, options, state -> view(call, state, namespace, commit)));
   }
 
-  /** Stores a source. The leader then syncs it in the background. */
+  /** Stores a source, unless its first sync would do harm. The leader syncs it in the background. */
   public Uni<Versioned<GitSource>> put(
       Call call, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update) {
     ServiceOperation operation = connect(call, Action.SOURCE_PUT, namespace);
@@ -99,12 +105,20 @@ public class SourceService {
     }
     return operation.run(
         () ->
-            Uni.createFrom()
-                .completionStage(sources.put(namespace, settings, update))
+            admit(namespace, settings, update, call.allowedHarms())
+                .chain(allowance -> Uni.createFrom().completionStage(sources.put(namespace, settings, update, allowance)))
                 .invoke(() -> audit(call, Action.SOURCE_PUT, namespace, settings))
                 .flatMap(
                     written ->
                         current(call, namespace).map(view -> view.createdIf(written.created()))));
+  }
+
+  private Uni<Allowance> admit(
+      String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update, Set<Harm> allowed) {
+    return Workers.resumeOnEventLoop(Uni.createFrom().completionStage(store::linearizable))
+        .chain(state -> SourceDryRun.needsAdmission(state, namespace, settings, allowed)
+            ? inDryRun(namespace, latest -> dryRun.admit(latest, namespace, settings, update, allowed))
+            : Uni.createFrom().item(Allowance.NONE));
   }
 
   /** Returns whether settings allow label namespaces that the stored ones do not. */
@@ -120,24 +134,26 @@ public class SourceService {
   public Uni<Versioned<SourcePreview>> preview(
       Call call, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update) {
     Function<State, Versioned<SourcePreview>> plan =
+        state -> Versioned.at(state.revision(), dryRun.run(state, namespace, settings, update, call.allowedHarms())).largeIf(true);
+    return connect(call, Action.SOURCE_PREVIEW, namespace)
+        .run(() -> inDryRun(namespace, plan).invoke(() -> audit(call, Action.SOURCE_PREVIEW, namespace, settings)));
+  }
+
+  /** Runs work that fetches a repository, with the latest state. */
+  private <T> Uni<T> inDryRun(String namespace, Function<State, T> work) {
+    Function<State, T> checked =
         state -> {
           NamespaceChecks.requireExists(state, namespace);
-          return Versioned.at(state.revision(), dryRun.run(state, namespace, settings, update))
-              .largeIf(true);
+          return work.apply(state);
         };
-    return connect(call, Action.SOURCE_PREVIEW, namespace)
-        .run(
-            () ->
-                Workers.resumeOnEventLoop(
-                        Uni.createFrom()
-                            .completionStage(store.linearizable().thenApplyAsync(plan, dryRuns)))
-                    .onFailure(RejectedExecutionException.class)
-                    .transform(
-                        full ->
-                            new MusterException(
-                                ErrorCode.TOO_MANY_TRANSFERS,
-                                "This node is busy with other dry runs. Retry in a moment."))
-                    .invoke(() -> audit(call, Action.SOURCE_PREVIEW, namespace, settings)));
+    return Workers.resumeOnEventLoop(
+            Uni.createFrom().completionStage(store.linearizable().thenApplyAsync(checked, dryRuns)))
+        .onFailure(RejectedExecutionException.class)
+        .transform(
+            full ->
+                new MusterException(
+                    ErrorCode.TOO_MANY_TRANSFERS,
+                    "This node is busy with other dry runs. Retry in a moment."));
   }
 
   /**
@@ -166,6 +182,7 @@ public class SourceService {
   /**
    * Syncs now. The result is only accepted if the commit waits for a review or a rollout, or if the
    * sync takes too long and goes on in the background. Fails if the commit is not on its way.
+   * The harms that the call allows apply to the changes that wait for them, and to no later commit.
    *
    * @param reapply whether to apply the commit even if it is not new, which reverts drift
    * @param commit the commit whose push decides the result; null for all of the source
@@ -179,9 +196,40 @@ public class SourceService {
             : call.perform(Action.SOURCE_SYNC).requiringWithin(Verb.PUBLISH, configs(namespace));
     return operation.run(
         () ->
-            trigger(namespace, reapply)
+            (call.allowedHarms().isEmpty() ? trigger(namespace, reapply) : triggerAllowing(call, namespace, reapply, commit))
                 .call(revision -> awaitSync(namespace, revision))
                 .chain(() -> syncResult(call, namespace, commit)));
+  }
+
+  /** A pipeline names a commit that it has just pushed, which a first sync has to find and refuse. */
+  private Uni<Long> triggerAllowing(Call call, String namespace, boolean reapply, @Nullable String commit) {
+    Uni<Void> found =
+        commit == null || commit.equals(SourceProgress.NEWEST)
+            ? Uni.createFrom().voidItem()
+            : trigger(namespace, false).chain(revision -> awaitSync(namespace, revision));
+    BiFunction<State, Source, Allowance> allow = (state, source) -> allowance(call, SourceProgress.of(state, source), commit);
+    return found.chain(() -> Uni.createFrom().completionStage(sources.trigger(namespace, reapply, allow)));
+  }
+
+  /** Covers the waiting changes that the caller may publish. Fails if it may publish none of them. */
+  private static Allowance allowance(Call call, SourceProgress progress, @Nullable String commit) {
+    String namespace = progress.source().namespace();
+    List<PendingChange> waiting = Allowance.waiting(progress, commit);
+    List<PendingChange> own =
+        waiting.stream()
+            .filter(change -> concerned(change).allMatch(item -> call.isAllowed(Verb.PUBLISH, Addresses.item(namespace, item))))
+            .toList();
+    if (own.isEmpty()) {
+      waiting.stream().flatMap(SourceService::concerned).forEach(call.publishAuthorizer(namespace));
+    }
+    return Allowance.of(call.allowedHarms(), own);
+  }
+
+  /** A harm may also be in an earlier change that is published together with this one. */
+  private static Stream<String> concerned(PendingChange change) {
+    return Stream.concat(
+        change.items().stream(),
+        Stream.ofNullable(change.obstacle()).flatMap(obstacle -> obstacle.harms().stream()).flatMap(harm -> harm.items().stream()));
   }
 
   private Uni<Versioned<GitSource>> syncResult(
@@ -343,7 +391,7 @@ public class SourceService {
   private static Disclosure disclosure(Call call, State state, String namespace) {
     var visible = new VisibleApplications(call, state, namespace);
     return new Disclosure(
-        !VisibleApplications.isLimited(call, namespace), visible::includesItem, visible::redact);
+        namespace, !VisibleApplications.isLimited(call, namespace), visible::includesItem, visible::includesCredentials, visible::redact);
   }
 
   private static Address configs(String namespace) {

@@ -2,6 +2,7 @@ package dev.muster.config.change.source;
 
 import dev.muster.config.JsonRecords;
 import dev.muster.config.change.source.PendingChange.Stage;
+import dev.muster.config.harm.Harm;
 import dev.muster.config.history.Origin.GitCommit;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
@@ -79,6 +80,13 @@ public record Backlog(
     return changes.stream().flatMap(change -> change.items().stream()).collect(Collectors.toSet());
   }
 
+  /** Returns the harms that a publication of some items may do. */
+  public Set<Harm> allowed(Set<String> items) {
+    return PendingChange.merge(
+            changes.stream().filter(at -> at.items().stream().anyMatch(items::contains)).toList())
+        .allowed();
+  }
+
   /** Returns the changes at one of some stages, oldest first. */
   public List<PendingChange> at(Stage... stages) {
     return changes.stream().filter(change -> List.of(stages).contains(change.stage())).toList();
@@ -148,7 +156,7 @@ public record Backlog(
   /** Returns the backlog in which every stopped change is tried again, as an operator has asked. */
   public Backlog retrying(long arrival) {
     return plus(
-        stopped().stream().map(change -> PendingChange.of(change.items(), List.of())).toList(),
+        stopped().stream().map(change -> PendingChange.of(change.items(), List.of()).allowing(allowed(change.items()))).toList(),
         List.of(),
         arrival);
   }

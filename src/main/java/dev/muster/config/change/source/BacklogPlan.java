@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** The plan of all items of a {@link Backlog} in one state. Use it on one worker thread. */
 final class BacklogPlan implements ChangeGroups.Facts {
   private final ChangeSource source;
+  private final Backlog backlog;
   private final Plan whole;
   private final Map<String, Set<String>> readers;
   private final Set<String> differing = new HashSet<>();
@@ -46,14 +47,15 @@ final class BacklogPlan implements ChangeGroups.Facts {
       Planner planner,
       State state,
       ChangeSource source,
-      Set<String> items,
+      Backlog backlog,
       @Nullable BacklogPlan earlier) {
     var changeSet =
         new ChangeSet(
-            source.update(state).namespace(), source.changes(items), Publication.ANONYMOUS);
+            source.update(state).namespace(), source.changes(backlog.items()), Publication.ANONYMOUS);
     this.source = source;
+    this.backlog = backlog;
     // Without the right to compare secrets, each sync would publish all of them again.
-    this.whole = planner.plan(state, changeSet.withReveal(item -> true));
+    this.whole = planner.plan(state, source.withTerms(changeSet).withReveal(item -> true));
     for (Blocker problem : whole.problems()) {
       if (GuardedStore.isInterruption(problem.error())) {
         throw problem.error();
@@ -91,7 +93,7 @@ final class BacklogPlan implements ChangeGroups.Facts {
   Plan of(ChangeGroups.Group group, List<GitCommit> commits) {
     var origin = new Origin(source.update(whole.state()).kind(), commits, source.path().toString());
     Plan plan = group.isRollback() ? rollback(group.items()).orElseThrow() : whole;
-    return plan.part(group.items(), source.publication(commits), origin);
+    return plan.part(group.items(), source.publication(commits).allowing(backlog.allowed(group.items())), origin);
   }
 
   @Override
@@ -183,6 +185,6 @@ final class BacklogPlan implements ChangeGroups.Facts {
   }
 
   private Plan part(Set<String> items) {
-    return whole.part(items, Publication.ANONYMOUS, Origin.DIRECT);
+    return whole.part(items, Publication.ANONYMOUS.allowing(backlog.allowed(items)), Origin.DIRECT);
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.config.change.source;
 
+import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.source.PendingChange.Obstacle;
@@ -52,7 +53,12 @@ public interface ChangeSource {
   /** Returns the parent of the backlog's node. */
   Path path();
 
-  /** Throws if a change is invalid. */
+  /** Adds the source's own rules for harms to a change set, and says what a refusal may name. */
+  default ChangeSet withTerms(ChangeSet changeSet) {
+    return changeSet;
+  }
+
+  /** Throws if a change is invalid, or does a harm that its publication does not allow. */
   void check(Plan plan);
 
   /** Turns the failure of a change into an obstacle, without quoting any content. */

@@ -1,10 +1,16 @@
 package dev.muster.config.change.source;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.muster.config.harm.Harm;
+import dev.muster.config.harm.RefusedHarm;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param first the position of its oldest part among the source's pending changes, or 0 if it may
  *     precede them all
  * @param last the position of its newest part. A rollback has the highest position of its time
+ * @param allowed the harms that somebody has allowed it to do
+ * @param deletesUnnamed whether its deletions are the harm {@code delete}, because they may stem
+ *     from a wrong repository or folder
  */
 public record PendingChange(
     Stage stage,
@@ -28,7 +37,13 @@ public record PendingChange(
     long revision,
     @Nullable Obstacle obstacle,
     long first,
-    long last) {
+    long last,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<Harm> allowed,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean deletesUnnamed) {
+
+  public PendingChange { // Stored JSON omits an empty set.
+    allowed = Harm.sorted(Objects.requireNonNullElse(allowed, Set.of()));
+  }
 
   /** The names are stored. */
   public enum Stage {
@@ -58,11 +73,25 @@ public record PendingChange(
    * What keeps a change from going on.
    *
    * @param reason contains no file content
+   * @param harms those that the check has found, and that nobody has allowed
+   * @param unchecked whether the check could not finish
    */
-  public record Obstacle(Kind kind, String reason) {
+  public record Obstacle(
+      Kind kind,
+      String reason,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RefusedHarm> harms,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unchecked) {
+    public Obstacle { // Stored JSON omits an empty list.
+      harms = Objects.requireNonNullElse(harms, List.of());
+    }
+
+    public Obstacle(Kind kind, String reason) {
+      this(kind, reason, List.of(), false);
+    }
+
     /** The names are stored. */
     public enum Kind {
-      /** The change is invalid, or exceeds a limit. */
+      /** The change is invalid or harmful, or exceeds a limit. */
       FAILED,
       /** It waits for a freeze, a rollout or a stopped change. */
       BLOCKED,
@@ -70,6 +99,11 @@ public record PendingChange(
       HALTED,
       /** It is valid only after an earlier change, which is under way. */
       QUEUED
+    }
+
+    /** Returns whether a caller can overcome this with {@code allow}. */
+    public boolean mayBeAllowed() {
+      return unchecked || !harms.isEmpty();
     }
 
     /** Returns whether this fails the sync. */
@@ -80,7 +114,7 @@ public record PendingChange(
 
   /** Creates a change that the source has just made. */
   public static PendingChange of(Collection<String> items, List<String> commits) {
-    return new PendingChange(Stage.NEW, new TreeSet<>(items), commits, 0, List.of(), 0, null, 0, 0);
+    return new PendingChange(Stage.NEW, new TreeSet<>(items), commits, 0, List.of(), 0, null, 0, 0, Set.of(), false);
   }
 
   /** Returns one new change with the items and commits of several. */
@@ -90,12 +124,45 @@ public record PendingChange(
             changes.stream().flatMap(change -> change.commits.stream()).distinct().toList())
         .at(
             changes.stream().mapToLong(PendingChange::first).min().orElse(0),
-            changes.stream().mapToLong(PendingChange::last).max().orElse(0));
+            changes.stream().mapToLong(PendingChange::last).max().orElse(0))
+        .withTerms(allowedTogether(changes), changes.stream().anyMatch(PendingChange::deletesUnnamed));
+  }
+
+  /**
+   * Returns the harms that some changes may do as one. A refusal is reported on all the new ones, so
+   * each of those must allow a harm, and an allowance never extends to a later commit. Changes that
+   * are no longer new have passed the check, and keep what they were allowed.
+   */
+  private static Set<Harm> allowedTogether(Collection<PendingChange> changes) {
+    List<PendingChange> fresh = changes.stream().filter(at -> at.stage == Stage.NEW).toList();
+    return changes.stream()
+        .flatMap(change -> change.allowed.stream())
+        .filter(harm -> fresh.stream().allMatch(change -> change.allowed.contains(harm)))
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns whether the last sync has refused the change, and a caller can allow it. */
+  public boolean awaitsAllowance() {
+    return obstacle != null && obstacle.mayBeAllowed();
+  }
+
+  /** Returns a copy that may do further harms. */
+  public PendingChange allowing(Set<Harm> more) {
+    return withTerms(Harm.union(allowed, more), deletesUnnamed);
+  }
+
+  public PendingChange withDeletesUnnamed(boolean other) {
+    return withTerms(allowed, other);
+  }
+
+  private PendingChange withTerms(Set<Harm> newAllowed, boolean newDeletesUnnamed) {
+    return new PendingChange(
+        stage, items, commits, request, suspects, revision, obstacle, first, last, newAllowed, newDeletesUnnamed);
   }
 
   public static PendingChange rolledBack(Collection<String> items, long revision) {
     return new PendingChange(
-        Stage.ROLLED_BACK, new TreeSet<>(items), List.of(), 0, List.of(), revision, null, 0, 0);
+        Stage.ROLLED_BACK, new TreeSet<>(items), List.of(), 0, List.of(), revision, null, 0, 0, Set.of(), false);
   }
 
   /** Returns the state as the API shows it: that of the obstacle, or else the stage. */
@@ -137,7 +204,7 @@ public record PendingChange(
     return other == stage && otherRequest == request && otherSuspects.equals(suspects)
         ? this
         : new PendingChange(
-            other, items, commits, otherRequest, otherSuspects, revision, null, first, last);
+            other, items, commits, otherRequest, otherSuspects, revision, null, first, last, allowed, deletesUnnamed);
   }
 
   /** Returns whether the source made a part of another change before a part of this one. */
@@ -147,21 +214,21 @@ public record PendingChange(
 
   PendingChange at(long newFirst, long newLast) {
     return new PendingChange(
-        stage, items, commits, request, suspects, revision, obstacle, newFirst, newLast);
+        stage, items, commits, request, suspects, revision, obstacle, newFirst, newLast, allowed, deletesUnnamed);
   }
 
   PendingChange withItems(Collection<String> other) {
     return new PendingChange(
-        stage, new TreeSet<>(other), commits, request, suspects, revision, obstacle, first, last);
+        stage, new TreeSet<>(other), commits, request, suspects, revision, obstacle, first, last, allowed, deletesUnnamed);
   }
 
   PendingChange withCommits(List<String> other) {
     return new PendingChange(
-        stage, items, other, request, suspects, revision, obstacle, first, last);
+        stage, items, other, request, suspects, revision, obstacle, first, last, allowed, deletesUnnamed);
   }
 
   PendingChange withObstacle(@Nullable Obstacle other) {
     return new PendingChange(
-        stage, items, commits, request, suspects, revision, other, first, last);
+        stage, items, commits, request, suspects, revision, other, first, last, allowed, deletesUnnamed);
   }
 }

@@ -107,7 +107,7 @@ public final class Reconciler {
 
   /** Goes through the groups until one has been written. Returns false if there was none. */
   private boolean step() {
-    var plans = new BacklogPlan(new Planner(secrets), state, source, backlog.items(), lastPlans);
+    var plans = new BacklogPlan(new Planner(secrets), state, source, backlog, lastPlans);
     lastPlans = plans;
     backlog = backlog.withChanges(ChangeGroups.splitRollbacks(backlog.changes(), plans));
     for (Group group : ChangeGroups.of(backlog.changes(), order(), plans)) {
@@ -288,6 +288,7 @@ public final class Reconciler {
         submission.plan().changedSteps().stream()
             .collect(Collectors.toMap(Plan.Step::item, Plan.Step::change));
     return request.itemNames().collect(Collectors.toSet()).equals(planned.keySet())
+        && request.publication().allowed().containsAll(only.allowed())
         && request.items().stream()
             .allMatch(
                 item ->
@@ -305,18 +306,19 @@ public final class Reconciler {
   private void obstruct(Group group, Obstacle obstacle) {
     Set<String> items = group.items();
     handled.addAll(items);
+    List<PendingChange> own =
+        backlog.changes().stream().filter(change -> items.containsAll(change.items())).toList();
     boolean hasNew =
         !backlog.at(Stage.NEW).stream()
             .allMatch(change -> Collections.disjoint(items, change.items()));
+    Stage stage = hasNew ? Stage.NEW : Stage.IN_REVIEW;
+    List<PendingChange> waiting = own.stream().filter(change -> change.stage() == stage).toList();
+    // A stopped change goes on once its cause is gone, and somebody must be able to allow its harm.
+    var held = new HashSet<>(waiting.isEmpty() && obstacle.mayBeAllowed() ? own : waiting);
     backlog =
         backlog.withChanges(
             backlog.changes().stream()
-                .map(
-                    change ->
-                        change.stage() == (hasNew ? Stage.NEW : Stage.IN_REVIEW)
-                                && items.containsAll(change.items())
-                            ? change.withObstacle(obstacle)
-                            : change)
+                .map(change -> held.contains(change) ? change.withObstacle(obstacle) : change)
                 .toList());
   }
 

@@ -9,6 +9,7 @@ import dev.muster.gitsource.service.GitSource;
 import dev.muster.gitsource.service.SourceService;
 import dev.muster.gitsource.service.SourceService.SyncTriggered;
 import dev.muster.protocol.http.Bodies;
+import dev.muster.protocol.rest.binding.AllowParam;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.openapi.RawBody;
@@ -57,11 +58,11 @@ public class SourceResource {
   @Operation(
       operationId = "putSource",
       summary = "Make a namespace follow a Git branch",
-      description = "The first sync runs in the background. It deletes items that have no file.")
+      description = "Responds with 409, and stores nothing, if the first sync would do harm, such as deleting items that have no file. That sync runs in the background.")
   @Performs(Action.SOURCE_PUT)
   @Statuses(201)
-  public Uni<Versioned<GitSource>> put(@RestPath String namespace, SourceBody body) {
-    return sources.put(call(), namespace, body.toSettings(), body.toCredentials());
+  public Uni<Versioned<GitSource>> put(@RestPath String namespace, @BeanParam AllowParam allow, SourceBody body) {
+    return sources.put(allow.applyTo(call()), namespace, body.toSettings(), body.toCredentials());
   }
 
   @POST
@@ -70,10 +71,10 @@ public class SourceResource {
       operationId = "previewSource",
       summary = "Show what connecting a Git source would create, replace and delete",
       description =
-          "Fetches the commit and stores nothing. Responds with 409 if the sync would fail.")
+          "Fetches the commit and stores nothing. Responds with 409 if the sync would fail or do harm.")
   @Performs(Action.SOURCE_PREVIEW)
-  public Uni<Versioned<SourcePreview>> preview(@RestPath String namespace, SourceBody body) {
-    return sources.preview(call(), namespace, body.toSettings(), body.toCredentials());
+  public Uni<Versioned<SourcePreview>> preview(@RestPath String namespace, @BeanParam AllowParam allow, SourceBody body) {
+    return sources.preview(allow.applyTo(call()), namespace, body.toSettings(), body.toCredentials());
   }
 
   @DELETE
@@ -93,7 +94,7 @@ public class SourceResource {
               + " is blocked. 202 means that the commit waits for a review or a rollout, or that the"
               + " sync has not ended after "
               + SourceService.SYNC_WAIT_SECONDS
-              + " seconds.")
+              + " seconds. `allow` covers the commits that wait already, or the one that `commit` names.")
   @Performs(Action.SOURCE_SYNC)
   @Statuses(202)
   public Uni<Versioned<GitSource>> sync(
@@ -101,8 +102,8 @@ public class SourceResource {
       @Parameter(description = "Applies the commit even if it is not new, which reverts drift")
           @RestQuery
           boolean reapply,
-      @Parameter(description = COMMIT) @RestQuery @Nullable String commit) {
-    return sources.sync(call(), namespace, reapply, commit);
+      @Parameter(description = COMMIT) @RestQuery @Nullable String commit, @BeanParam AllowParam allow) {
+    return sources.sync(allow.applyTo(call()), namespace, reapply, commit);
   }
 
   @POST
