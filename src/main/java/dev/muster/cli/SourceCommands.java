@@ -32,8 +32,11 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
       @Mixin AllowOption allow)
       throws IOException {
     ApiRequest request =
-        dryRun ? connection.request("POST", "source", "preview") : connection.request("PUT", "source");
-    allow.applyTo(request)
+        dryRun
+            ? connection.request("POST", "source", "preview")
+            : connection.request("PUT", "source");
+    allow
+        .applyTo(request)
         .timeout(FETCH_TIMEOUT)
         .header("Content-Type", "application/json")
         .body(BodyPublishers.ofString(TextFiles.read(file)));
@@ -51,7 +54,8 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
       if (!failure.hasCode("inapplicable-change")) {
         throw failure;
       }
-      terminal.result(result, failure.getMessage()); // A standby syncs once it is promoted.
+      // The source of a standby is dormant until that region is promoted.
+      terminal.result(result, String.valueOf(failure.getMessage()));
       return 0;
     }
     print(source);
@@ -163,12 +167,14 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
   }
 
   /** With {@code --wait}, a halt is reported in the same way however soon it has happened. */
-  private JsonNode trigger(boolean reapply, @Nullable String commit, AllowOption allow, WaitOptions wait)
+  private JsonNode trigger(
+      boolean reapply, @Nullable String commit, AllowOption allow, WaitOptions wait)
       throws IOException {
     ApiClient api = connection.open();
     try {
       return api.json(
-          allow.applyTo(connection.request("POST", "source", "sync"))
+          allow
+              .applyTo(connection.request("POST", "source", "sync"))
               .param("reapply", reapply)
               .param("commit", commit));
     } catch (CliException failure) {

@@ -52,9 +52,12 @@ public record Allowance(Set<Harm> harms, String tree, List<String> changes) {
    * @param commit selects those of its push that contain no later commit; null for all
    */
   public static List<PendingChange> waiting(SourceProgress progress, @Nullable String commit) {
-    FoundCommit named = commit == null ? null : progress.findCommit(commit);
-    if (commit == null || named == null) {
-      return commit == null ? waiting(progress.backlog(), change -> true) : List.of();
+    if (commit == null) {
+      return waiting(progress.backlog(), change -> true);
+    }
+    FoundCommit named = progress.findCommit(commit);
+    if (named == null) {
+      return List.of();
     }
     List<FoundCommit> known = progress.backlog().commits();
     List<FoundCommit> later = known.subList(known.indexOf(named) + 1, known.size());
@@ -64,7 +67,10 @@ public record Allowance(Set<Harm> harms, String tree, List<String> changes) {
   }
 
   private static List<PendingChange> waiting(Backlog backlog, Predicate<PendingChange> selects) {
-    return backlog.changes().stream().filter(PendingChange::awaitsAllowance).filter(selects).toList();
+    return backlog.changes().stream()
+        .filter(PendingChange::awaitsAllowance)
+        .filter(selects)
+        .toList();
   }
 
   /** Returns a hash that differs once a change has another commit or item. */
@@ -84,7 +90,8 @@ public record Allowance(Set<Harm> harms, String tree, List<String> changes) {
                 .distinct()
                 .toList());
     return List.of(
-        new Change.Put(NamespaceNodes.source(namespace).child(NODE), all, Change.attributes(Map.of())));
+        new Change.Put(
+            NamespaceNodes.source(namespace).child(NODE), all, Change.attributes(Map.of())));
   }
 
   private static Stream<Allowance> unhandled(Source source) {

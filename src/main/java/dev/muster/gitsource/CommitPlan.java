@@ -135,12 +135,15 @@ final class CommitPlan {
   }
 
   private Backlog addTo(
-      Backlog backlog, SourceStatus status, Planner planner, NewCommits.History history, SourceFiles files) {
+      Backlog backlog,
+      SourceStatus status,
+      Planner planner,
+      NewCommits.History history,
+      SourceFiles files) {
     Commit before = status.latest();
     Commit commit = files.commit();
     boolean isFirst = !source.hasFingerprints(before);
-    boolean revertsDrift =
-        isFirst || source.wantsReapply() || status.deletionsPostponed();
+    boolean revertsDrift = isFirst || source.wantsReapply() || status.deletionsPostponed();
     Set<String> others =
         revertsDrift || !commit.hasFilesOf(before)
             ? otherDifferences(planner, revertsDrift)
@@ -159,19 +162,24 @@ final class CommitPlan {
     boolean isSuspect = isFirst || status.reconnected() || !keepsAnItem();
     List<PendingChange> added =
         found.changes().stream()
-            .map(at -> at.withDeletesUnnamed(isSuspect && at.items().stream().anyMatch(this::deletes)))
+            .map(
+                at ->
+                    at.withDeletesUnnamed(isSuspect && at.items().stream().anyMatch(this::deletes)))
             .toList();
     return backlog.plus(added, found.commits(), state.revision());
   }
 
   /** Returns whether any file of the commit is an item already. */
   private boolean keepsAnItem() {
-    return Stream.concat(bundle.items().keySet().stream(), bundle.problems().stream().map(FileError::file))
+    return Stream.concat(
+            bundle.items().keySet().stream(), bundle.problems().stream().map(FileError::file))
         .anyMatch(item -> Configs.find(state, namespace, item) != null);
   }
 
   private boolean deletes(String item) {
-    return changes.containsKey(item) && !bundle.items().containsKey(item) && !invalid.containsKey(item);
+    return changes.containsKey(item)
+        && !bundle.items().containsKey(item)
+        && !invalid.containsKey(item);
   }
 
   /** Returns the items whose files have changed since the last accepted commit. */
@@ -253,7 +261,8 @@ final class CommitPlan {
             bundle.warnings().stream()
                 .filter(
                     warning ->
-                        Stream.concat(secrets.stream(), invalid.keySet().stream()).noneMatch(item -> warning.contains("'" + item + "'"))))
+                        Stream.concat(secrets.stream(), invalid.keySet().stream())
+                            .noneMatch(item -> warning.contains("'" + item + "'"))))
         .limit(LISTED_MAX)
         .map(warning -> DisplayText.oneLine(warning, DETAIL_CHARS_MAX))
         .toList();

@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param redaction replaces a text that names something hidden
  */
 public record Disclosure(
-    String namespace, boolean readsAll, Predicate<String> mayRead, Predicate<String> knowsApplication, UnaryOperator<String> redaction) {
+    String namespace,
+    boolean readsAll,
+    Predicate<String> mayRead,
+    Predicate<String> knowsApplication,
+    UnaryOperator<String> redaction) {
   /**
    * Returns why a change does not go on, or null if it does or the caller may read none of its
    * items.

@@ -40,9 +40,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A namespace's source in one state. The node {@code /muster/sources/{namespace}} holds the {@link
  * Definition}. Its children are {@code trigger}, whose change asks the leader to sync, {@code
- * status}, the {@link Backlog} as {@code backlog}, each {@link Allowance} in {@code allowances}, the warnings of its {@link LabelNamespaces} as
- * {@code labels}, the {@link Fingerprints} of the status's commits as {@code tree-{id}}, and their
- * encrypted {@code key}.
+ * status}, the {@link Backlog} as {@code backlog}, each {@link Allowance} in {@code allowances},
+ * the warnings of its {@link LabelNamespaces} as {@code labels}, the {@link Fingerprints} of the
+ * status's commits as {@code tree-{id}}, and their encrypted {@code key}.
  */
 public record Source(String namespace, Node node) {
   static final String CREDENTIAL = "source/credential";

@@ -114,7 +114,8 @@ public class SourceCopies implements SourceTransfer {
           case OVERRIDDEN, ROLLED_BACK -> Stage.OVERRIDDEN;
         };
     return PendingChange.of(change.items(), change.commits())
-        .withStage(stage, 0, change.suspects()).withDeletesUnnamed(change.deletesUnnamed());
+        .withStage(stage, 0, change.suspects())
+        .withDeletesUnnamed(change.deletesUnnamed());
   }
 
   @Override
@@ -187,7 +188,8 @@ public class SourceCopies implements SourceTransfer {
             List.of(),
             List.of(),
             null,
-            0, false);
+            0,
+            false);
     changes.addAll(
         Source.putCopiedProgress(
             namespace,

@@ -71,12 +71,17 @@ public class SourceDryRun {
    *     check
    */
   public SourcePreview run(
-      State current, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update, Set<Harm> allowed) {
+      State current,
+      String namespace,
+      SourceSettings settings,
+      SourceWriter.CredentialUpdate update,
+      Set<Harm> allowed) {
     return plan(current, namespace, settings, update, allowed).preview();
   }
 
   /** Returns whether settings must be {@linkplain #admit admitted} before they are stored. */
-  public static boolean needsAdmission(State state, String namespace, SourceSettings settings, Set<Harm> allowed) {
+  public static boolean needsAdmission(
+      State state, String namespace, SourceSettings settings, Set<Harm> allowed) {
     Source stored = Source.find(state, namespace);
     boolean connects = stored == null || !stored.settings().mirrorsSameAs(settings);
     return !allowed.isEmpty()
@@ -84,16 +89,21 @@ public class SourceDryRun {
   }
 
   /**
-   * Refuses settings whose first sync would do a harm that is not allowed. Settings whose sync would
-   * fail for another reason pass, as a repository may be down: that sync is checked when it runs.
-   * Blocks.
+   * Refuses settings whose first sync would do a harm that is not allowed. Settings whose sync
+   * would fail for another reason pass, as a repository may be down: that sync is checked when it
+   * runs. Blocks.
    *
    * @return the allowance for the commit that was planned
    */
   public Allowance admit(
-      State current, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update, Set<Harm> allowed) {
+      State current,
+      String namespace,
+      SourceSettings settings,
+      SourceWriter.CredentialUpdate update,
+      Set<Harm> allowed) {
     try {
-      return Allowance.ofCommit(allowed, plan(current, namespace, settings, update, allowed).commit());
+      return Allowance.ofCommit(
+          allowed, plan(current, namespace, settings, update, allowed).commit());
     } catch (MusterException failure) {
       if (failure.code() != ErrorCode.SYNC_FAILED) {
         throw failure;
@@ -103,7 +113,11 @@ public class SourceDryRun {
   }
 
   private Planned plan(
-      State current, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update, Set<Harm> allowed) {
+      State current,
+      String namespace,
+      SourceSettings settings,
+      SourceWriter.CredentialUpdate update,
+      Set<Harm> allowed) {
     State state = sources.preview(current, namespace, settings, update);
     Source source = Source.require(state, namespace);
     Commit commit = null;
@@ -115,9 +129,13 @@ public class SourceDryRun {
       Backlog backlog =
           commitPlan.addTo(SourceProgress.of(state, source), planner, fetch::stepsTo, files);
       PendingChange change = PendingChange.merge(backlog.at(Stage.NEW)).allowing(allowed);
-      Plan plan = planner.plan(state, commitPlan.changeSet(change.items(), Publication.ANONYMOUS.allowing(change.allowed()))
-          .withRule(CommitHarms.rule(backlog))
-          .withInitiator(new CommitHarms.Reader(item -> !commitPlan.hasSecret(item))));
+      Plan plan =
+          planner.plan(
+              state,
+              commitPlan
+                  .changeSet(change.items(), Publication.ANONYMOUS.allowing(change.allowed()))
+                  .withRule(CommitHarms.rule(backlog))
+                  .withInitiator(new CommitHarms.Reader(item -> !commitPlan.hasSecret(item))));
       commitPlan.check(plan);
       RolloutPlan canary = source.canary(state);
       var route =
@@ -131,7 +149,8 @@ public class SourceDryRun {
       return new Planned(commit, describe(commit, commitPlan, pipeline.prepare(plan, route)));
     } catch (IOException | RuntimeException thrown) {
       if (thrown instanceof MusterException refusal
-          && (refusal.code() == ErrorCode.HARMFUL_CHANGE || refusal.code() == ErrorCode.CHECK_INCOMPLETE)) {
+          && (refusal.code() == ErrorCode.HARMFUL_CHANGE
+              || refusal.code() == ErrorCode.CHECK_INCOMPLETE)) {
         throw refusal;
       }
       var failure = FailureReport.of(source, GuardedStore.unwrap(thrown), commit, 0).failure();

@@ -164,7 +164,9 @@ record SourceFiles(SourceSettings settings, Commit commit, Map<String, Checkout>
       bundle.add(name, name, "text/plain", Bytes.utf8(layout(settings, checkouts).text()).array());
     }
     return new Items(
-        bundle.build(""), settings.excludedItems().or(item -> isAtOrBelow(item, unreadable.keySet())), unreadable);
+        bundle.build(""),
+        settings.excludedItems().or(item -> isAtOrBelow(item, unreadable.keySet())),
+        unreadable);
   }
 
   /** Returns the item that each symbolic link leads to, by the link's item. */

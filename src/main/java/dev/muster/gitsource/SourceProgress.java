@@ -199,8 +199,8 @@ public record SourceProgress(State state, Source source, SourceStatus status, Ba
   }
 
   /**
-   * Throws {@code sync-failed}, {@code sync-blocked} or the refusal of the check, unless the newest commit is published, or
-   * waits for its sync, review or rollout.
+   * Throws {@code sync-failed}, {@code sync-blocked} or the refusal of the check, unless the newest
+   * commit is published, or waits for its sync, review or rollout.
    *
    * @param disclosure what the caller may learn about the failure
    */
@@ -242,7 +242,8 @@ public record SourceProgress(State state, Source source, SourceStatus status, Ba
         throw new MusterException(ErrorCode.CHECK_INCOMPLETE, shownReason);
       }
       List<RefusedHarm> harms = disclosure.harms(this);
-      throw new MusterException(ErrorCode.HARMFUL_CHANGE, WaitingHarms.message(source.namespace(), harms))
+      throw new MusterException(
+              ErrorCode.HARMFUL_CHANGE, WaitingHarms.message(source.namespace(), harms))
           .with(Refusal.HARMS, harms)
           .with("allow", Harm.join(Harm.union(change.allowed(), WaitingHarms.kinds(harms))));
     }

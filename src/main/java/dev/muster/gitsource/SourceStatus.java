@@ -89,7 +89,16 @@ public record SourceStatus(
   /** Returns the status after a sync has accepted a commit. */
   SourceStatus withFetched(Commit commit, List<String> newWarnings) {
     return new SourceStatus(
-        current, commit, proposal, newWarnings, false, stopped, withheld, failure, handledTrigger, false);
+        current,
+        commit,
+        proposal,
+        newWarnings,
+        false,
+        stopped,
+        withheld,
+        failure,
+        handledTrigger,
+        false);
   }
 
   /** Forgets which files were applied, so that the next commit that is fetched counts as new. */
@@ -103,12 +112,22 @@ public record SourceStatus(
         stopped,
         withheld,
         failure,
-        handledTrigger, reconnected);
+        handledTrigger,
+        reconnected);
   }
 
   SourceStatus asReconnected() {
     return new SourceStatus(
-        current, fetched, proposal, warnings, deletionsPostponed, stopped, withheld, failure, handledTrigger, true);
+        current,
+        fetched,
+        proposal,
+        warnings,
+        deletionsPostponed,
+        stopped,
+        withheld,
+        failure,
+        handledTrigger,
+        true);
   }
 
   SourceStatus withResult(@Nullable Failure newFailure, long trigger) {
@@ -121,7 +140,8 @@ public record SourceStatus(
         stopped,
         withheld,
         newFailure,
-        trigger, reconnected);
+        trigger,
+        reconnected);
   }
 
   /** Returns the status whose commits and request agree with a backlog. */
@@ -166,6 +186,7 @@ public record SourceStatus(
             .toList(),
         List.copyOf(PendingChange.merge(earlier).items()),
         failure,
-        handledTrigger, reconnected);
+        handledTrigger,
+        reconnected);
   }
 }

@@ -146,7 +146,8 @@ final class SourceSync {
                         List.of(),
                         List.of(),
                         null,
-                        atStart.trigger(), false),
+                        atStart.trigger(),
+                        false),
                     null));
   }
 
@@ -300,7 +301,9 @@ final class SourceSync {
     public Obstacle describe(RuntimeException cause) {
       Failure failure = FailureReport.of(atStart, cause, commit, 0).failure();
       return new Obstacle(
-          failure.blocked() ? Obstacle.Kind.BLOCKED : Obstacle.Kind.FAILED, failure.message(), WaitingHarms.of(cause),
+          failure.blocked() ? Obstacle.Kind.BLOCKED : Obstacle.Kind.FAILED,
+          failure.message(),
+          WaitingHarms.of(cause),
           cause instanceof MusterException error && error.code() == ErrorCode.CHECK_INCOMPLETE);
     }
 

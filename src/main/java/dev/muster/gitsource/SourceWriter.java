@@ -114,13 +114,16 @@ public class SourceWriter {
       String namespace, SourceSettings settings, CredentialUpdate update, Allowance allowance) {
     return CompletableFuture.runAsync(
             () -> validate(settings, update), Infrastructure.getDefaultWorkerPool())
-        .thenCompose(valid -> write(namespace, state -> put(state, namespace, settings, update, allowance)));
+        .thenCompose(
+            valid -> write(namespace, state -> put(state, namespace, settings, update, allowance)));
   }
 
   /** Returns the state that {@link #put} would produce, without writing it. Blocks. */
   State preview(State state, String namespace, SourceSettings settings, CredentialUpdate update) {
     validate(settings, update);
-    var result = Preview.apply(state, put(state, namespace, settings, update, Allowance.NONE).command().changes());
+    var result =
+        Preview.apply(
+            state, put(state, namespace, settings, update, Allowance.NONE).command().changes());
     if (result.rejection() != null) {
       throw new RejectedException(result.rejection());
     }
@@ -136,7 +139,11 @@ public class SourceWriter {
   }
 
   private WriteDecision.Submit<Written> put(
-      State state, String namespace, SourceSettings settings, CredentialUpdate update, Allowance allowance) {
+      State state,
+      String namespace,
+      SourceSettings settings,
+      CredentialUpdate update,
+      Allowance allowance) {
     if (!state.settings().has(Feature.CHANGE_PIPELINE)) {
       throw new MusterException(
           ErrorCode.INAPPLICABLE_CHANGE,
@@ -188,7 +195,9 @@ public class SourceWriter {
     if (before != null && !before.settings().mirrorsSameAs(settings)) {
       boolean keepsItems = before.settings().into().equals(settings.into());
       guards.add(before.unchanged());
-      changes.addAll(before.putStatus(keepsItems ? before.status().asReconnected() : before.status().withoutFiles()));
+      changes.addAll(
+          before.putStatus(
+              keepsItems ? before.status().asReconnected() : before.status().withoutFiles()));
     }
     changes.addAll(allowance.put(namespace, before));
     changes.add(Source.putTrigger(namespace, before != null && before.wantsReapply()));
@@ -241,7 +250,8 @@ public class SourceWriter {
   }
 
   /** Like {@link #trigger(String, boolean)}, with harms that are allowed in the trigger's state. */
-  public CompletableFuture<Long> trigger(String namespace, boolean reapply, BiFunction<State, Source, Allowance> allow) {
+  public CompletableFuture<Long> trigger(
+      String namespace, boolean reapply, BiFunction<State, Source, Allowance> allow) {
     return update(
         namespace,
         (state, source) -> {
@@ -281,8 +291,7 @@ public class SourceWriter {
         state -> {
           Source source = Source.require(state, namespace);
           return new WriteDecision.Submit<>(
-              new Command.Transact(
-                  List.of(source.unchanged()), changes.apply(state, source)),
+              new Command.Transact(List.of(source.unchanged()), changes.apply(state, source)),
               Reply.Done::revision);
         });
   }

@@ -84,7 +84,9 @@ final class UnusableLayers {
     return error == null ? null : error.detail();
   }
 
-  /** Returns whether an item is a layer by its name alone, in the root or an application's folder. */
+  /**
+   * Returns whether an item is a layer by its name alone, in the root or an application's folder.
+   */
   private static boolean isLayer(SourceSettings settings, String item) {
     String path = item.substring(RepositoryLayout.prefix(settings.repositoryOf(item)).length());
     LayerName name = LayerName.parse(path);

@@ -83,7 +83,8 @@ final class WaitingHarms {
         .toList();
   }
 
-  private static List<String> all(List<RefusedHarm> harms, Function<RefusedHarm, List<String>> part) {
+  private static List<String> all(
+      List<RefusedHarm> harms, Function<RefusedHarm, List<String>> part) {
     return harms.stream().flatMap(at -> part.apply(at).stream()).distinct().toList();
   }
 }

@@ -135,7 +135,8 @@ class SharedRepositoryIT extends CliFixture {
   void aTeamAllowsOnlyTheHarmsOfFilesThatItMayPublish() {
     repository.commit("Empty", "gate.yml", "");
     assertHidesGate(as(team).post(api("/source/sync")).then().statusCode(409).extract().asString());
-    assertHidesGate(as(team).post(api("/source/sync?allow=empty")).then().statusCode(403).extract().asString());
+    assertHidesGate(
+        as(team).post(api("/source/sync?allow=empty")).then().statusCode(403).extract().asString());
 
     repository.commit("Empty", "till.yml", "");
     as(team).post(api("/source/sync")).then().statusCode(409);

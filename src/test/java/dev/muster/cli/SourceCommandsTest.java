@@ -3,6 +3,7 @@ package dev.muster.cli;
 import static io.restassured.RestAssured.given;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.Await;
@@ -87,7 +88,8 @@ class SourceCommandsTest extends CliFixture {
     assertRefused("--allow delete", "source", "set", settings, "--dry-run");
     assertRefused("old.txt", "source", "set", settings);
     assertContains(
-        "create cart.yml\ndelete old.txt", ok("source", "set", settings, "--dry-run", "--allow", "delete").out());
+        "create cart.yml\ndelete old.txt",
+        ok("source", "set", settings, "--dry-run", "--allow", "delete").out());
     assertContains("unknown-source", exits(1, "source", "status", "--json").err());
 
     assertContains("state: synced", ok("source", "set", settings, "--allow", "delete").out());
@@ -106,7 +108,11 @@ class SourceCommandsTest extends CliFixture {
     assertContains("cart.yml", exits(1, "source", "set", settings, "--dry-run").err());
     assertContains("cart.yml", exits(1, "source", "sync").err());
     assertContains("failed", exits(3, "source", "status").out());
-    given().formParam("path", "cart.yml").post("/ns/" + namespace + "/spring/monitor").then().statusCode(200);
+    given()
+        .formParam("path", "cart.yml")
+        .post("/ns/" + namespace + "/spring/monitor")
+        .then()
+        .statusCode(200);
     assertContains("The Git sync fails in [" + namespace + "]", doctor());
 
     ok("source", "delete");
@@ -132,7 +138,8 @@ class SourceCommandsTest extends CliFixture {
 
     ok("source", "sync", "--allow", "empty");
     assertEquals("", ok("config", "get", "cart.yml").out());
-    assertEquals("[empty]", given().get(api("/changes")).jsonPath().getString("changes[0].allowed"));
+    assertEquals(
+        "[empty]", given().get(api("/changes")).jsonPath().getString("changes[0].allowed"));
 
     String pushed = repository.commit("Delete all", "cart.yml", null);
     ok("source", "sync", "--wait", "--commit", pushed, "--allow", "delete");
@@ -140,7 +147,9 @@ class SourceCommandsTest extends CliFixture {
   }
 
   private void assertRefused(String text, String... arguments) {
-    assertContains(text, exits(1, arguments).err());
+    Run refused = run(new ByteArrayOutputStream(), arguments);
+    assertNotEquals(0, refused.exit());
+    assertContains(text, refused.err());
   }
 
   @Test

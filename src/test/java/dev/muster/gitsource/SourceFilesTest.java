@@ -284,6 +284,12 @@ class SourceFilesTest extends SourceFixture {
   }
 
   private SourceDryRun.SourcePreview dryRun(Map<String, ?> fields) {
-    return dryRuns().run(store.local(), NS, settings(fields), SourceWriter.CredentialUpdate.NONE, Set.of(Harm.DELETE));
+    return dryRuns()
+        .run(
+            store.local(),
+            NS,
+            settings(fields),
+            SourceWriter.CredentialUpdate.NONE,
+            Set.of(Harm.DELETE));
   }
 }

@@ -59,7 +59,8 @@ abstract class SourceFixture {
   static final String NS = "shop";
   static final Precondition NONE = new Precondition.None();
   static final OutboundPolicy LOOPBACK = OutboundPolicy.of("127.0.0.1/32");
-  static final Disclosure ADMIN = new Disclosure(NS, true, item -> true, name -> true, text -> text);
+  static final Disclosure ADMIN =
+      new Disclosure(NS, true, item -> true, name -> true, text -> text);
   private static final AtomicInteger REPOSITORIES = new AtomicInteger();
 
   @TempDir static Path root;
@@ -270,7 +271,14 @@ abstract class SourceFixture {
 
   /** Asks for a sync that allows harms to the changes that wait, without running it. */
   void requestAllowing(String harms, String commit, boolean reapply) {
-    sources.trigger(NS, reapply, (state, source) -> Allowance.of(Harm.parse(harms), Allowance.waiting(SourceProgress.of(state, source), commit))).join();
+    sources
+        .trigger(
+            NS,
+            reapply,
+            (state, source) ->
+                Allowance.of(
+                    Harm.parse(harms), Allowance.waiting(SourceProgress.of(state, source), commit)))
+        .join();
   }
 
   void allow(String harms) {
@@ -288,8 +296,6 @@ abstract class SourceFixture {
 
   /** Returns the error that a request to sync would get. */
   MusterException syncError() {
-    return assertThrows(
-        MusterException.class,
-        () -> progress().requireNoFailure(ADMIN));
+    return assertThrows(MusterException.class, () -> progress().requireNoFailure(ADMIN));
   }
 }

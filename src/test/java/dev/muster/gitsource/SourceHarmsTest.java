@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.store.core.Path;
 import dev.muster.boot.observe.AddOnScan;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.harm.Harm;
@@ -20,6 +19,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.gitsource.SourceWriter.CredentialUpdate;
+import dev.muster.store.core.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +81,11 @@ class SourceHarmsTest extends CanaryFixture {
     assertEquals("", content("cart.yml"));
     assertEquals(Set.of(Harm.EMPTY), allowedIn("cart.yml"));
     var audit = store.local().tree().children(Path.of("/muster/audit/outbox")).values();
-    assertEquals(1, audit.stream().filter(at -> (at.attributes() + at.data().utf8()).contains("empty")).count());
+    assertEquals(
+        1,
+        audit.stream()
+            .filter(at -> (at.attributes() + at.data().utf8()).contains("empty"))
+            .count());
 
     push("cart.yml", "a: 2");
     push("cart.yml", "");
@@ -139,7 +143,8 @@ class SourceHarmsTest extends CanaryFixture {
     push("cart.yml", "");
     allow("empty");
     assertEquals(Phase.BLOCKED, progress().phase());
-    assertEquals(Set.of(Harm.EMPTY), ChangeRequest.find(store.local(), NS, 1).publication().allowed());
+    assertEquals(
+        Set.of(Harm.EMPTY), ChangeRequest.find(store.local(), NS, 1).publication().allowed());
     setRule(0);
     poll();
     assertEquals(Phase.ROLLING_OUT, progress().phase());
@@ -207,8 +212,11 @@ class SourceHarmsTest extends CanaryFixture {
     edit("new/c.txt", "1");
     String url = daemon.url(newRepository("a.txt", "1").name());
     Map<String, String> changed =
-        Map.of(field, Map.of("url", url, "ref", "other", "folder", "sub", "into", "new").get(field));
-    assertEquals(ErrorCode.HARMFUL_CHANGE, assertThrows(MusterException.class, () -> admit(changed, "")).code());
+        Map.of(
+            field, Map.of("url", url, "ref", "other", "folder", "sub", "into", "new").get(field));
+    assertEquals(
+        ErrorCode.HARMFUL_CHANGE,
+        assertThrows(MusterException.class, () -> admit(changed, "")).code());
 
     // The repository may be down when the settings are stored, and at their first sync.
     Map<String, String> unreachable = new HashMap<>(changed);
@@ -245,7 +253,8 @@ class SourceHarmsTest extends CanaryFixture {
   }
 
   private Allowance admit(Map<String, ?> fields, String harms) {
-    return dryRuns().admit(store.local(), NS, settings(fields), CredentialUpdate.NONE, Harm.parse(harms));
+    return dryRuns()
+        .admit(store.local(), NS, settings(fields), CredentialUpdate.NONE, Harm.parse(harms));
   }
 
   /** Stores the source, and commits some files before its sync. */
@@ -257,12 +266,23 @@ class SourceHarmsTest extends CanaryFixture {
 
   @Test
   void aTeamLearnsOnlyOfItsOwnItemsAndApplications() {
-    follow("cart.yml", "a: 1", "pay.yml", "muster.include: lib/db.yml", "lib/db.yml", "a: 1", "pay.txt", "1");
+    follow(
+        "cart.yml",
+        "a: 1",
+        "pay.yml",
+        "muster.include: lib/db.yml",
+        "lib/db.yml",
+        "a: 1",
+        "pay.txt",
+        "1");
     push("cart.yml", "", "pay.txt", "", "lib/db.yml", null);
     Disclosure team = readerOf(name -> !name.startsWith("pay"));
     var error = assertThrows(MusterException.class, () -> progress().requireNoFailure(team));
-    assertEquals(List.of(List.of("lib/db.yml"), List.of("cart.yml")), Refusal.harmsOf(error).stream().map(RefusedHarm::items).toList());
-    String shown = error.detail() + error.members() + team.failure(progress()) + team.harms(progress());
+    assertEquals(
+        List.of(List.of("lib/db.yml"), List.of("cart.yml")),
+        Refusal.harmsOf(error).stream().map(RefusedHarm::items).toList());
+    String shown =
+        error.detail() + error.members() + team.failure(progress()) + team.harms(progress());
     assertFalse(shown.contains("pay"), shown);
     assertEquals(List.of(), readerOf(name -> false).harms(progress()));
   }

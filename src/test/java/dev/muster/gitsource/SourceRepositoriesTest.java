@@ -99,6 +99,8 @@ class SourceRepositoriesTest extends SourceFixture {
   void removingTheRepositoriesRemovesTheirItems() {
     followAll();
     followWith(Map.of());
+    assertEquals(Phase.FAILED, progress().phase());
+    allow("delete");
     assertNull(content("@team/pay.yml"));
     assertNull(content(RepositoryLayout.ITEM));
     assertLayers(List.of("application.yml"), "pay");

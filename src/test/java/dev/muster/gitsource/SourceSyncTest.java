@@ -84,8 +84,7 @@ class SourceSyncTest extends SourceFixture {
     assertTrue(syncError().member("problems").toString().contains("a.yaml"));
     var hidden =
         assertThrows(
-            MusterException.class,
-            () -> progress().requireNoFailure(readerOf(name -> false)));
+            MusterException.class, () -> progress().requireNoFailure(readerOf(name -> false)));
     assertFalse((hidden.detail() + hidden.members()).contains("a.yaml"));
     assertIdle();
     leader = elect(Runnable::run);

@@ -96,7 +96,9 @@ public class SourceService {
                 queries.readOnWorker(call, options, state -> view(call, state, namespace, commit)));
   }
 
-  /** Stores a source, unless its first sync would do harm. The leader syncs it in the background. */
+  /**
+   * Stores a source, unless its first sync would do harm. The leader syncs it in the background.
+   */
   public Uni<Versioned<GitSource>> put(
       Call call, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update) {
     ServiceOperation operation = connect(call, Action.SOURCE_PUT, namespace);
@@ -106,7 +108,10 @@ public class SourceService {
     return operation.run(
         () ->
             admit(namespace, settings, update, call.allowedHarms())
-                .chain(allowance -> Uni.createFrom().completionStage(sources.put(namespace, settings, update, allowance)))
+                .chain(
+                    allowance ->
+                        Uni.createFrom()
+                            .completionStage(sources.put(namespace, settings, update, allowance)))
                 .invoke(() -> audit(call, Action.SOURCE_PUT, namespace, settings))
                 .flatMap(
                     written ->
@@ -114,11 +119,18 @@ public class SourceService {
   }
 
   private Uni<Allowance> admit(
-      String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update, Set<Harm> allowed) {
+      String namespace,
+      SourceSettings settings,
+      SourceWriter.CredentialUpdate update,
+      Set<Harm> allowed) {
     return Workers.resumeOnEventLoop(Uni.createFrom().completionStage(store::linearizable))
-        .chain(state -> SourceDryRun.needsAdmission(state, namespace, settings, allowed)
-            ? inDryRun(namespace, latest -> dryRun.admit(latest, namespace, settings, update, allowed))
-            : Uni.createFrom().item(Allowance.NONE));
+        .chain(
+            state ->
+                SourceDryRun.needsAdmission(state, namespace, settings, allowed)
+                    ? inDryRun(
+                        namespace,
+                        latest -> dryRun.admit(latest, namespace, settings, update, allowed))
+                    : Uni.createFrom().item(Allowance.NONE));
   }
 
   /** Returns whether settings allow label namespaces that the stored ones do not. */
@@ -134,9 +146,16 @@ public class SourceService {
   public Uni<Versioned<SourcePreview>> preview(
       Call call, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update) {
     Function<State, Versioned<SourcePreview>> plan =
-        state -> Versioned.at(state.revision(), dryRun.run(state, namespace, settings, update, call.allowedHarms())).largeIf(true);
+        state ->
+            Versioned.at(
+                    state.revision(),
+                    dryRun.run(state, namespace, settings, update, call.allowedHarms()))
+                .largeIf(true);
     return connect(call, Action.SOURCE_PREVIEW, namespace)
-        .run(() -> inDryRun(namespace, plan).invoke(() -> audit(call, Action.SOURCE_PREVIEW, namespace, settings)));
+        .run(
+            () ->
+                inDryRun(namespace, plan)
+                    .invoke(() -> audit(call, Action.SOURCE_PREVIEW, namespace, settings)));
   }
 
   /** Runs work that fetches a repository, with the latest state. */
@@ -181,8 +200,8 @@ public class SourceService {
 
   /**
    * Syncs now. The result is only accepted if the commit waits for a review or a rollout, or if the
-   * sync takes too long and goes on in the background. Fails if the commit is not on its way.
-   * The harms that the call allows apply to the changes that wait for them, and to no later commit.
+   * sync takes too long and goes on in the background. Fails if the commit is not on its way. The
+   * harms that the call allows apply to the changes that wait for them, and to no later commit.
    *
    * @param reapply whether to apply the commit even if it is not new, which reverts drift
    * @param commit the commit whose push decides the result; null for all of the source
@@ -196,28 +215,41 @@ public class SourceService {
             : call.perform(Action.SOURCE_SYNC).requiringWithin(Verb.PUBLISH, configs(namespace));
     return operation.run(
         () ->
-            (call.allowedHarms().isEmpty() ? trigger(namespace, reapply) : triggerAllowing(call, namespace, reapply, commit))
+            (call.allowedHarms().isEmpty()
+                    ? trigger(namespace, reapply)
+                    : triggerAllowing(call, namespace, reapply, commit))
                 .call(revision -> awaitSync(namespace, revision))
                 .chain(() -> syncResult(call, namespace, commit)));
   }
 
-  /** A pipeline names a commit that it has just pushed, which a first sync has to find and refuse. */
-  private Uni<Long> triggerAllowing(Call call, String namespace, boolean reapply, @Nullable String commit) {
+  /**
+   * A pipeline names a commit that it has just pushed, which a first sync has to find and refuse.
+   */
+  private Uni<Long> triggerAllowing(
+      Call call, String namespace, boolean reapply, @Nullable String commit) {
     Uni<Void> found =
         commit == null || commit.equals(SourceProgress.NEWEST)
             ? Uni.createFrom().voidItem()
             : trigger(namespace, false).chain(revision -> awaitSync(namespace, revision));
-    BiFunction<State, Source, Allowance> allow = (state, source) -> allowance(call, SourceProgress.of(state, source), commit);
-    return found.chain(() -> Uni.createFrom().completionStage(sources.trigger(namespace, reapply, allow)));
+    BiFunction<State, Source, Allowance> allow =
+        (state, source) -> allowance(call, SourceProgress.of(state, source), commit);
+    return found.chain(
+        () -> Uni.createFrom().completionStage(sources.trigger(namespace, reapply, allow)));
   }
 
-  /** Covers the waiting changes that the caller may publish. Fails if it may publish none of them. */
+  /**
+   * Covers the waiting changes that the caller may publish. Fails if it may publish none of them.
+   */
   private static Allowance allowance(Call call, SourceProgress progress, @Nullable String commit) {
     String namespace = progress.source().namespace();
     List<PendingChange> waiting = Allowance.waiting(progress, commit);
     List<PendingChange> own =
         waiting.stream()
-            .filter(change -> concerned(change).allMatch(item -> call.isAllowed(Verb.PUBLISH, Addresses.item(namespace, item))))
+            .filter(
+                change ->
+                    concerned(change)
+                        .allMatch(
+                            item -> call.isAllowed(Verb.PUBLISH, Addresses.item(namespace, item))))
             .toList();
     if (own.isEmpty()) {
       waiting.stream().flatMap(SourceService::concerned).forEach(call.publishAuthorizer(namespace));
@@ -229,7 +261,9 @@ public class SourceService {
   private static Stream<String> concerned(PendingChange change) {
     return Stream.concat(
         change.items().stream(),
-        Stream.ofNullable(change.obstacle()).flatMap(obstacle -> obstacle.harms().stream()).flatMap(harm -> harm.items().stream()));
+        Stream.ofNullable(change.obstacle())
+            .flatMap(obstacle -> obstacle.harms().stream())
+            .flatMap(harm -> harm.items().stream()));
   }
 
   private Uni<Versioned<GitSource>> syncResult(
@@ -391,7 +425,11 @@ public class SourceService {
   private static Disclosure disclosure(Call call, State state, String namespace) {
     var visible = new VisibleApplications(call, state, namespace);
     return new Disclosure(
-        namespace, !VisibleApplications.isLimited(call, namespace), visible::includesItem, visible::includesCredentials, visible::redact);
+        namespace,
+        !VisibleApplications.isLimited(call, namespace),
+        visible::includesItem,
+        visible::includesCredentials,
+        visible::redact);
   }
 
   private static Address configs(String namespace) {

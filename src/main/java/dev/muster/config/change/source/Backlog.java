@@ -156,7 +156,11 @@ public record Backlog(
   /** Returns the backlog in which every stopped change is tried again, as an operator has asked. */
   public Backlog retrying(long arrival) {
     return plus(
-        stopped().stream().map(change -> PendingChange.of(change.items(), List.of()).allowing(allowed(change.items()))).toList(),
+        stopped().stream()
+            .map(
+                change ->
+                    PendingChange.of(change.items(), List.of()).allowing(allowed(change.items())))
+            .toList(),
         List.of(),
         arrival);
   }

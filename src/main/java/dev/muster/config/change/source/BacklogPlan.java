@@ -51,7 +51,9 @@ final class BacklogPlan implements ChangeGroups.Facts {
       @Nullable BacklogPlan earlier) {
     var changeSet =
         new ChangeSet(
-            source.update(state).namespace(), source.changes(backlog.items()), Publication.ANONYMOUS);
+            source.update(state).namespace(),
+            source.changes(backlog.items()),
+            Publication.ANONYMOUS);
     this.source = source;
     this.backlog = backlog;
     // Without the right to compare secrets, each sync would publish all of them again.
@@ -93,7 +95,10 @@ final class BacklogPlan implements ChangeGroups.Facts {
   Plan of(ChangeGroups.Group group, List<GitCommit> commits) {
     var origin = new Origin(source.update(whole.state()).kind(), commits, source.path().toString());
     Plan plan = group.isRollback() ? rollback(group.items()).orElseThrow() : whole;
-    return plan.part(group.items(), source.publication(commits).allowing(backlog.allowed(group.items())), origin);
+    return plan.part(
+        group.items(),
+        source.publication(commits).allowing(backlog.allowed(group.items())),
+        origin);
   }
 
   @Override

@@ -114,7 +114,8 @@ public record PendingChange(
 
   /** Creates a change that the source has just made. */
   public static PendingChange of(Collection<String> items, List<String> commits) {
-    return new PendingChange(Stage.NEW, new TreeSet<>(items), commits, 0, List.of(), 0, null, 0, 0, Set.of(), false);
+    return new PendingChange(
+        Stage.NEW, new TreeSet<>(items), commits, 0, List.of(), 0, null, 0, 0, Set.of(), false);
   }
 
   /** Returns one new change with the items and commits of several. */
@@ -125,13 +126,14 @@ public record PendingChange(
         .at(
             changes.stream().mapToLong(PendingChange::first).min().orElse(0),
             changes.stream().mapToLong(PendingChange::last).max().orElse(0))
-        .withTerms(allowedTogether(changes), changes.stream().anyMatch(PendingChange::deletesUnnamed));
+        .withTerms(
+            allowedTogether(changes), changes.stream().anyMatch(PendingChange::deletesUnnamed));
   }
 
   /**
-   * Returns the harms that some changes may do as one. A refusal is reported on all the new ones, so
-   * each of those must allow a harm, and an allowance never extends to a later commit. Changes that
-   * are no longer new have passed the check, and keep what they were allowed.
+   * Returns the harms that some changes may do as one. A refusal is reported on all the new ones,
+   * so each of those must allow a harm, and an allowance never extends to a later commit. Changes
+   * that are no longer new have passed the check, and keep what they were allowed.
    */
   private static Set<Harm> allowedTogether(Collection<PendingChange> changes) {
     List<PendingChange> fresh = changes.stream().filter(at -> at.stage == Stage.NEW).toList();
@@ -157,12 +159,32 @@ public record PendingChange(
 
   private PendingChange withTerms(Set<Harm> newAllowed, boolean newDeletesUnnamed) {
     return new PendingChange(
-        stage, items, commits, request, suspects, revision, obstacle, first, last, newAllowed, newDeletesUnnamed);
+        stage,
+        items,
+        commits,
+        request,
+        suspects,
+        revision,
+        obstacle,
+        first,
+        last,
+        newAllowed,
+        newDeletesUnnamed);
   }
 
   public static PendingChange rolledBack(Collection<String> items, long revision) {
     return new PendingChange(
-        Stage.ROLLED_BACK, new TreeSet<>(items), List.of(), 0, List.of(), revision, null, 0, 0, Set.of(), false);
+        Stage.ROLLED_BACK,
+        new TreeSet<>(items),
+        List.of(),
+        0,
+        List.of(),
+        revision,
+        null,
+        0,
+        0,
+        Set.of(),
+        false);
   }
 
   /** Returns the state as the API shows it: that of the obstacle, or else the stage. */
@@ -204,7 +226,17 @@ public record PendingChange(
     return other == stage && otherRequest == request && otherSuspects.equals(suspects)
         ? this
         : new PendingChange(
-            other, items, commits, otherRequest, otherSuspects, revision, null, first, last, allowed, deletesUnnamed);
+            other,
+            items,
+            commits,
+            otherRequest,
+            otherSuspects,
+            revision,
+            null,
+            first,
+            last,
+            allowed,
+            deletesUnnamed);
   }
 
   /** Returns whether the source made a part of another change before a part of this one. */
@@ -214,21 +246,61 @@ public record PendingChange(
 
   PendingChange at(long newFirst, long newLast) {
     return new PendingChange(
-        stage, items, commits, request, suspects, revision, obstacle, newFirst, newLast, allowed, deletesUnnamed);
+        stage,
+        items,
+        commits,
+        request,
+        suspects,
+        revision,
+        obstacle,
+        newFirst,
+        newLast,
+        allowed,
+        deletesUnnamed);
   }
 
   PendingChange withItems(Collection<String> other) {
     return new PendingChange(
-        stage, new TreeSet<>(other), commits, request, suspects, revision, obstacle, first, last, allowed, deletesUnnamed);
+        stage,
+        new TreeSet<>(other),
+        commits,
+        request,
+        suspects,
+        revision,
+        obstacle,
+        first,
+        last,
+        allowed,
+        deletesUnnamed);
   }
 
   PendingChange withCommits(List<String> other) {
     return new PendingChange(
-        stage, items, other, request, suspects, revision, obstacle, first, last, allowed, deletesUnnamed);
+        stage,
+        items,
+        other,
+        request,
+        suspects,
+        revision,
+        obstacle,
+        first,
+        last,
+        allowed,
+        deletesUnnamed);
   }
 
   PendingChange withObstacle(@Nullable Obstacle other) {
     return new PendingChange(
-        stage, items, commits, request, suspects, revision, other, first, last, allowed, deletesUnnamed);
+        stage,
+        items,
+        commits,
+        request,
+        suspects,
+        revision,
+        other,
+        first,
+        last,
+        allowed,
+        deletesUnnamed);
   }
 }

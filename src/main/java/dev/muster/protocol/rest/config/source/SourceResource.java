@@ -58,10 +58,12 @@ public class SourceResource {
   @Operation(
       operationId = "putSource",
       summary = "Make a namespace follow a Git branch",
-      description = "Responds with 409, and stores nothing, if the first sync would do harm, such as deleting items that have no file. That sync runs in the background.")
+      description =
+          "Responds with 409, and stores nothing, if the first sync would do harm, such as deleting items that have no file. That sync runs in the background.")
   @Performs(Action.SOURCE_PUT)
   @Statuses(201)
-  public Uni<Versioned<GitSource>> put(@RestPath String namespace, @BeanParam AllowParam allow, SourceBody body) {
+  public Uni<Versioned<GitSource>> put(
+      @RestPath String namespace, @BeanParam AllowParam allow, SourceBody body) {
     return sources.put(allow.applyTo(call()), namespace, body.toSettings(), body.toCredentials());
   }
 
@@ -73,8 +75,10 @@ public class SourceResource {
       description =
           "Fetches the commit and stores nothing. Responds with 409 if the sync would fail or do harm.")
   @Performs(Action.SOURCE_PREVIEW)
-  public Uni<Versioned<SourcePreview>> preview(@RestPath String namespace, @BeanParam AllowParam allow, SourceBody body) {
-    return sources.preview(allow.applyTo(call()), namespace, body.toSettings(), body.toCredentials());
+  public Uni<Versioned<SourcePreview>> preview(
+      @RestPath String namespace, @BeanParam AllowParam allow, SourceBody body) {
+    return sources.preview(
+        allow.applyTo(call()), namespace, body.toSettings(), body.toCredentials());
   }
 
   @DELETE
@@ -102,7 +106,8 @@ public class SourceResource {
       @Parameter(description = "Applies the commit even if it is not new, which reverts drift")
           @RestQuery
           boolean reapply,
-      @Parameter(description = COMMIT) @RestQuery @Nullable String commit, @BeanParam AllowParam allow) {
+      @Parameter(description = COMMIT) @RestQuery @Nullable String commit,
+      @BeanParam AllowParam allow) {
     return sources.sync(allow.applyTo(call()), namespace, reapply, commit);
   }
 
