@@ -78,6 +78,8 @@ public enum ReasonKind {
 
   // Missing evidence.
   JUST_UNHEALTHY("A process of %s has just turned unhealthy."),
+  HEALTH_UNKNOWN(
+      "The health of %2$s is unknown, because several clients of %1$s share one address."),
   STILL_STARTING("A process of %s is still starting."),
   NO_START_SINCE("No process of %s has started since."),
   NOT_REPLACED("Canaries of %s have exited, and no process has taken their place."),

@@ -203,6 +203,7 @@ final class CanarySelection {
       case TRYING -> process.member().readsOnce() || better < share(running, RoundingMode.CEILING);
       case UNWELL ->
           mayAwaitItsRecord(process.member())
+              || process.hasUnknownHealth()
               || mayBeCured(process)
               || (!hasSubstitute && better < share(running, RoundingMode.FLOOR));
       case SILENT ->

@@ -2,6 +2,7 @@ package dev.muster.config.application.process;
 
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
+import dev.muster.format.selector.AddressRange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +27,11 @@ import org.jspecify.annotations.Nullable;
  *       client's application or, if the client names none, be the only service there or the one
  *       that the client's items are named after.
  * </ol>
+ *
+ * <p>A client has two addresses: the one in its name, and that of its connection, which may be a
+ * proxy's. If {@code till@10.0.0.1} and {@code till@10.0.0.2} connect through one proxy, and the
+ * first deregisters, the second's instance is still registered from the proxy. It must not become
+ * the first one's, whose end would then go unnoticed.
  *
  * <p>Each rule considers only the services that the process's application or items are named after,
  * and the instances that are {@linkplain RegisteredInstance.Decoder#trust trusted} for it.
@@ -96,7 +102,11 @@ final class InstanceJoin {
 
   /** Returns the ids and addresses that a client's name may refer to. */
   private static Stream<String> names(String client) {
-    return Stream.of(client, client.substring(client.lastIndexOf('@') + 1)).distinct();
+    return Stream.of(client, host(client)).distinct();
+  }
+
+  private static String host(String client) {
+    return client.substring(client.lastIndexOf('@') + 1);
   }
 
   static Stream<RegisteredInstance> lookUp(
@@ -111,14 +121,9 @@ final class InstanceJoin {
     List<List<RegisteredInstance>> exact =
         processes.stream().map(each -> exact(each, taken, eligibleFor(each))).toList();
     exact.forEach(taken::addAll);
-    List<List<RegisteredInstance>> nearby = new ArrayList<>();
+    List<List<RegisteredInstance>> nearby = byAddresses(exact, taken);
     Map<RegisteredInstance, Integer> claims = new HashMap<>();
-    for (int i = 0; i < processes.size(); i++) {
-      ClientProcess process = processes.get(i);
-      nearby.add(
-          exact.get(i).isEmpty() ? atAddress(process, taken, eligibleFor(process)) : List.of());
-      nearby.get(i).forEach(instance -> claims.merge(instance, 1, Integer::sum));
-    }
+    nearby.stream().flatMap(List::stream).forEach(each -> claims.merge(each, 1, Integer::sum));
     List<ClientProcess> joined = new ArrayList<>();
     for (int i = 0; i < processes.size(); i++) {
       ClientProcess process = processes.get(i);
@@ -140,6 +145,52 @@ final class InstanceJoin {
               process.createdRevision()));
     }
     return joined;
+  }
+
+  /**
+   * Applies the third rule to each process that has no exact match: first by the address in its
+   * name, and then by that of its connection.
+   */
+  private List<List<RegisteredInstance>> byAddresses(
+      List<List<RegisteredInstance>> exact, Set<RegisteredInstance> taken) {
+    List<List<RegisteredInstance>> found = new ArrayList<>();
+    Set<RegisteredInstance> takenOrNamed = new HashSet<>(taken);
+    Set<Proxy> proxies = new HashSet<>();
+    for (int i = 0; i < processes.size(); i++) {
+      ClientProcess process = processes.get(i);
+      List<RegisteredInstance> named =
+          exact.get(i).isEmpty()
+              ? select(process, lookUp(byAddress, process.client()), taken)
+              : List.of();
+      found.add(named);
+      Proxy proxy = Proxy.of(process);
+      if (proxy != null && !named.isEmpty()) {
+        takenOrNamed.addAll(named);
+        proxies.add(proxy);
+      }
+    }
+    for (int i = 0; i < processes.size(); i++) {
+      ClientProcess process = processes.get(i);
+      // If its peers behind the proxy name their instances' addresses, then so does this client.
+      if (exact.get(i).isEmpty()
+          && found.get(i).isEmpty()
+          && !proxies.contains(Proxy.of(process))) {
+        found.set(i, atConnection(process, takenOrNamed));
+      }
+    }
+    return found;
+  }
+
+  /** The address from which other products' clients of a service connect, while naming another. */
+  private record Proxy(String address, String service) {
+    static @Nullable Proxy of(ClientProcess process) {
+      Identity identity = process.identity();
+      String host = host(identity.client());
+      boolean namesOtherAddress = !host.equals(identity.address()) && AddressRange.isLiteral(host);
+      return identity.kind() != Kind.OWN && namesOtherAddress
+          ? new Proxy(identity.address(), ServiceCatalog.fold(InstanceJoin.service(process)))
+          : null;
+    }
   }
 
   /** Returns the clients for which {@link #join} has asked whether an instance is trusted. */
@@ -189,32 +240,28 @@ final class InstanceJoin {
     return identity.kind() == Kind.OWN && anywhere.size() == 1 ? anywhere : List.of();
   }
 
-  private List<RegisteredInstance> atAddress(
-      ClientProcess process,
-      Set<RegisteredInstance> taken,
-      Predicate<RegisteredInstance> isEligible) {
-    Identity identity = process.identity();
-    if (identity.kind() == Kind.OWN && process.isEnded()) {
+  private List<RegisteredInstance> atConnection(
+      ClientProcess process, Set<RegisteredInstance> taken) {
+    String address = process.identity().address();
+    List<RegisteredInstance> local =
+        select(process, byAddress.getOrDefault(address, List.of()).stream(), taken);
+    return local.isEmpty()
+        ? select(process, byOrigin.getOrDefault(address, List.of()).stream(), taken)
+        : local;
+  }
+
+  /** Returns those of the instances at one of a process's addresses that can be its own. */
+  private List<RegisteredInstance> select(
+      ClientProcess process, Stream<RegisteredInstance> found, Set<RegisteredInstance> taken) {
+    if (process.identity().kind() == Kind.OWN && process.isEnded()) {
       return List.of();
     }
     String service = service(process);
     boolean isNamed = process.application() != null || !catalog.instances(service).isEmpty();
-    // The host that a client names is more exact than its connection's, which may be a proxy's.
-    for (Stream<RegisteredInstance> found :
-        List.of(
-            lookUp(byAddress, identity.client()),
-            byAddress.getOrDefault(identity.address(), List.of()).stream(),
-            byOrigin.getOrDefault(identity.address(), List.of()).stream())) {
-      Stream<RegisteredInstance> free = found.filter(each -> !taken.contains(each));
-      List<RegisteredInstance> own =
-          isNamed
-              ? inService(free, service)
-              : ofOneService(free.filter(isEligible).toList(), process);
-      if (!own.isEmpty()) {
-        return own;
-      }
-    }
-    return List.of();
+    Stream<RegisteredInstance> free = found.filter(each -> !taken.contains(each));
+    return isNamed
+        ? inService(free, service)
+        : ofOneService(free.filter(eligibleFor(process)).toList(), process);
   }
 
   private static String service(ClientProcess process) {

@@ -38,6 +38,13 @@ public record Observed(
     return member.isCanary();
   }
 
+  /** Returns whether it has got the change, and its instance cannot be told from others. */
+  public boolean hasUnknownHealth() {
+    return hasChange()
+        && member.use() != Use.NONE
+        && member.condition() == Member.Condition.AMBIGUOUS;
+  }
+
   public boolean isAlive() {
     return standing != Standing.LOST && !member.isLeaseExpired();
   }

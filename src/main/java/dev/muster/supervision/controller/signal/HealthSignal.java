@@ -10,6 +10,7 @@ import dev.muster.supervision.controller.evidence.Standing;
 import dev.muster.supervision.controller.signal.Measurement.Sample;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A process is failing once the health checks of its instance have been critical for 10 s. */
 final class HealthSignal implements Signal {
@@ -37,14 +38,10 @@ final class HealthSignal implements Signal {
         samples.add(Sample.failing(process, process.standing() == Standing.FAILED));
       }
     }
-    Objection objection = null;
-    if (cohort.has(Standing.SETTLING)) {
-      objection = Objection.Kind.PENDING.because(ReasonKind.JUST_UNHEALTHY.of(round.name()));
-    }
     return new Measurement(
         samples,
         0,
-        objection,
+        objection(round),
         new Wording(
             failing ->
                 ReasonKind.UNHEALTHY.of(Wording.names(failing)).and(Wording.checkOutput(failing)),
@@ -57,5 +54,19 @@ final class HealthSignal implements Signal {
                 ? "their status in the registry"
                 : "",
             0));
+  }
+
+  /** A healthy process does not pass the change for others that may have failed with it. */
+  private static @Nullable Objection objection(Round round) {
+    CohortFindings cohort = round.cohort();
+    if (cohort.has(Standing.SETTLING)) {
+      return Objection.Kind.PENDING.because(ReasonKind.JUST_UNHEALTHY.of(round.name()));
+    }
+    List<Observed> unknown =
+        cohort.processes().stream().filter(Observed::hasUnknownHealth).toList();
+    return unknown.isEmpty() || !cohort.has(Standing.TRYING)
+        ? null
+        : Objection.Kind.UNTRIED.because(
+            ReasonKind.HEALTH_UNKNOWN.of(round.name(), Wording.names(unknown)));
   }
 }
