@@ -42,6 +42,7 @@ public final class Call {
   private @Nullable MemoryAccount memory;
   private String protocol = Protocols.REST;
   private @Nullable String application;
+  private boolean isKnownProcess;
   private String declaredAuthor = "";
   private String message = "";
   private boolean skipsBake;
@@ -90,17 +91,24 @@ public final class Call {
   }
 
   /**
-   * Marks the caller as a running process. Adapters of other products' protocols call this; a
+   * Marks the caller as a possible process. Adapters of other products' protocols call this; a
    * client of the REST API is a process if it has a name.
    *
    * @param applicationName empty if the request names none
+   * @param isKnown whether this request alone shows that the caller is a process, and no script
    */
-  public Call fromProcessOf(String applicationName) {
+  public Call fromProcessOf(String applicationName, boolean isKnown) {
     application = applicationName;
+    isKnownProcess = isKnown;
     return this;
   }
 
-  /** Returns the argument of {@link #fromProcessOf}, or null. */
+  /** Returns whether the caller is a process even if it never watches or registers. */
+  public boolean isKnownProcess() {
+    return isKnownProcess || protocol.equals(Protocols.REST);
+  }
+
+  /** Returns the application of {@link #fromProcessOf}, or null. */
   public @Nullable String application() {
     return application;
   }

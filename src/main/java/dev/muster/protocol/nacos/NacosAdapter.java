@@ -109,7 +109,10 @@ class NacosAdapter extends HttpAdapter {
     boolean isLibrary =
         caller.userAgent().startsWith("Nacos-") || !exchange.header("Client-Version").isEmpty();
     if ((isLibrary || caller.clientId() != null) && ClientIdentity.isName(name)) {
-      exchange.call().fromProcessOf(application).fromClient(name, caller.labels());
+      exchange
+          .call()
+          .fromProcessOf(application, caller.clientId() != null)
+          .fromClient(name, caller.labels());
     }
   }
 

@@ -221,7 +221,7 @@ final class NacosConnection {
   Call unauthenticatedCall() {
     return new Call(dependencies.policy, Caller.unauthenticated(address, clientVersion))
         .via(Protocols.NACOS)
-        .fromProcessOf(application)
+        .fromProcessOf(application, labels.containsKey(CLIENT_ID_LABEL))
         .fromClient(clientId, labels);
   }
 

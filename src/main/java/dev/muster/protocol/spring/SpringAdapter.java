@@ -44,6 +44,11 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class SpringAdapter extends HttpAdapter {
   private static final String V2_MEDIA_TYPE = "application/vnd.spring-cloud.config-server.v2+json";
+
+  /** The beginnings of the user agents of the clients that may not ask for that media type. */
+  private static final List<String> CONFIG_CLIENTS =
+      List.of("Java", "Apache-HttpClient/", "Steeltoe/");
+
   static final String TEXT = "text/plain;charset=UTF-8";
 
   private final ConfigServerSettings settings;
@@ -262,10 +267,20 @@ public class SpringAdapter extends HttpAdapter {
     if (labels.isManagedBy(exchange.namespace(), client.namespace())) {
       exchange.call().withPermissionsOf(exchange.namespace(), client.namespace());
     }
-    exchange.markProcess(client.app());
+    if (isConfigClient(exchange)) {
+      exchange.call().fromProcessOf(client.app(), true);
+    } else {
+      exchange.markProcess(client.app());
+    }
     exchange.identify(
         String.join(".", client.apps()), exchange.call().caller().address(), Map.of());
     return client;
+  }
+
+  /** Recognizes a Spring Cloud Config client, which runs on after its only read. */
+  private static boolean isConfigClient(Exchange exchange) {
+    return exchange.header("Accept").contains(V2_MEDIA_TYPE)
+        || CONFIG_CLIENTS.stream().anyMatch(exchange.call().caller().userAgent()::startsWith);
   }
 
   private static boolean resolvesPlaceholders(Exchange exchange) {

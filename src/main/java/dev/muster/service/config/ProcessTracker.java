@@ -77,7 +77,7 @@ public class ProcessTracker {
   void itemRead(Call call, String namespace, String item, long revision) {
     Identity identity = identify(call, namespace, call.application());
     if (identity != null) {
-      record(namespace, identity, Reading.ofItem(item, revision), true);
+      recordLoad(call, namespace, identity, Reading.ofItem(item, revision));
     } else {
       markIfContested(call, namespace);
     }
@@ -90,10 +90,23 @@ public class ProcessTracker {
    */
   void effectiveRead(Call call, ClientSpec client, Reading layers, boolean wasSent) {
     Identity identity = identify(call, client.namespace(), client.app());
-    if (identity != null) {
-      record(client.namespace(), identity, layers, wasSent);
+    if (identity != null && wasSent) {
+      recordLoad(call, client.namespace(), identity, layers);
+    } else if (identity != null) {
+      record(client.namespace(), identity, layers, false);
     } else if (wasSent) {
       markIfContested(call, client.namespace());
+    }
+  }
+
+  /** A read that has not waited may be a script's, and then does not make its client a process. */
+  private void recordLoad(Call call, String namespace, Identity identity, Reading reading) {
+    if (call.isKnownProcess()
+        || !call.waited().isZero()
+        || recorder.isKnown(namespace, identity.client())) {
+      record(namespace, identity, reading, true);
+    } else {
+      recorder.recordSingleRead(namespace, identity, reading);
     }
   }
 

@@ -114,7 +114,12 @@ final class PodClients {
     pod.affectedMillis = pod.isUp && effects.equals(pod.effects) ? pod.affectedMillis : fleet.now();
     pod.effects = effects;
     pod.contents = files.stream().map(file -> file.node.data()).toList();
-    processes.record(NS, pod.identity, Reading.ofEffective(pod.spec(), pod.revisions));
+    Reading reading = Reading.ofEffective(pod.spec(), pod.revisions);
+    if (pod.style == Pod.Style.WATCHER) {
+      processes.recordUnnamed(NS, pod.identity, reading);
+    } else {
+      processes.record(NS, pod.identity, reading);
+    }
     news.forEach(
         file -> fleet.deliveries.recordSent(NS, file.item, pod.client(), 0, file.revision()));
   }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param application the one that the client names, or else its instance's service
  * @param records its own record, followed by that of its reads that name no application, if any
  * @param instances several only if processes on one host share the client's name
+ * @param isEnded also true of a client that has only made {@link SingleReads}
  * @param createdRevision the revision that first recorded it
  */
 public record ClientProcess(
@@ -32,6 +33,16 @@ public record ClientProcess(
   /** Returns whether it reads more than its records can hold. */
   public boolean isPartial() {
     return records.stream().anyMatch(ProcessRecord::isPartial);
+  }
+
+  /** Returns when it last read, if nothing but such reads shows that it runs. Otherwise null. */
+  public @Nullable Long singleReadMillis() {
+    return records.get(0).singleReadMillis();
+  }
+
+  /** Returns a copy that has not ended. */
+  public ClientProcess asRunning() {
+    return new ClientProcess(application, records, instances, false, createdRevision);
   }
 
   public String client() {

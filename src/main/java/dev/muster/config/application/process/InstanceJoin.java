@@ -141,7 +141,7 @@ final class InstanceJoin {
                   : process.application(),
               process.records(),
               instances,
-              process.isEnded(),
+              process.isEnded() && (process.singleReadMillis() == null || instances.isEmpty()),
               process.createdRevision()));
     }
     return joined;
@@ -258,7 +258,8 @@ final class InstanceJoin {
     }
     String service = service(process);
     boolean isNamed = process.application() != null || !catalog.instances(service).isEmpty();
-    Stream<RegisteredInstance> free = found.filter(each -> !taken.contains(each));
+    Stream<RegisteredInstance> free =
+        found.filter(each -> !taken.contains(each) && !SingleReads.predates(each, process));
     return isNamed
         ? inService(free, service)
         : ofOneService(free.filter(eligibleFor(process)).toList(), process);

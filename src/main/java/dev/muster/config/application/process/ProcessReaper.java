@@ -113,6 +113,10 @@ public final class ProcessReaper implements LeaderTask {
   private final class Term {
     private final LeaderTerm leaderTerm;
     private Map<Path, Evidence> evidence = new HashMap<>();
+
+    /** In how many rounds each client that has only made {@link SingleReads} was heard. */
+    private Map<Path, Integer> readRounds = new HashMap<>();
+
     private long nextSearchMillis;
 
     Term(LeaderTerm leaderTerm) {
@@ -122,6 +126,7 @@ public final class ProcessReaper implements LeaderTask {
     List<Command> plan(Presence found, long nowMillis) {
       State state = store.local();
       Map<Path, Evidence> next = new HashMap<>();
+      Map<Path, Integer> nextReadRounds = new HashMap<>();
       List<List<Change>> transactions = new ArrayList<>();
       for (String namespace : state.tree().children(NamespaceNodes.PROCESSES).keySet()) {
         Processes processes = Processes.of(state, namespace, decoder);
@@ -135,8 +140,14 @@ public final class ProcessReaper implements LeaderTask {
               process.application() == null ? last.application : process.application();
           boolean isAlone = processes.ofClient(process.client()).size() == 1;
           boolean hasInstance = !process.instances().isEmpty();
+          boolean wasHeard = found.wasHeard(namespace, process.records().get(0));
+          if (SingleReads.isMarked(node)) {
+            int rounds = readRounds.getOrDefault(path, 0) + (wasHeard ? 1 : 0);
+            nextReadRounds.put(path, rounds);
+            wasHeard = rounds >= SingleReads.POLLING_ROUNDS;
+          }
           if ((hasInstance && !processes.mayLackInstance(process))
-              || found.wasHeard(namespace, process.records().get(0))
+              || wasHeard
               || (isAlone && found.isWatching(namespace, process.client()))) {
             next.put(path, new Evidence(nowMillis, hasInstance, application));
           } else if (!process.isEnded()
@@ -156,6 +167,7 @@ public final class ProcessReaper implements LeaderTask {
         }
       }
       evidence = next;
+      readRounds = nextReadRounds;
       transactions.addAll(forgetDeliveries(state, found, nowMillis));
       List<Guard> fence = List.of(leaderTerm.fence());
       return transactions.stream()

@@ -33,8 +33,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param readings by {@link Reading#key}
  * @param isPartial whether the client reads more than the record can hold
+ * @param singleReadMillis when it last read, if only {@link SingleReads} are known of it
  */
-public record ProcessRecord(Identity identity, Map<String, Reading> readings, boolean isPartial) {
+public record ProcessRecord(
+    Identity identity,
+    Map<String, Reading> readings,
+    boolean isPartial,
+    @Nullable Long singleReadMillis) {
   /** Is stored like a label. No label has an empty name. */
   private static final String MAY_REGISTER = "";
 
@@ -43,6 +48,10 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
 
   private static final NodeCache<ProcessRecord> DECODED =
       new NodeCache<>(Heap.scaled(ProcessLimits.PENDING_MAX), ProcessRecord::decode);
+
+  ProcessRecord(Identity identity, Map<String, Reading> readings, boolean isPartial) {
+    this(identity, readings, isPartial, null);
+  }
 
   /** How a client behaves, which decides what counts as evidence about it. */
   public enum Kind {
@@ -273,7 +282,8 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
             mayRegister == null ? null : Boolean.valueOf(mayRegister),
             credential == null ? null : Credential.decode(credential)),
         readings,
-        Boolean.parseBoolean(head.get(5)));
+        Boolean.parseBoolean(head.get(5)),
+        SingleReads.isMarked(node) ? node.stat().modifiedMillis() : null);
   }
 
   private static String line(List<String> fields) {

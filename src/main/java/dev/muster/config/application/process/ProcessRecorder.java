@@ -62,7 +62,12 @@ public final class ProcessRecorder implements AutoCloseable {
   /** The node names of the records whose clients have sent a request since the leader asked. */
   private final Set<Presence.Name> heard = ConcurrentHashMap.newKeySet();
 
-  private record Sighting(String namespace, Identity identity, Reading reading, boolean isStart) {}
+  private record Sighting(
+      String namespace, Identity identity, Reading reading, boolean isStart, boolean isSingleRead) {
+    Sighting(String namespace, Identity identity, Reading reading, boolean isStart) {
+      this(namespace, identity, reading, isStart, false);
+    }
+  }
 
   /** Creates a recorder that writes only when it is {@linkplain #flush flushed}. */
   ProcessRecorder(ReplicatedStore store) {
@@ -94,6 +99,19 @@ public final class ProcessRecorder implements AutoCloseable {
     if (!confirm(namespace, identity, reading, isStart)) {
       enqueue(List.of(new Sighting(namespace, identity, reading, isStart)));
     }
+  }
+
+  /** Records one of the {@link SingleReads} of a client that is not {@linkplain #isKnown known}. */
+  public void recordSingleRead(String namespace, Identity identity, Reading reading) {
+    Node node = store.local().tree().find(ProcessRecord.path(namespace, identity));
+    // The leader counts the reads of a marked record, but would revive any other that has ended.
+    if (node != null && SingleReads.isMarked(node)) {
+      markHeard(namespace, identity);
+      if (SingleReads.isRecent(node, store.clock()) && ProcessRecord.of(node).covers(reading)) {
+        return;
+      }
+    }
+    enqueue(List.of(new Sighting(namespace, identity, reading, true, true)));
   }
 
   /** Notes that a client still runs, and returns whether its read leaves nothing to record. */
@@ -291,13 +309,16 @@ public final class ProcessRecorder implements AutoCloseable {
         deferred.addAll(entry.getValue());
         continue;
       }
+      Path path = entry.getKey();
+      Node node = state.tree().find(path);
+      boolean runs =
+          (node != null && !ProcessRecord.isEnded(node))
+              || !entry.getValue().stream().allMatch(Sighting::isSingleRead);
       for (Sighting each : entry.getValue()) {
-        if (!each.identity.application().isEmpty()) {
+        if (runs && !each.identity.application().isEmpty()) {
           reads.add(each.identity.application(), each.reading);
         }
       }
-      Path path = entry.getKey();
-      Node node = state.tree().find(path);
       Bytes data = merge(node, entry.getValue()).encode();
       long growth =
           (long) data.length()
@@ -311,7 +332,7 @@ public final class ProcessRecorder implements AutoCloseable {
                 node == null
                     ? new Guard.Absent(path)
                     : new Guard.Modified(path, node.stat().modifiedRevision())));
-        changes.add(new Change.Put(path, data, TreePMap.empty()));
+        changes.add(new Change.Put(path, data, runs ? TreePMap.empty() : SingleReads.ATTRIBUTES));
       }
     }
     if (!changes.isEmpty()) {
@@ -323,10 +344,10 @@ public final class ProcessRecorder implements AutoCloseable {
   }
 
   /** A client that loads its configuration under the name of an ended process starts afresh. */
-  private static ProcessRecord merge(@Nullable Node node, List<Sighting> sightings) {
+  private ProcessRecord merge(@Nullable Node node, List<Sighting> sightings) {
     Sighting first = sightings.get(0);
     ProcessRecord record =
-        node == null || (ProcessRecord.isEnded(node) && first.isStart)
+        node == null || (first.isStart && isOfEarlierStart(node))
             ? new ProcessRecord(first.identity, Map.of(), false)
             : ProcessRecord.of(node);
     for (Sighting each : sightings) {
@@ -336,5 +357,9 @@ public final class ProcessRecorder implements AutoCloseable {
               .with(each.reading, each.isStart);
     }
     return record;
+  }
+
+  private boolean isOfEarlierStart(Node record) {
+    return ProcessRecord.isEnded(record) && !SingleReads.isRecent(record, store.clock());
   }
 }

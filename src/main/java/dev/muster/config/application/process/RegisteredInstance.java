@@ -31,7 +31,8 @@ public record RegisteredInstance(
     @Nullable Long criticalSinceMillis,
     boolean isLeaseExpired,
     boolean isDrained,
-    long createdRevision) {
+    long createdRevision,
+    long createdMillis) {
 
   /** Decodes instances, whose format belongs to the discovery package. */
   @FunctionalInterface

@@ -154,14 +154,14 @@ public final class Exchange {
   }
 
   /**
-   * Marks the client as a process of an application, which may be empty. Call it before {@link
+   * Marks the client as a possible process of an application, which may be empty. Call it before {@link
    * #identify}. A browser or a command-line tool counts only if it names itself, because it is
    * usually an operator who is taking a look.
    */
   public void markProcess(String application) {
     Caller caller = call().caller();
     if (caller.clientId() != null || TOOLS.stream().noneMatch(caller.userAgent()::startsWith)) {
-      call().fromProcessOf(application);
+      call().fromProcessOf(application, caller.clientId() != null);
     }
   }
 

@@ -126,7 +126,8 @@ public final class RegisteredInstances implements RegisteredInstance.Decoder {
         since,
         since != null && InstanceStatus.of(node).isLeaseExpired(),
         InstanceStatus.isDraining(node) || InstanceStatus.isInMaintenance(node),
-        node.stat().createdRevision());
+        node.stat().createdRevision(),
+        node.stat().createdMillis());
   }
 
   /** Decodes the instance only if it may have more than its main port. */

@@ -84,8 +84,8 @@ public final class EvidenceReader {
       String application =
           Objects.requireNonNullElseGet(
               process.application(), () -> application(process.client(), items));
-      Run run = runs.of(process, application, changed);
-      if (isJudged(run, application)) {
+      Run run = runs.of(mayBeStarting(process) ? process.asRunning() : process, application, changed);
+      if (isJudged(run, application) && !isScript(process, run, application)) {
         members.add(member(run, process, application, items));
       } else {
         unjudged.add(process.client());
@@ -143,6 +143,26 @@ public final class EvidenceReader {
                         ? Member.Overriding.UNLIKE_OTHERS
                         : Member.Overriding.LIKE_ALL)
                 : each);
+  }
+
+  /** A client that has only read gets as much time to register as a silent process has to end. */
+  private boolean mayBeStarting(ClientProcess process) {
+    Long readMillis = process.singleReadMillis();
+    return readMillis != null && ageMillis.applyAsLong(readMillis) < ProcessLimits.SILENCE_MILLIS;
+  }
+
+  /**
+   * Returns whether a client that has only read is left out of the trial. If its application
+   * registers, it stays in, because it may be a process that cannot start. It can then fail the
+   * change, but cannot pass it without an instance.
+   */
+  private boolean isScript(ClientProcess process, Run run, String application) {
+    if (process.singleReadMillis() == null || !process.isEnded()) {
+      return false;
+    } else if (run.isRegistered()) {
+      return true; // Its name points to an instance that ran long before the read.
+    }
+    return runs.instanceCount(application) == 0 && !hasLostAllInstances(application);
   }
 
   /** A reader is judged only if its application has no better process, and causes no rollback. */

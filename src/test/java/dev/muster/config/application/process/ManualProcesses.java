@@ -32,6 +32,15 @@ public final class ManualProcesses {
     recorder.record(namespace, identity, reading, true);
   }
 
+  /** Records a read that does not show by itself that its client is a process. */
+  public void recordUnnamed(String namespace, Identity identity, Reading reading) {
+    if (recorder.isKnown(namespace, identity.client())) {
+      record(namespace, identity, reading);
+    } else {
+      recorder.recordSingleRead(namespace, identity, reading);
+    }
+  }
+
   public void flush() {
     recorder.flush().join();
   }

@@ -10,6 +10,7 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.cluster.Await;
+import dev.muster.config.application.process.ProcessIndex;
 import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
@@ -19,6 +20,7 @@ import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.Response;
+import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -26,6 +28,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the statuses of applications, and what a team sees of them. */
 @QuarkusTest
@@ -275,6 +279,63 @@ class ApplicationStatusTest extends AccessFixture {
         .statusCode(200);
     awaitStatus("gate", "current", "127.0.0.1 i1 current");
     as(admin).get(base + "/applications/typo").then().statusCode(404);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/ns/%s/v1/kv/gate.yml",
+        "/ns/%s/v1/kv/?recurse",
+        "/ns/%s/apollo/configs/gate/default/application.yml",
+        "/ns/%s/spring/gate/prod",
+        "/ns/%s/spring/gate-prod.yml",
+        "/nacos/v1/cs/configs?dataId=gate.yml&group=DEFAULT_GROUP&tenant=%s"
+      })
+  void aChangeDoesNotWaitForAScriptThatHasReadOnce(String path) {
+    List<String> items = List.of("gate.yml", "gate/application.yml");
+    items.forEach(item -> write("/configs/" + item, "pool: 1"));
+    as(admin)
+        .header("User-Agent", "Go-http-client/1.1")
+        .header("Client-Version", "1.4.1")
+        .get(path.formatted(namespace))
+        .then()
+        .statusCode(200);
+    Await.until(
+        "the read is recorded",
+        () -> !ProcessIndex.of(store.local(), namespace).all().isEmpty());
+
+    for (String item : items) {
+      adoption(write("/configs/" + item, "pool: 2")).body("state", equalTo("unused"));
+    }
+  }
+
+  @Test
+  void aChangeWaitsForASpringCloudConfigApplicationThatHasReadOnce() {
+    write("/configs/gate.yml", "pool: 1");
+    as(admin)
+        .header("User-Agent", "okhttp/4.12.0")
+        .accept("application/vnd.spring-cloud.config-server.v2+json")
+        .get("/spring/gate/prod/" + namespace)
+        .then()
+        .statusCode(200);
+    awaitStatus("gate", "current", "gate@127.0.0.1 null current");
+
+    adoption(write("/configs/gate.yml", "pool: 2")).body("state", equalTo("pending"));
+  }
+
+  @Test
+  void aChangeWaitsForAConsulClientThatWatches() {
+    write("/configs/gate.yml", "pool: 1");
+    String key = "/ns/" + namespace + "/v1/kv/gate.yml";
+    String index = as(admin).get(key).header("X-Consul-Index");
+    as(admin).get(key + "?wait=10ms&index=" + index).then().statusCode(200);
+    awaitStatus("gate", "current", "consul@127.0.0.1 null current");
+
+    adoption(write("/configs/gate.yml", "pool: 2")).body("state", equalTo("pending"));
+  }
+
+  private ValidatableResponse adoption(long revision) {
+    return as(admin).get(base + "/adoption?revision=" + revision).then().statusCode(200);
   }
 
   @Test
