@@ -42,7 +42,18 @@ class CommitRolloutTest extends CanaryFixture {
   }
 
   @Test
-  void aNewItemThatASecretMayIncludeTakesTheDefaultRollout() {
+  void aNewApplicationsFirstFileIsPublishedWhileAnotherProcessUsesASecret() {
+    follow("cart.yml", "muster.include: till.yml?");
+    setDefaultRollout();
+    makeSecret("cart.yml");
+    startProcess("cart");
+    push("pay.yml", "fee: 1");
+    assertNoRollout();
+    assertEquals("fee: 1", content("pay.yml"));
+  }
+
+  @Test
+  void aNewItemThatASecretIncludesTakesTheDefaultRollout() {
     follow("cart.yml", "muster.include: pay.yml?");
     setDefaultRollout();
     makeSecret("cart.yml");

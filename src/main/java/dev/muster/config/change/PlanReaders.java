@@ -2,17 +2,24 @@ package dev.muster.config.change;
 
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.Preview;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.EffectiveException;
+import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.AffectedApplications;
 import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.secret.SecretException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,6 +76,52 @@ public final class PlanReaders {
         .forEach(
             (item, names) -> readers.computeIfAbsent(item, first -> new TreeSet<>()).addAll(names));
     return readers;
+  }
+
+  /**
+   * Returns whether one of some configurations would use a changed item, with or without its
+   * canaries. Unlike the index, this follows what secrets include. It is true if that is unknown.
+   */
+  public static boolean isReadByAny(Plan plan, Set<ClientSpec> clients) {
+    if (clients.isEmpty()) {
+      return false;
+    }
+    List<Preview.Edit> edits = plan.changedSteps().stream().map(PlanReaders::edit).toList();
+    var after = Preview.of(Preview.withoutDataBudget(plan.state()), plan.namespace(), edits);
+    if (after.rejection() != null || after.missingItem() != null) {
+      return true;
+    }
+    var configs = new EffectiveConfigs(plan.planner().secrets());
+    Set<String> used = new HashSet<>();
+    for (ClientSpec client : clients) {
+      for (boolean isCanary : List.of(false, true)) {
+        try {
+          configs.layersUncached(after.state(), client, new ItemCollector(used, isCanary));
+        } catch (EffectiveException broken) {
+          // The process's own load ends at the same point.
+        } catch (SecretException unreadable) {
+          return true;
+        }
+      }
+    }
+    return edits.stream().map(Preview.Edit::item).anyMatch(used::contains);
+  }
+
+  private record ItemCollector(Set<String> items, boolean isCanary) implements Viewer {
+    @Override
+    public boolean mayReveal(String item) {
+      return true;
+    }
+
+    @Override
+    public void checkRead(String item) {
+      items.add(item);
+    }
+
+    @Override
+    public boolean receives(Rollout rollout) {
+      return isCanary;
+    }
   }
 
   /** Inverts a map from items to their readers. */
