@@ -47,6 +47,7 @@ public final class Call {
   private String message = "";
   private boolean skipsBake;
   private volatile boolean skipsCanary;
+  private boolean endsRollouts;
   private volatile Set<Harm> allowedHarms = Set.of();
   private List<Fence> fences = List.of();
   private UnaryOperator<Address> checkedAs = UnaryOperator.identity();
@@ -159,6 +160,16 @@ public final class Call {
   public Call withoutCanary() {
     skipsCanary = true;
     return this;
+  }
+
+  /** Declines the canary, and lets the write abort a rollout of its item. */
+  public Call endingRollouts() {
+    endsRollouts = true;
+    return withoutCanary();
+  }
+
+  public boolean endsRollouts() {
+    return endsRollouts;
   }
 
   public boolean skipsCanary() {

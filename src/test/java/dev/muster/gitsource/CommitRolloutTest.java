@@ -62,6 +62,29 @@ class CommitRolloutTest extends CanaryFixture {
     assertEquals(List.of("pay.yml"), rollout().itemNames());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"pool: 2", "pool: 1"})
+  void aCommitStaysStoppedAfterAWriteHasEndedItsRollout(String fix) {
+    followWithCanary("", "cart.yml", "pool: 1", "cart-prod.yml", "size: 1");
+    push("cart.yml", "pool: 0", "cart-prod.yml", "size: 2");
+    String type = Configs.contentType(Configs.find(store.local(), NS, "cart.yml"));
+    done(
+        new ItemWriter(store)
+            .with(changeSet -> changeSet.withEndsRollouts(true))
+            .put(NS, "cart.yml", type, Bytes.utf8(fix), Publication.ANONYMOUS, NONE));
+
+    assertEquals(SourceProgress.Phase.REJECTED, progress().phase());
+    poll();
+    assertNoRollout();
+    assertEquals(SourceProgress.Phase.REJECTED, progress().phase());
+    assertEquals(ChangeRequest.Outcome.ABORTED, ChangeRequest.find(store.local(), NS, 1).outcome());
+    assertEquals(List.of(fix, "size: 1"), List.of(content("cart.yml"), content("cart-prod.yml")));
+
+    push("cart.yml", "pool: 2");
+    promote();
+    assertEquals(Map.of("pool", "2", "size", "2"), values("cart", false));
+  }
+
   private void setDefaultRollout() {
     var none = ruleUpdate(ChangeRule.Update.NONE);
     var update =

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param reviewStatus the approval that the changes have
  * @param request the number of the change request that is published, or 0
  * @param terms how its plan is checked
+ * @param endsRollouts whether it aborts the rollouts of its items, which otherwise block it. That
+ *     includes the items that it leaves as they are, whose canaries have other content
  */
 public record ChangeSet(
     String namespace,
@@ -35,7 +37,8 @@ public record ChangeSet(
     Predicate<String> mayReveal,
     ReviewStatus reviewStatus,
     long request,
-    CheckTerms terms) {
+    CheckTerms terms,
+    boolean endsRollouts) {
 
   public ChangeSet {
     changes =
@@ -53,31 +56,37 @@ public record ChangeSet(
         item -> false,
         ReviewStatus.NONE,
         0,
-        CheckTerms.DEFAULT);
+        CheckTerms.DEFAULT,
+        false);
   }
 
   public ChangeSet withOrigin(Origin other) {
     return new ChangeSet(
-        namespace, changes, publication, other, mayReveal, reviewStatus, request, terms);
+        namespace, changes, publication, other, mayReveal, reviewStatus, request, terms, endsRollouts);
   }
 
   public ChangeSet withPublication(Publication other) {
     return new ChangeSet(
-        namespace, changes, other, origin, mayReveal, reviewStatus, request, terms);
+        namespace, changes, other, origin, mayReveal, reviewStatus, request, terms, endsRollouts);
   }
 
   public ChangeSet withReveal(Predicate<String> other) {
     return new ChangeSet(
-        namespace, changes, publication, origin, other, reviewStatus, request, terms);
+        namespace, changes, publication, origin, other, reviewStatus, request, terms, endsRollouts);
   }
 
   public ChangeSet withReviewStatus(ReviewStatus other) {
-    return new ChangeSet(namespace, changes, publication, origin, mayReveal, other, request, terms);
+    return new ChangeSet(namespace, changes, publication, origin, mayReveal, other, request, terms, endsRollouts);
   }
 
   public ChangeSet withRequest(long number) {
     return new ChangeSet(
-        namespace, changes, publication, origin, mayReveal, reviewStatus, number, terms);
+        namespace, changes, publication, origin, mayReveal, reviewStatus, number, terms, endsRollouts);
+  }
+
+  public ChangeSet withEndsRollouts(boolean other) {
+    return new ChangeSet(
+        namespace, changes, publication, origin, mayReveal, reviewStatus, request, terms, other);
   }
 
   public ChangeSet withInitiator(Initiator other) {
@@ -99,12 +108,12 @@ public record ChangeSet(
 
   private ChangeSet withTerms(CheckTerms other) {
     return new ChangeSet(
-        namespace, changes, publication, origin, mayReveal, reviewStatus, request, other);
+        namespace, changes, publication, origin, mayReveal, reviewStatus, request, other, endsRollouts);
   }
 
   public ChangeSet withChanges(List<ItemChange> other) {
     return new ChangeSet(
-        namespace, other, publication, origin, mayReveal, reviewStatus, request, terms);
+        namespace, other, publication, origin, mayReveal, reviewStatus, request, terms, endsRollouts);
   }
 
   /**

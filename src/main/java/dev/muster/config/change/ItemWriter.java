@@ -12,6 +12,7 @@ import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.ContentValidator;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.MasterKeys;
@@ -232,7 +233,10 @@ public class ItemWriter {
         store,
         ConfigWrites.CHANGE_ATTEMPTS_MAX,
         state -> {
-          Preconditions.requireItem(state, namespace, item);
+          // An item that a rollout adds exists only for its canaries.
+          if (!deletion.endsRollouts() || Rollouts.find(state, namespace, item) == null) {
+            Preconditions.requireItem(state, namespace, item);
+          }
           return prepare(state, deletion);
         });
   }

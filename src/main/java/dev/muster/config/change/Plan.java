@@ -172,16 +172,24 @@ public final class Plan {
     return false;
   }
 
+  /** Returns whether the plan aborts the rollouts of its items, instead of being blocked by them. */
+  private boolean endsRollouts() {
+    return changeSet.endsRollouts() || isRollback();
+  }
+
   /**
-   * Returns the rollouts that a rollback ends: those of its items, and those that its scope
-   * {@linkplain ChangeScope#stops stops}. Call it on a worker.
+   * Returns the rollouts that the plan ends on purpose: those of its items and, for a rollback,
+   * those that its scope {@linkplain ChangeScope#stops stops}. For a rollback, call it on a worker.
    */
   public List<ChangeRollout> endedRollouts() {
-    List<ChangeRollout> all = isRollback() ? ChangeRollout.list(state, namespace()) : List.of();
+    List<ChangeRollout> all = endsRollouts() ? ChangeRollout.list(state, namespace()) : List.of();
     if (all.isEmpty()) {
       return all;
     }
     Set<String> items = steps.stream().map(Step::item).collect(Collectors.toSet());
+    if (!isRollback()) {
+      return all.stream().filter(each -> !Collections.disjoint(items, each.itemNames())).toList();
+    }
     ChangeScope scope = ChangeScope.of(items, PlanReaders.of(this).readers());
     return all.stream()
         .filter(
@@ -195,10 +203,10 @@ public final class Plan {
   /** Returns the rollouts that block an item, followed by the {@link #problems}. */
   public List<Blocker> itemBlockers() {
     List<Blocker> blockers = new ArrayList<>();
-    boolean isRollback = isRollback();
+    boolean endsRollouts = endsRollouts();
     for (ItemChange change : changeSet.changes()) {
       Rejected rollout =
-          change.replacesRollout() || isRollback
+          change.replacesRollout() || endsRollouts
               ? null
               : Rollouts.findBlocker(state, namespace(), change.item());
       if (rollout != null) {
@@ -243,14 +251,14 @@ public final class Plan {
    * item that was written in the meantime is a conflict instead of being overwritten.
    */
   public Plan pinnedChanges() {
-    // A rollback that leaves an item as it is still ends the item's rollout.
-    boolean isRollback = isRollback();
+    // A step that leaves its item as it is may still end the item's rollout.
+    boolean endsRollouts = endsRollouts();
     return withSteps(
         steps.stream()
             .filter(
                 step ->
                     step.action != Action.UNCHANGED
-                        || (isRollback && Rollouts.find(state, namespace(), step.item()) != null))
+                        || (endsRollouts && Rollouts.find(state, namespace(), step.item()) != null))
             .map(Step::pinned)
             .toList());
   }

@@ -186,7 +186,7 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
         guards.add(new Guard.Created(path, node.stat().createdRevision()));
         guards.add(new Guard.AttributesVersion(path, node.stat().attributesVersion()));
       }
-      if (step.action() == Plan.Action.UNCHANGED) {
+      if (step.action() == Plan.Action.UNCHANGED && !changeSet.endsRollouts()) {
         return;
       }
       Rollout rollout = Rollouts.find(state, namespace, step.item());
@@ -248,11 +248,20 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
     private void abort(ChangeRollout rollout) {
       if (endedRollouts.add(rollout.path())) {
         guards.add(rollout.unchanged());
-        String cause = plan.isRollback() ? "A rollback of the same applications has ended it." : "";
         changes.addAll(
-            RolloutEnd.discard(state, rollout, ChangeRecord.End.ABORTED, Reason.of(cause)));
+            RolloutEnd.discard(state, rollout, ChangeRecord.End.ABORTED, abortCause()));
         events.add(ConfigEvents.aborted(namespace, rollout.itemNames(), changeSet.publication()));
       }
+    }
+
+    /** Any other write ends only a halted rollout, which has a reason of its own. */
+    private Reason abortCause() {
+      if (plan.isRollback()) {
+        return Reason.of("A rollback of the same applications has ended it.");
+      }
+      return changeSet.endsRollouts()
+          ? Reason.of("A write to one of its items with steps=none has ended it.")
+          : Reason.NONE;
     }
 
     private void addCanary(

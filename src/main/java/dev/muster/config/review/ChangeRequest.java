@@ -79,6 +79,7 @@ public record ChangeRequest(
   private static final String SCHEDULE_FAILURE = "missed";
   private static final String OUTCOME = "outcome";
   private static final String ORIGIN = "change";
+  private static final String ENDS_ROLLOUTS = "ends-rollouts";
   private static final String BASE = "base";
   private static final String DELETE = "delete";
 
@@ -100,7 +101,7 @@ public record ChangeRequest(
     PROMOTED,
     /** Promoted, although not every affected application had received the canary. */
     UNTRIED,
-    /** Aborted, or ended by another write after it had halted. */
+    /** Aborted by hand, or by another write to one of its items. */
     ABORTED;
 
     public String text() {
@@ -344,6 +345,17 @@ public record ChangeRequest(
         .flatMap(record -> Stream.ofNullable(record.canary()))
         .findFirst()
         .orElse(null);
+  }
+
+  /** Returns whether this version was written with {@code steps=none}. */
+  public boolean endsRollouts() {
+    return node.attributes().containsKey(ENDS_ROLLOUTS);
+  }
+
+  /** Returns the attributes of a new version with the value of {@link #endsRollouts}. */
+  public static PSortedMap<String, String> withEndsRollouts(
+      PSortedMap<String, String> attributes, boolean ends) {
+    return ends ? attributes.plus(ENDS_ROLLOUTS, "true") : attributes;
   }
 
   /** Returns where this version comes from. */

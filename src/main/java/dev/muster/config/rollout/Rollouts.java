@@ -236,7 +236,9 @@ public final class Rollouts {
         ? null
         : new Rejected(
             ErrorCode.ROLLOUT_UNDER_WAY,
-            "A rollout of '" + item + "' is in progress. Publish or abort that rollout first.");
+            ("A rollout of '%s' is in progress. Publish or abort that rollout first. To abort it"
+                    + " and publish at once, write with steps=none in the REST API, or --steps none.")
+                .formatted(item));
   }
 
   /**

@@ -158,6 +158,9 @@ public class PublishService {
     ItemWriter writer =
         call.fenced(items, items::withStore)
             .with(changeSet -> isChecked ? changeSet.withInitiator(report) : changeSet.unchecked());
+    if (call.endsRollouts()) {
+      writer = writer.with(changeSet -> changeSet.withEndsRollouts(true));
+    }
     return call.skipsCanary() ? writer : writer.withPolicy(RequiredCanary::checkDirectWrite);
   }
 

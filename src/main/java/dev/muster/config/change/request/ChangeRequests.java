@@ -45,6 +45,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,11 +117,23 @@ public class ChangeRequests {
 
   /** Plans the publication of an open request. Validates contents, so it can be slow. */
   public Plan plan(State state, String namespace, ChangeRequest request) {
-    Plan plan =
-        planner.plan(state, RequestContents.changeSet(namespace, request).withInitiator(initiator));
+    ChangeSet changeSet =
+        RequestContents.changeSet(namespace, request)
+            .withInitiator(initiator)
+            .withEndsRollouts(endsRollouts(state, namespace, request));
+    Plan plan = planner.plan(state, changeSet);
     return request.origin().kind().isSource()
         ? RequestContents.checkNoRollbackSince(request, plan)
         : plan;
+  }
+
+  /** A request aborts only the rollouts that its author could know of. A later one blocks it. */
+  private static boolean endsRollouts(State state, String namespace, ChangeRequest request) {
+    return request.endsRollouts()
+        && request
+            .itemNames()
+            .flatMap(item -> Stream.ofNullable(Rollouts.find(state, namespace, item)))
+            .allMatch(rollout -> rollout.revision() < request.plannedRevision());
   }
 
   /** Returns the error for a request that lacks approvals, or null. */
@@ -230,6 +243,7 @@ public class ChangeRequests {
                   request.editors(),
                   request.publication().allowing(initiator.allowed()),
                   request.origin());
+          next = ChangeRequest.withEndsRollouts(next, request.endsRollouts());
           return RequestWrites.planUpdate(namespace, request, next, null, ReviewEvent.UPDATED)
               .with(guards, changes);
         });

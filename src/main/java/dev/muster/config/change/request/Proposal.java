@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param base the revision that the change is based on; null for the current one
  * @param plan the rollout to start; null to publish to all clients at once
  * @param properties edit the content or, without it, the current item
+ * @param endsRollout whether its author has asked for {@code steps=none}
  */
 public record Proposal(
     String item,
@@ -34,7 +35,8 @@ public record Proposal(
     MetadataChange metadata,
     @Nullable Long base,
     @Nullable RolloutPlan plan,
-    List<PropertyEdit> properties) {
+    List<PropertyEdit> properties,
+    boolean endsRollout) {
 
   /**
    * Sets or removes one property.
@@ -52,6 +54,21 @@ public record Proposal(
       @Nullable Long base,
       @Nullable RolloutPlan plan) {
     this(item, content, metadata, base, plan, List.of());
+  }
+
+  public Proposal(
+      String item,
+      @Nullable Content content,
+      MetadataChange metadata,
+      @Nullable Long base,
+      @Nullable RolloutPlan plan,
+      List<PropertyEdit> properties) {
+    this(item, content, metadata, base, plan, properties, false);
+  }
+
+  /** Returns a copy that takes no canary, and aborts a rollout of its item. */
+  public Proposal endingRollout() {
+    return new Proposal(item, content, metadata, base, null, properties, true);
   }
 
   public Proposal withPlan(@Nullable RolloutPlan other) {
@@ -73,6 +90,7 @@ public record Proposal(
             .toList();
     return new ChangeSet(namespace, changes, publication)
         .withOrigin(Origin.of(Origin.Kind.REQUEST))
+        .withEndsRollouts(proposals.stream().anyMatch(Proposal::endsRollout))
         .withReveal(readable::contains);
   }
 

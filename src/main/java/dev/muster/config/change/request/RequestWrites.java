@@ -76,6 +76,7 @@ final class RequestWrites {
           .keySet()
           .forEach(item -> changes.add(new Change.Delete(path.child(item))));
     }
+    attributes = ChangeRequest.withEndsRollouts(attributes, plan.changeSet().endsRollouts());
     contents.add(plan, bases, path, guards, changes);
     changes.add(new Change.Put(path, withCommits(plan, replaced, editor), attributes));
     // Closing the request writes its nodes again, without their contents.

@@ -152,7 +152,7 @@ public final class Submission {
 
   /** Lets required approvals and freezes block this submission even if it changes nothing. */
   public void enforceRulesIfUnchanged() {
-    if (!hasChanges()) {
+    if (changes.changedSteps().isEmpty() && !changes.isRollback()) {
       blockers = Stream.concat(blockers().stream(), changes.ruleBlockers().stream()).toList();
     }
   }

@@ -12,7 +12,7 @@ public record DirectWriteParams(
     @BeanParam PublicationParams publication,
     @Parameter(
             description =
-                "`none` publishes even if the namespace requires a canary, as does `bake=0s`. The audit log records it")
+                "`none` publishes even if the namespace requires a canary, and aborts a rollout of the item. The audit log records it")
         @RestQuery
         @Schema(enumeration = "none")
         @Nullable String steps) {
@@ -20,6 +20,9 @@ public record DirectWriteParams(
   /** A write without a bake time, such as a kill switch, must not wait for a canary either. */
   public Call call() {
     Call call = publication.call();
-    return steps == null && publication.bake() == null ? call : call.withoutCanary();
+    if (steps != null) {
+      return call.endingRollouts();
+    }
+    return publication.bake() == null ? call : call.withoutCanary();
   }
 }

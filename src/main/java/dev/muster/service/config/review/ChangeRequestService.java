@@ -283,6 +283,9 @@ public class ChangeRequestService {
         && changes.stream()
             .noneMatch(change -> change.plan() != null && change.plan().hasSteps())) {
       call.withoutCanary();
+      return changes.stream()
+          .map(change -> authorize(call, namespace, change).endingRollout())
+          .toList();
     }
     RolloutPlan fallback = namesPlan ? null : DefaultRollout.of(store.local(), namespace);
     return changes.stream()

@@ -93,6 +93,7 @@ public class ChangeService {
             .withOrigin(Origin.of(kind))
             .withInitiator(new CallInitiator(call, state, namespace))
             .withRule(rule)
+            .withEndsRollouts(options.skipsCanary())
             .withReveal(item -> SecretAccess.tryReveal(call, new ItemKey(namespace, item)));
     var route =
         new ChangePipeline.Route(

@@ -9,6 +9,7 @@ import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.service.Call;
+import dev.muster.service.config.RolloutWarnings;
 import dev.muster.service.config.SourceWarnings;
 import dev.muster.service.config.VisibleApplications;
 import dev.muster.store.core.Node;
@@ -55,6 +56,7 @@ final class PlanWarnings {
     warnings.addAll(
         SourceWarnings.ofGit(plan.state(), plan.namespace(), changed, plan.isRollback()));
     addInvisibleChangeWarning(plan, warnings);
+    warnings.addAll(RolloutWarnings.of(plan));
     if (plan.isRollback()) {
       if (depth != PlanEffects.Depth.CONTENTS) {
         var visible = new VisibleApplications(call, plan.state(), plan.namespace());

@@ -39,7 +39,8 @@ public record ChangeParams(
     @Parameter(
             description =
                 "Opens a change request whose changes start as one canary, with steps such"
-                    + " as `5:10m,25:1h,100`. `none` declines the namespace's default rollout")
+                    + " as `5:10m,25:1h,100`. `none` declines the namespace's default rollout,"
+                    + " and aborts the rollouts of the items")
         @RestQuery
         @Nullable String steps,
     @Parameter(description = "Limits the canary to clients with these labels, such as `zone = a`")
