@@ -263,6 +263,19 @@ class WriteSafeguardsTest extends CliFixture {
   }
 
   @Test
+  void aFixWithoutStepsEndsTheRolloutOfABadValue() throws IOException {
+    requireCanary();
+    ok("config", "put", "till.yml", file("a", TILL + "b: 0"));
+    String fix = file("a", TILL + "b: 1");
+    assertContains("--steps none", exits(1, "config", "put", "till.yml", fix).err());
+
+    assertContains(
+        "aborts the rollout", ok("config", "put", "till.yml", fix, "--steps", "none").err());
+    assertEquals(TILL + "b: 1", published());
+    assertEquals(404, given().get(api("/rollouts/till.yml")).statusCode());
+  }
+
+  @Test
   void whatNoProcessGetsNeedsNoCanary() {
     requireCanary();
     assertEquals(201, put("gate.yml", "a: 1").statusCode());

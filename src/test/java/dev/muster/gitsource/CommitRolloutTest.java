@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
+import dev.muster.config.change.ItemWriter;
 import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
@@ -14,11 +17,14 @@ import dev.muster.discovery.instance.Health;
 import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.gitsource.git.TestRepository;
 import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.store.core.Bytes;
 import dev.muster.supervision.controller.CanaryProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A commit is one rollout, which each application's own clients judge. */
 class CommitRolloutTest extends CanaryFixture {

@@ -62,7 +62,15 @@ public record ChangeSet(
 
   public ChangeSet withOrigin(Origin other) {
     return new ChangeSet(
-        namespace, changes, publication, other, mayReveal, reviewStatus, request, terms, endsRollouts);
+        namespace,
+        changes,
+        publication,
+        other,
+        mayReveal,
+        reviewStatus,
+        request,
+        terms,
+        endsRollouts);
   }
 
   public ChangeSet withPublication(Publication other) {
@@ -76,12 +84,21 @@ public record ChangeSet(
   }
 
   public ChangeSet withReviewStatus(ReviewStatus other) {
-    return new ChangeSet(namespace, changes, publication, origin, mayReveal, other, request, terms, endsRollouts);
+    return new ChangeSet(
+        namespace, changes, publication, origin, mayReveal, other, request, terms, endsRollouts);
   }
 
   public ChangeSet withRequest(long number) {
     return new ChangeSet(
-        namespace, changes, publication, origin, mayReveal, reviewStatus, number, terms, endsRollouts);
+        namespace,
+        changes,
+        publication,
+        origin,
+        mayReveal,
+        reviewStatus,
+        number,
+        terms,
+        endsRollouts);
   }
 
   public ChangeSet withEndsRollouts(boolean other) {
@@ -108,12 +125,28 @@ public record ChangeSet(
 
   private ChangeSet withTerms(CheckTerms other) {
     return new ChangeSet(
-        namespace, changes, publication, origin, mayReveal, reviewStatus, request, other, endsRollouts);
+        namespace,
+        changes,
+        publication,
+        origin,
+        mayReveal,
+        reviewStatus,
+        request,
+        other,
+        endsRollouts);
   }
 
   public ChangeSet withChanges(List<ItemChange> other) {
     return new ChangeSet(
-        namespace, other, publication, origin, mayReveal, reviewStatus, request, terms, endsRollouts);
+        namespace,
+        other,
+        publication,
+        origin,
+        mayReveal,
+        reviewStatus,
+        request,
+        terms,
+        endsRollouts);
   }
 
   /**

@@ -172,7 +172,9 @@ public final class Plan {
     return false;
   }
 
-  /** Returns whether the plan aborts the rollouts of its items, instead of being blocked by them. */
+  /**
+   * Returns whether the plan aborts the rollouts of its items, instead of being blocked by them.
+   */
   private boolean endsRollouts() {
     return changeSet.endsRollouts() || isRollback();
   }

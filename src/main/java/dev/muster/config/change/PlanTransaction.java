@@ -248,8 +248,7 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
     private void abort(ChangeRollout rollout) {
       if (endedRollouts.add(rollout.path())) {
         guards.add(rollout.unchanged());
-        changes.addAll(
-            RolloutEnd.discard(state, rollout, ChangeRecord.End.ABORTED, abortCause()));
+        changes.addAll(RolloutEnd.discard(state, rollout, ChangeRecord.End.ABORTED, abortCause()));
         events.add(ConfigEvents.aborted(namespace, rollout.itemNames(), changeSet.publication()));
       }
     }

@@ -38,7 +38,12 @@ public final class WriteReport extends CallInitiator {
     // The audit event of a request's publication also names what its author has allowed.
     call.allowing(plan.changeSet().publication().allowed());
     warnings =
-        concat(departures(plan), RolloutWarnings.of(plan), skippedCanary(plan), mix(checked), finder.of(call, checked));
+        concat(
+            departures(plan),
+            RolloutWarnings.of(plan),
+            skippedCanary(plan),
+            mix(checked),
+            finder.of(call, checked));
   }
 
   /** Says that an edit by hand departs from Git or from the primary region. */

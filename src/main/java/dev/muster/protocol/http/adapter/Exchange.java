@@ -154,9 +154,9 @@ public final class Exchange {
   }
 
   /**
-   * Marks the client as a possible process of an application, which may be empty. Call it before {@link
-   * #identify}. A browser or a command-line tool counts only if it names itself, because it is
-   * usually an operator who is taking a look.
+   * Marks the client as a possible process of an application, which may be empty. Call it before
+   * {@link #identify}. A browser or a command-line tool counts only if it names itself, because it
+   * is usually an operator who is taking a look.
    */
   public void markProcess(String application) {
     Caller caller = call().caller();

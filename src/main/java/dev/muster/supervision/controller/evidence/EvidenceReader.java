@@ -84,7 +84,8 @@ public final class EvidenceReader {
       String application =
           Objects.requireNonNullElseGet(
               process.application(), () -> application(process.client(), items));
-      Run run = runs.of(mayBeStarting(process) ? process.asRunning() : process, application, changed);
+      Run run =
+          runs.of(mayBeStarting(process) ? process.asRunning() : process, application, changed);
       if (isJudged(run, application) && !isScript(process, run, application)) {
         members.add(member(run, process, application, items));
       } else {

@@ -101,8 +101,7 @@ class SingleReadsTest extends ProcessFixture {
   }
 
   private void registerCart() {
-    register(
-        new InstanceKey("n", "cart", "c1"), Instance.of("10.0.0.1", 80), Health.PASSING, null);
+    register(new InstanceKey("n", "cart", "c1"), Instance.of("10.0.0.1", 80), Health.PASSING, null);
   }
 
   private ClientProcess process() {

@@ -301,8 +301,7 @@ class ApplicationStatusTest extends AccessFixture {
         .then()
         .statusCode(200);
     Await.until(
-        "the read is recorded",
-        () -> !ProcessIndex.of(store.local(), namespace).all().isEmpty());
+        "the read is recorded", () -> !ProcessIndex.of(store.local(), namespace).all().isEmpty());
 
     for (String item : items) {
       adoption(write("/configs/" + item, "pool: 2")).body("state", equalTo("unused"));

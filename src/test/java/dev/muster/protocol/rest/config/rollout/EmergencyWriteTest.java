@@ -93,9 +93,17 @@ class EmergencyWriteTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"PUT, message=fix", "PUT, bake=0s", "PROPERTY, message=fix", "IMPORT, review=never", "REQUEST, message=fix"})
+  @CsvSource({
+    "PUT, message=fix",
+    "PUT, bake=0s",
+    "PROPERTY, message=fix",
+    "IMPORT, review=never",
+    "REQUEST, message=fix"
+  })
   void anyOtherWriteIsRefusedAndToldTheWay(Way way, String query) {
-    write(way, 2, query).statusCode(way == Way.IMPORT ? 422 : 409).body(containsString("steps=none"));
+    write(way, 2, query)
+        .statusCode(way == Way.IMPORT ? 422 : 409)
+        .body(containsString("steps=none"));
     assertEquals("pool: 0", canaryReads(ITEM));
   }
 
