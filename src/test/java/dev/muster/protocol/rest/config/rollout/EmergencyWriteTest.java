@@ -44,7 +44,7 @@ class EmergencyWriteTest {
   void startRollout() {
     String namespace = Http.createNamespace();
     url = Http.API + "/namespaces/" + namespace;
-    Http.put(namespace, ITEM, "pool: 1");
+    send("PUT", "/configs/" + ITEM, "application/yaml", "pool: 1".getBytes(UTF_8)).statusCode(201);
     Http.put(namespace, "pay.yml", "fee: 1");
     byte[] files = Zips.of(ITEM, "pool: 0", ADDED, "new: 1");
     send("POST", "/import?steps=1:1h,100", "application/zip", files).statusCode(202);
@@ -119,9 +119,9 @@ class EmergencyWriteTest {
   @EnumSource
   void aFreezeStillApplies(Way way) {
     Instant now = Instant.now();
-    Map<String, String> freeze =
-        Map.of(
-            "from", now.minusSeconds(3_600).toString(), "until", now.plusSeconds(3_600).toString());
+    String from = now.minusSeconds(3_600).toString();
+    String until = now.plusSeconds(3_600).toString();
+    Map<String, String> freeze = Map.of("from", from, "until", until, "reason", "sale");
     configure(Map.of("freezes", List.of(freeze)));
     write(way, 2, "steps=none").body("code", equalTo("frozen"));
     assertEquals("pool: 0", canaryReads(ITEM));
