@@ -202,6 +202,7 @@ TransferStep:
   base: The revision of the item that the plan is based on; absent if the item does not exist
   metadata: The metadata fields that change; absent if none does
   canary: True if the new content starts as a canary; otherwise absent
+  abortsRollout: True if `steps=none` aborts a running rollout of the item; otherwise absent
   action: "The planned action: `create`, `replace`, `delete` or `unchanged`"
   result: The outcome of the action; absent in a dry run, for a change request and for an unchanged item
   revision: The revision that wrote the item; absent if it was not written

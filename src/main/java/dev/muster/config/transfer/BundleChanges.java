@@ -9,6 +9,8 @@ import dev.muster.config.change.Plan;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Rollout;
 import dev.muster.error.MusterException;
 import dev.muster.file.TextFiles;
 import dev.muster.format.Format;
@@ -58,6 +60,18 @@ public final class BundleChanges {
       }
     }
     return changes;
+  }
+
+  /** Returns the deletions of the plain items that a bundle lacks, and that only canaries have. */
+  public static List<ItemChange> ofCanaries(State state, String namespace, String prefix, Bundle bundle) {
+    return ChangeRollout.list(state, namespace).stream()
+        .flatMap(rollout -> rollout.items().stream())
+        .filter(part -> !Content.of(part.content()).isEncrypted())
+        .map(Rollout::item)
+        .filter(item -> item.startsWith(prefix) && !bundle.items().containsKey(item))
+        .filter(item -> Configs.find(state, namespace, item) == null)
+        .map(item -> new ItemChange(item, ItemEdits.DELETE))
+        .toList();
   }
 
   /** Returns the content to store for a file. */

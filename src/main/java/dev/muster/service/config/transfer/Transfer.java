@@ -10,6 +10,7 @@ import dev.muster.config.change.request.Submission.Outcome;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ContentDiff;
 import dev.muster.config.item.MetadataDiff;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.error.MusterException;
 import dev.muster.service.Errors;
@@ -67,9 +68,8 @@ public record Transfer(
       @Nullable String problem,
       @Nullable String unified,
       @Nullable List<MetadataDiff> metadata,
-      @Nullable Boolean canary,
-      @Nullable Boolean secret) {
-    static TransferStep of(Step step, @Nullable Outcome outcome, @Nullable String diff) {
+      @Nullable Boolean canary, @Nullable Boolean secret, @Nullable Boolean abortsRollout) {
+    static TransferStep of(Plan plan, Step step, @Nullable Outcome outcome, @Nullable String diff) {
       String action = step.action().name().toLowerCase(Locale.ROOT);
       Long revision = outcome == null ? null : outcome.published().get(step.item());
       Rejected rejection =
@@ -94,7 +94,7 @@ public record Transfer(
           diff,
           metadata.isEmpty() ? null : metadata,
           step.change().canary() != null ? true : null,
-          step.isSecret() ? true : null);
+          step.isSecret() ? true : null, abortsRollout(plan, step) ? true : null);
     }
   }
 
@@ -111,7 +111,7 @@ public record Transfer(
     for (Step step : plan.steps()) {
       String diff = diffCharsLeft > 0 ? diff(step) : null;
       diffCharsLeft -= diff == null ? 0 : diff.length();
-      steps.add(TransferStep.of(step, outcome, diffCharsLeft < 0 ? null : diff));
+      steps.add(TransferStep.of(plan, step, outcome, diffCharsLeft < 0 ? null : diff));
     }
     List<Plan.Action> actions = plan.steps().stream().map(Step::action).toList();
 
@@ -155,6 +155,13 @@ public record Transfer(
         applicationsTruncated,
         skipped,
         Stream.concat(warnings.stream(), notes.stream()).toList());
+  }
+
+  /** Returns whether only {@code steps=none} keeps a running rollout from blocking the step. */
+  private static boolean abortsRollout(Plan plan, Step step) {
+    return plan.changeSet().endsRollouts()
+        && Rollouts.findBlocker(plan.state(), plan.namespace(), step.item()) != null
+        && !plan.isRollback();
   }
 
   private static @Nullable String diff(Step step) {

@@ -32,6 +32,7 @@ import dev.muster.store.memory.Heap;
 import dev.muster.store.namespace.NamespaceNodes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -169,7 +170,10 @@ public class TransferService {
       HarmRule rule,
       Runnable prepare) {
     Bundle bundle = options.keepInvalid() ? InvalidFiles.keep(state, namespace, source) : source;
-    List<ItemChange> items = BundleChanges.of(state, namespace, prefix, bundle, options.mode());
+    List<ItemChange> items = new ArrayList<>(BundleChanges.of(state, namespace, prefix, bundle, options.mode()));
+if (options.mode() == BundleChanges.Mode.MIRROR && options.change().skipsCanary()) {
+ items.addAll(BundleChanges.ofCanaries(state, namespace, prefix, bundle));
+}
     Submission submission =
         changes.prepare(
             call,

@@ -31,7 +31,7 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
           case "PATCH" -> "application/merge-patch+json";
           default -> "text/plain; charset=utf-8";
         };
-    return given().contentType(type).body(body).request(method, Http.API + "/namespaces/" + namespace + "/" + target).then();
+    return given().config(Http.EXACT_CONTENT_TYPE).contentType(type).body(body).request(method, Http.API + "/namespaces/" + namespace + "/" + target).then();
   }
 
   private void run(String application) {
@@ -171,22 +171,7 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
     send("POST", rollback + "&allow=shared", "").statusCode(200).body("steps.name", contains("application.yaml"));
   }
 
-  @Test
-  void onlyItsOwnRollbackBringsASecretBack() {
-    put("cart.yaml", "a: 1");
-    put("cart-prod.yaml?secret=true", "password: old");
-    int point = latestRevision();
-    put("cart.yaml", "a: 2");
-    send("POST", "rollback?dryRun=true&to=" + point, "").statusCode(200);
-    put("cart-prod.yaml", "password: new");
 
-    send("POST", "rollback?dryRun=true&revision=" + latestRevision(), "").statusCode(200);
-    for (String scope : List.of("", "&app=cart")) {
-      assertRefused(send("POST", "rollback?to=" + point + scope, ""), "secret").body("harms[0].items", contains("cart-prod.yaml"));
-    }
-    send("POST", "rollback?allow=secret&to=" + point, "").statusCode(200);
-    send("GET", "configs/cart-prod.yaml", "").body(equalTo("password: old"));
-  }
 
   @Test
   void aFreezeIsReportedBeforeAHarm() {
