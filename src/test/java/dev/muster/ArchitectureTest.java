@@ -31,7 +31,7 @@ import dev.muster.config.application.process.ProcessReaper;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.secret.Secrets;
-import dev.muster.config.write.ConfigWrites;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.file.Platform;
 import dev.muster.service.discovery.PublicCatalog;
@@ -459,11 +459,7 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat(
             belongToAnyOf(
-                    Command.class,
-                    Change.class,
-                    Guard.class,
-                    ConfigWrites.class,
-                    PlannedWrite.class)
+                    Command.class, Change.class, Guard.class, PlanWriter.class, PlannedWrite.class)
                 .or(resideInAnyPackage(in("store.replicated.write"), in("store.leader")))
                 .and(not(belongToAnyOf(Precondition.class))))
         .orShould()

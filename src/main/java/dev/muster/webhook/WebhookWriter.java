@@ -5,7 +5,7 @@ import dev.muster.config.WriteResult.Effect;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.secret.CredentialScope;
 import dev.muster.config.secret.Credentials;
-import dev.muster.config.write.ConfigWrites;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
@@ -55,8 +55,8 @@ public class WebhookWriter {
   /** Creates or changes a webhook. A secret or a Slack URL needs a master key. */
   public CompletableFuture<WriteResult> put(
       String namespace, String name, WebhookSpec spec, Precondition precondition) {
-    return ConfigWrites.runOnWorker(
-        store, ConfigWrites.ATTEMPTS_MAX, state -> put(state, namespace, name, spec, precondition));
+    return PlanWriter.runOnWorker(
+        store, PlanWriter.ATTEMPTS_MAX, state -> put(state, namespace, name, spec, precondition));
   }
 
   private PlannedWrite put(
@@ -160,7 +160,7 @@ public class WebhookWriter {
   public CompletableFuture<WriteResult> delete(
       String namespace, String name, Precondition precondition) {
     Path path = Webhook.path(namespace, name);
-    return ConfigWrites.run(
+    return PlanWriter.run(
         store,
         state -> {
           Webhook webhook = require(state, namespace, name);
@@ -182,7 +182,7 @@ public class WebhookWriter {
             namespace,
             Notification.summary("Test of the webhook " + name, author, ""),
             Map.of("webhook", name, "author", author));
-    return ConfigWrites.run(
+    return PlanWriter.run(
         store,
         state -> {
           Outbox outbox = new Outbox(state, require(state, namespace, name));

@@ -33,9 +33,18 @@ public final class HarmCheckBench {
   private static final List<Write> WRITES =
       List.of(
           new Write("A harmless write", "app1.yml", serial -> keys("own", 20) + "edit: " + serial),
-          new Write("A checked write, own file", "app2.yml", serial -> keys("own", 20) + "url: ${key1}/" + serial),
-          new Write("A checked write that drops a key, own file", "app3.yml", serial -> keys("own", 20) + "edit" + serial + ": 1"),
-          new Write("A checked write, shared file", "application.yml", serial -> keys("key", 200) + "link: ${key2}/" + serial));
+          new Write(
+              "A checked write, own file",
+              "app2.yml",
+              serial -> keys("own", 20) + "url: ${key1}/" + serial),
+          new Write(
+              "A checked write that drops a key, own file",
+              "app3.yml",
+              serial -> keys("own", 20) + "edit" + serial + ": 1"),
+          new Write(
+              "A checked write, shared file",
+              "application.yml",
+              serial -> keys("key", 200) + "link: ${key2}/" + serial));
 
   private final MusterClient client = new MusterClient(Duration.ofMinutes(1));
   private final URI node;
@@ -48,7 +57,8 @@ public final class HarmCheckBench {
   public static void main(String[] arguments) throws Exception {
     Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "bench-");
     var results = new Results("Release");
-    try (var release = cluster(directory.resolve("release"), Path.of(arguments[0]).toAbsolutePath());
+    try (var release =
+            cluster(directory.resolve("release"), Path.of(arguments[0]).toAbsolutePath());
         var build = cluster(directory.resolve("build"), MusterProcess.jar())) {
       Map<String, HarmCheckBench> subjects = new LinkedHashMap<>();
       subjects.put("Release", new HarmCheckBench(release.nodes().get(0).uri()));
@@ -63,7 +73,8 @@ public final class HarmCheckBench {
             for (String name : order) {
               double micros = subjects.get(name).medianMicros(size, write);
               if (round >= 0) {
-                results.add(Row.cost("%,d applications: %s, µs".formatted(size, write.name)), name, micros);
+                results.add(
+                    Row.cost("%,d applications: %s, µs".formatted(size, write.name)), name, micros);
               }
             }
           }
@@ -77,14 +88,17 @@ public final class HarmCheckBench {
 
   private static MusterCluster cluster(Path directory, Path jar) throws Exception {
     Files.createDirectories(directory);
-    var cluster = new MusterCluster(1, directory.resolve("data"), directory).jvm("-Xmx1g", "-Xshare:auto");
+    var cluster =
+        new MusterCluster(1, directory.resolve("data"), directory).jvm("-Xmx1g", "-Xshare:auto");
     cluster.nodes().get(0).build(jar);
     cluster.start();
     return cluster;
   }
 
   private static String keys(String prefix, int count) {
-    return IntStream.range(0, count).mapToObj((prefix + "%d: value %<d\n")::formatted).collect(Collectors.joining());
+    return IntStream.range(0, count)
+        .mapToObj((prefix + "%d: value %<d\n")::formatted)
+        .collect(Collectors.joining());
   }
 
   private static String namespace(int size) {
@@ -101,7 +115,9 @@ public final class HarmCheckBench {
       if (isFirst) {
         publish(size, "app" + i + ".yml", keys("own", 20));
       }
-      client.get(node, namespace(size) + "/effective/app" + i, "Muster-Client", "app" + i + "@a").expect(200);
+      client
+          .get(node, namespace(size) + "/effective/app" + i, "Muster-Client", "app" + i + "@a")
+          .expect(200);
     }
   }
 
@@ -117,6 +133,9 @@ public final class HarmCheckBench {
   }
 
   private void publish(int size, String item, String content) throws IOException {
-    client.put(node, namespace(size) + "/configs/" + item, content, "Content-Type", "application/yaml").expect(200, 201);
+    client
+        .put(
+            node, namespace(size) + "/configs/" + item, content, "Content-Type", "application/yaml")
+        .expect(200, 201);
   }
 }

@@ -8,10 +8,10 @@ import static dev.muster.gitsource.ChangeRulesChecker.view;
 
 import dev.muster.audit.AuditedOperation;
 import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdits;
 import dev.muster.config.change.ItemVersion;
-import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.Rollback;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangePipeline;
@@ -331,7 +331,7 @@ final class ChangeSimulation implements AutoCloseable {
         && !past.isEmpty()
         && !behind.isEmpty()) {
       String file = behind.iterator().next();
-      new ItemWriter(store)
+      new DirectChanges(store)
           .put(
               NS,
               file,

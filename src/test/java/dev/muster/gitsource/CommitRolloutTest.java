@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
@@ -75,7 +75,7 @@ class CommitRolloutTest extends CanaryFixture {
     push("cart.yml", "pool: 0", "cart-prod.yml", "size: 2");
     String type = Configs.contentType(Configs.find(store.local(), NS, "cart.yml"));
     done(
-        new ItemWriter(store)
+        new DirectChanges(store)
             .with(changeSet -> changeSet.withEndsRollouts(true))
             .put(NS, "cart.yml", type, Bytes.utf8(fix), Publication.ANONYMOUS, NONE));
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.history.Retention;
 import dev.muster.config.item.Configs;
@@ -104,7 +104,7 @@ class LabelConversionTest extends LabelNamespacesTest {
     tick();
     Bytes fix = Bytes.utf8("on: fixed");
     done(
-        new ItemWriter(store)
+        new DirectChanges(store)
             .put(namespace("next"), "cart.yml", "text/plain", fix, Publication.ANONYMOUS, NONE));
 
     upgrade();

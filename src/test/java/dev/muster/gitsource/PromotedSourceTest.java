@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.bridge.follow.Standby;
 import dev.muster.config.change.ChangeSet;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.Rollback;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
@@ -103,7 +103,7 @@ class PromotedSourceTest extends CanaryFixture {
     var fixed = new Content("text/plain", Bytes.utf8("fixed"));
     var secret = new MetadataChange(null, null, null, true);
     done(
-        new ItemWriter(store, secrets)
+        new DirectChanges(store, secrets)
             .put(NS, "db.txt", fixed, secret, Publication.ANONYMOUS, NONE));
     west.follow(east, true, false);
     west.promote();
@@ -175,7 +175,7 @@ class PromotedSourceTest extends CanaryFixture {
     assertEquals("pool: 1", content("cart.yml"));
     syncWest();
     done(
-        new ItemWriter(west.store)
+        new DirectChanges(west.store)
             .put(NS, "cart.yml", "text/plain", Bytes.utf8("pool: 9"), Publication.ANONYMOUS, NONE));
 
     east.follow(west, true, false);

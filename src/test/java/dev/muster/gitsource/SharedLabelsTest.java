@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.item.Configs;
@@ -80,7 +80,7 @@ class SharedLabelsTest extends LabelFixture {
     tick();
 
     WriteResult result =
-        new ItemWriter(store)
+        new DirectChanges(store)
             .delete(namespace("next"), "cart.yml", Publication.ANONYMOUS, NONE)
             .join();
 

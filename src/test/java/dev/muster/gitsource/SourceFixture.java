@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.harm.Harm;
 import dev.muster.config.harm.RefusedHarm;
@@ -212,7 +212,7 @@ abstract class SourceFixture {
 
   void edit(String item, String content) {
     done(
-        new ItemWriter(store)
+        new DirectChanges(store)
             .put(NS, item, "text/plain", Bytes.utf8(content), Publication.ANONYMOUS, NONE));
   }
 
@@ -220,7 +220,8 @@ abstract class SourceFixture {
     var content = new Content("text/plain", Bytes.utf8(content(item)));
     var secret = new MetadataChange(null, null, null, true);
     done(
-        new ItemWriter(store, secrets).put(NS, item, content, secret, Publication.ANONYMOUS, NONE));
+        new DirectChanges(store, secrets)
+            .put(NS, item, content, secret, Publication.ANONYMOUS, NONE));
   }
 
   void setRule(int approvals, ChangeRule.Freeze... freezes) {

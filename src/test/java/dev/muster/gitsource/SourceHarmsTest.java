@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.boot.observe.AddOnScan;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.harm.Harm;
 import dev.muster.config.harm.Refusal;
 import dev.muster.config.harm.RefusedHarm;
@@ -180,7 +180,7 @@ class SourceHarmsTest extends CanaryFixture {
     assertWaits("delete", "a.txt", "b.txt", "c.txt");
     push("a.txt", "1");
     assertWaits("delete", "b.txt", "c.txt");
-    done(new ItemWriter(store).delete(NS, "b.txt", Publication.ANONYMOUS, NONE));
+    done(new DirectChanges(store).delete(NS, "b.txt", Publication.ANONYMOUS, NONE));
     poll();
     assertWaits("delete", "c.txt");
     assertNull(content("cart.yml"));

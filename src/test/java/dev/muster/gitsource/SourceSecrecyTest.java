@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
@@ -59,7 +59,7 @@ class SourceSecrecyTest extends SourceFixture {
     push("db.yaml", BROKEN, ".muster.yaml", "items: {db.yaml: {secret: false}}");
     assertEquals(Phase.FAILED, progress().phase());
     assertFalse(isQuoted());
-    done(new ItemWriter(store).delete(NS, "db.yaml", Publication.ANONYMOUS, NONE));
+    done(new DirectChanges(store).delete(NS, "db.yaml", Publication.ANONYMOUS, NONE));
     sources.trigger(NS, true).join();
     push(".muster.yaml", null);
     assertEquals(Phase.FAILED, progress().phase());

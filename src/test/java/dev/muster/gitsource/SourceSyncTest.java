@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -134,7 +134,7 @@ class SourceSyncTest extends SourceFixture {
     edit("c.txt", "changed back");
     edit("c.txt", "1");
     edit("d.txt", "new");
-    done(new ItemWriter(store).delete(NS, "b.txt", Publication.ANONYMOUS, NONE));
+    done(new DirectChanges(store).delete(NS, "b.txt", Publication.ANONYMOUS, NONE));
     String sameFiles = push();
     assertEquals(sameFiles, progress().current().id());
     assertEquals(
@@ -206,7 +206,7 @@ class SourceSyncTest extends SourceFixture {
     for (String item : List.of("db.yaml", "manual.yaml")) {
       var content = new Content("application/yaml", Bytes.utf8("password: old"));
       done(
-          new ItemWriter(store, secrets)
+          new DirectChanges(store, secrets)
               .put(NS, item, content, secret, Publication.ANONYMOUS, NONE));
     }
     follow("db.yaml", "password: hunter2", "a.txt", "1");

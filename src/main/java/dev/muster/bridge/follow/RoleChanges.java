@@ -15,7 +15,7 @@ import dev.muster.config.label.SharedLabel;
 import dev.muster.config.restart.Restarts;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
-import dev.muster.config.write.ConfigWrites;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -315,7 +315,7 @@ public class RoleChanges {
       if (!rollout.first().publication().author().equals(target.author())) {
         State state = store.local();
         PlannedWrite abort = RolloutEnd.abort(state, rollout, ChangeRecord.End.ABORTED, reason);
-        Attempt<WriteResult> attempt = ConfigWrites.submit(store, state, abort).join();
+        Attempt<WriteResult> attempt = PlanWriter.submit(store, state, abort).join();
         if (!(attempt instanceof Attempt.Done<WriteResult> done)) {
           // The rollout has changed, and the next sync tries again.
           throw new GuardedStore.ObsoleteSyncException();

@@ -7,7 +7,7 @@ import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.MetricServer;
 import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.secret.Credentials;
-import dev.muster.config.write.ConfigWrites;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
@@ -41,9 +41,9 @@ public class MetricServerWriter {
    */
   public CompletableFuture<WriteResult> put(
       String namespace, String credential, Function<String, MetricServer> settings) {
-    return ConfigWrites.runOnWorker(
+    return PlanWriter.runOnWorker(
         store,
-        ConfigWrites.ATTEMPTS_MAX,
+        PlanWriter.ATTEMPTS_MAX,
         state -> {
           Preconditions.requireNamespace(state, namespace);
           RolloutChecks.requireRetests(state, "A connection to Prometheus");
@@ -64,7 +64,7 @@ public class MetricServerWriter {
   }
 
   public CompletableFuture<WriteResult> delete(String namespace) {
-    return ConfigWrites.run(
+    return PlanWriter.run(
         store,
         state -> {
           if (MetricServer.find(state, namespace) == null) {

@@ -90,10 +90,13 @@ public final class Plan {
       return replacesContent()
           && after != null
           && before != null
-          && isNothing(after.content()) && !isNothing(Content.of(before));
+          && isNothing(after.content())
+          && !isNothing(Content.of(before));
     }
 
-    /** For a missing key, tools such as jq print "null", which as a merge patch replaces everything. */
+    /**
+     * For a missing key, tools such as jq print "null", which as a merge patch replaces everything.
+     */
     private boolean isNothing(Content content) {
       Bytes data = content.data();
       return !content.isEncrypted()

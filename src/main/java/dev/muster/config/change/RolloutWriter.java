@@ -24,7 +24,7 @@ import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
-import dev.muster.config.write.ConfigWrites;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
@@ -118,9 +118,9 @@ public class RolloutWriter {
             .replacingRollout();
     ChangeSet changeSet =
         new ChangeSet(namespace, List.of(change), publication).withInitiator(initiator);
-    return ConfigWrites.runOnWorker(
+    return PlanWriter.runOnWorker(
         store,
-        ConfigWrites.CHANGE_ATTEMPTS_MAX,
+        PlanWriter.CHANGE_ATTEMPTS_MAX,
         state -> {
           Rollout rollout = Rollouts.find(state, namespace, item);
           if (rollout != null && rollout.isWholeChange()) {
@@ -186,9 +186,9 @@ public class RolloutWriter {
       BiPredicate<State, ChangeRollout> wasTried) {
     Function<State, CompletableFuture<WriteResult>> promotion =
         initial ->
-            ConfigWrites.runOnWorker(
+            PlanWriter.runOnWorker(
                 store,
-                ConfigWrites.CHANGE_ATTEMPTS_MAX,
+                PlanWriter.CHANGE_ATTEMPTS_MAX,
                 state -> {
                   Preconditions.requireNamespace(state, namespace);
                   ChangeRollout rollout = ChangeRollout.find(state, namespace, item);
@@ -254,7 +254,7 @@ public class RolloutWriter {
       ChangeRollout rollout, boolean wasTried, Reason basis, Guard fence, List<Change> changes) {
     String namespace = rollout.namespace();
     String item = rollout.first().item();
-    return ConfigWrites.runAsync(
+    return PlanWriter.runAsync(
         store,
         1,
         state ->
@@ -326,8 +326,8 @@ public class RolloutWriter {
 
   /** Ends the bake time of the change that a revision has published. Fails if it is in none. */
   public CompletableFuture<WriteResult> endBake(String namespace, long revision, String author) {
-    return ConfigWrites.runOnWorker(
-        store, ConfigWrites.ATTEMPTS_MAX, state -> planBakeEnd(state, namespace, revision, author));
+    return PlanWriter.runOnWorker(
+        store, PlanWriter.ATTEMPTS_MAX, state -> planBakeEnd(state, namespace, revision, author));
   }
 
   private PlannedWrite planBakeEnd(State state, String namespace, long revision, String author) {
@@ -360,9 +360,9 @@ public class RolloutWriter {
       String item,
       Precondition precondition,
       BiFunction<State, ChangeRollout, PlannedWrite> planner) {
-    return ConfigWrites.runAsync(
+    return PlanWriter.runAsync(
         store,
-        ConfigWrites.CHANGE_ATTEMPTS_MAX,
+        PlanWriter.CHANGE_ATTEMPTS_MAX,
         state -> {
           ChangeRollout rollout = ChangeRollout.find(state, namespace, item);
           if (rollout == null) {

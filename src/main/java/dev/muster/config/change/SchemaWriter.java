@@ -7,7 +7,7 @@ import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.item.Configs;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.schema.Schemas.Scope;
-import dev.muster.config.write.ConfigWrites;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
@@ -63,7 +63,7 @@ public class SchemaWriter {
             check -> {
               ExistingItems existing =
                   new ExistingItems(namespace, target, scope, check, allowViolations);
-              return ConfigWrites.runOnWorker(
+              return PlanWriter.runOnWorker(
                   store,
                   ConfigLimits.EDIT_ATTEMPTS_MAX,
                   state -> put(state, namespace, path, json, attributes, existing, precondition));
@@ -121,7 +121,7 @@ public class SchemaWriter {
   public CompletableFuture<WriteResult> delete(
       String namespace, String target, Precondition precondition) {
     Path path = Schemas.path(namespace, target);
-    return ConfigWrites.run(
+    return PlanWriter.run(
         store,
         state -> {
           Preconditions.requireNamespace(state, namespace);

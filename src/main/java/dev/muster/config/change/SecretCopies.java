@@ -9,7 +9,7 @@ import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.Secrets;
-import dev.muster.config.write.ConfigWrites;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -73,9 +73,9 @@ public final class SecretCopies {
               .unchecked();
       var planner = new Planner(secrets);
       requireDone(
-          ConfigWrites.runOnWorker(
+          PlanWriter.runOnWorker(
                   store,
-                  ConfigWrites.ATTEMPTS_MAX,
+                  PlanWriter.ATTEMPTS_MAX,
                   state -> CheckedPlan.forPublication(planner.plan(state, changeSet)).toWrite())
               .join());
     }

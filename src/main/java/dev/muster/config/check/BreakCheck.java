@@ -47,9 +47,12 @@ public final class BreakCheck {
   }
 
   /** Prepares the check of edits to distinct items. */
-  public BreakCheck(State state, String namespace, List<Preview.Edit> edits, Secrets secrets) { this(new LayerSource(state, namespace, secrets), namespace, edits); }
+  public BreakCheck(State state, String namespace, List<Preview.Edit> edits, Secrets secrets) {
+    this(new LayerSource(state, namespace, secrets), namespace, edits);
+  }
 
-BreakCheck(LayerSource before, String namespace, List<Preview.Edit> edits) { this.namespace = namespace;
+  BreakCheck(LayerSource before, String namespace, List<Preview.Edit> edits) {
+    this.namespace = namespace;
     this.edits = edits;
     this.edited = edits.stream().map(Preview.Edit::item).collect(Collectors.toSet());
     this.before = before;

@@ -7,7 +7,7 @@ import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.config.write.ConfigWrites;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Feature;
@@ -408,7 +408,7 @@ public final class DeliveryRecorder implements AutoCloseable {
         CompletableFuture.completedFuture(entries)
             .thenCompose(
                 batch ->
-                    new RetryLoop(ConfigWrites.ATTEMPTS_MAX)
+                    new RetryLoop(PlanWriter.ATTEMPTS_MAX)
                         .run(() -> tryWrite(item, batch, dropped)))
             .thenCompose(result -> handleFailures(item, entries).handle((done, ignored) -> result))
             .whenComplete((result, failure) -> onWritten(item, entries, dropped, result, failure));
@@ -417,7 +417,7 @@ public final class DeliveryRecorder implements AutoCloseable {
   /** Asks for a retry if the write has only deleted the pages of an earlier namespace. */
   private CompletableFuture<Attempt<WriteResult>> tryWrite(
       Item item, List<PendingRecord> batch, Set<DeliveryRecord> dropped) {
-    return ConfigWrites.run(store, state -> planWrite(state, item, batch, dropped))
+    return PlanWriter.run(store, state -> planWrite(state, item, batch, dropped))
         .thenApply(
             result ->
                 result instanceof WriteResult.Deleted ? Attempt.retry() : Attempt.done(result));

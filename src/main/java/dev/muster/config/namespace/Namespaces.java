@@ -30,7 +30,7 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.DataKeys;
-import dev.muster.config.write.ConfigWrites;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
@@ -172,7 +172,7 @@ public class Namespaces {
   /** Creates a namespace, or updates the settings of an existing one. */
   public CompletableFuture<WriteResult> put(
       String name, NamespaceUpdate update, Precondition precondition) {
-    return ConfigWrites.run(store, state -> put(state, name, update, precondition));
+    return PlanWriter.run(store, state -> put(state, name, update, precondition));
   }
 
   private static PlannedWrite put(
@@ -250,7 +250,7 @@ public class Namespaces {
    */
   public CompletableFuture<WriteResult> delete(
       String name, boolean force, Precondition precondition) {
-    return ConfigWrites.run(store, state -> planDeletion(state, name, force, precondition));
+    return PlanWriter.run(store, state -> planDeletion(state, name, force, precondition));
   }
 
   private static PlannedWrite planDeletion(

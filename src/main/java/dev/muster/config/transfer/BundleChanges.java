@@ -63,7 +63,8 @@ public final class BundleChanges {
   }
 
   /** Returns the deletions of the plain items that a bundle lacks, and that only canaries have. */
-  public static List<ItemChange> ofCanaries(State state, String namespace, String prefix, Bundle bundle) {
+  public static List<ItemChange> ofCanaries(
+      State state, String namespace, String prefix, Bundle bundle) {
     return ChangeRollout.list(state, namespace).stream()
         .flatMap(rollout -> rollout.items().stream())
         .filter(part -> !Content.of(part.content()).isEncrypted())

@@ -1,7 +1,7 @@
 package dev.muster.service.config;
 
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.request.RequiredCanary;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
@@ -22,10 +22,10 @@ import java.util.function.Function;
 @Singleton
 public class PublishService {
   private final ReplicatedStore store;
-  private final ItemWriter items;
+  private final DirectChanges items;
   private final PublishWarnings warnings;
 
-  PublishService(ReplicatedStore store, ItemWriter items, PublishWarnings warnings) {
+  PublishService(ReplicatedStore store, DirectChanges items, PublishWarnings warnings) {
     this.store = store;
     this.items = items;
     this.warnings = warnings;
@@ -140,7 +140,7 @@ public class PublishService {
       Action action,
       ItemKey key,
       boolean isPatch,
-      Function<ItemWriter, CompletionStage<WriteResult>> write) {
+      Function<DirectChanges, CompletionStage<WriteResult>> write) {
     WriteReport report = report(call, key);
     return call.perform(action, key.address())
         .submit(
@@ -153,9 +153,9 @@ public class PublishService {
   }
 
   /** Returns a writer with the call's fences. Other products' clients cannot allow a harm. */
-  private ItemWriter writer(Call call, WriteReport report) {
+  private DirectChanges writer(Call call, WriteReport report) {
     boolean isChecked = call.protocol().equals(Protocols.REST);
-    ItemWriter writer =
+    DirectChanges writer =
         call.fenced(items, items::withStore)
             .with(changeSet -> isChecked ? changeSet.withInitiator(report) : changeSet.unchecked());
     if (call.endsRollouts()) {
@@ -164,7 +164,7 @@ public class PublishService {
     return call.skipsCanary() ? writer : writer.withPolicy(RequiredCanary::checkDirectWrite);
   }
 
-  private static ItemWriter revealing(Call call, ItemKey key, ItemWriter writer) {
+  private static DirectChanges revealing(Call call, ItemKey key, DirectChanges writer) {
     return SecretAccess.tryReveal(call, key) ? writer.withRevealPermission() : writer;
   }
 }

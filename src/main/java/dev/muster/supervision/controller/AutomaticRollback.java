@@ -13,7 +13,7 @@ import dev.muster.config.reason.Reason;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.secret.Secrets;
-import dev.muster.config.write.ConfigWrites;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.outbox.Outbox;
 import dev.muster.store.core.Change;
@@ -72,9 +72,9 @@ public final class AutomaticRollback {
   CompletableFuture<Boolean> run(Guard fence, Trial trial, Bake bake, Reason proof) {
     String reason = Outbox.truncate(proof.text());
     List<Change> audit = AuditOutbox.recordSuccess(auditEvent(trial, reason));
-    return ConfigWrites.runOnWorker(
+    return PlanWriter.runOnWorker(
             new GuardedStore(store, fence, bake.unchanged()),
-            ConfigWrites.CHANGE_ATTEMPTS_MAX,
+            PlanWriter.CHANGE_ATTEMPTS_MAX,
             state ->
                 plan(state, trial, reason)
                     .with(List.of(), audit)

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.bridge.follow.OldPrimary.OldPrimaryState;
 import dev.muster.config.NamespaceAttributes;
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.MetricServerWriter;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.RolloutWriter;
@@ -311,7 +311,7 @@ class FailoverTest {
   }
 
   private static CompletableFuture<WriteResult> put(Standby region, String item, String json) {
-    return new ItemWriter(region.store)
+    return new DirectChanges(region.store)
         .put(
             region.namespace,
             item,

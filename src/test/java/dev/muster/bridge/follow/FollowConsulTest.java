@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.bridge.consul.ConsulKeys;
 import dev.muster.bridge.follow.FollowStatus.FollowState;
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.SchemaWriter;
 import dev.muster.config.change.request.ChangeRequests;
@@ -70,7 +70,7 @@ class FollowConsulTest {
   private long nowMillis = System.currentTimeMillis();
   private final LocalStore store = new LocalStore(() -> nowMillis, Runnable::run);
   private final Secrets secrets = new Secrets(TestMasterKeys.of("a"));
-  private final ItemWriter items = new ItemWriter(store, secrets);
+  private final DirectChanges items = new DirectChanges(store, secrets);
   private Follower follower;
 
   @BeforeAll

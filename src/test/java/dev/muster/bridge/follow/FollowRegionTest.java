@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.SchemaWriter;
 import dev.muster.config.item.MetadataChange;
@@ -42,7 +42,7 @@ class FollowRegionTest extends RegionFixture {
     primary.publish("a", "2", "b/c", "2", "gone", null);
     var metadata = new MetadataChange("ann", "text", new TreeMap<>(Map.of("team", "x")), null);
     done(
-        new ItemWriter(primary.store)
+        new DirectChanges(primary.store)
             .put(NS, "a", text("3"), metadata, Publication.ANONYMOUS, NONE));
 
     assertEquals(2, assertStatus("synced", standby.poll()).keys());

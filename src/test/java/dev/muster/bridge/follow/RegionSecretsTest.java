@@ -3,7 +3,7 @@ package dev.muster.bridge.follow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
@@ -27,7 +27,7 @@ class RegionSecretsTest extends RegionFixture {
   private FollowStatus makeSecret() {
     var secret = new MetadataChange(null, null, null, true);
     done(
-        new ItemWriter(primary.store, primary.secrets)
+        new DirectChanges(primary.store, primary.secrets)
             .put(NS, "db", text("new"), secret, Publication.ANONYMOUS, NONE));
     return standby.poll();
   }

@@ -13,7 +13,7 @@ import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.KubernetesSettings;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.bridge.engine.SyncContext;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
@@ -141,7 +141,7 @@ class ConfigFillerTest extends BridgeFixture {
   }
 
   private void publish(String item, String text, boolean isSecret) {
-    new ItemWriter(store, secrets)
+    new DirectChanges(store, secrets)
         .put(
             NS,
             item,

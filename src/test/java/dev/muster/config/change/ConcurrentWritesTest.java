@@ -80,8 +80,8 @@ class ConcurrentWritesTest {
   private final Deque<Runnable> concurrentWrites = new ArrayDeque<>();
   private final ReplicatedStore interleaving = InterleavingStore.wrap(store, concurrentWrites);
 
-  private final ItemWriter configs = new ItemWriter(store);
-  private final ItemWriter racingConfigs = new ItemWriter(interleaving);
+  private final DirectChanges configs = new DirectChanges(store);
+  private final DirectChanges racingConfigs = new DirectChanges(interleaving);
   private final Namespaces namespaces = new Namespaces(store);
   private final SchemaWriter schemas = new SchemaWriter(store);
 
@@ -242,7 +242,7 @@ class ConcurrentWritesTest {
   }
 
   private static WriteResult put(
-      ItemWriter writer, String item, String content, MetadataChange metadata) {
+      DirectChanges writer, String item, String content, MetadataChange metadata) {
     return writer
         .put(
             "n",
@@ -254,16 +254,16 @@ class ConcurrentWritesTest {
         .join();
   }
 
-  private static WriteResult put(ItemWriter writer, String item, String content) {
+  private static WriteResult put(DirectChanges writer, String item, String content) {
     return put(writer, item, content, MetadataChange.NONE);
   }
 
-  private static WriteResult patch(ItemWriter writer, String item, String patch) {
+  private static WriteResult patch(DirectChanges writer, String item, String patch) {
     byte[] json = patch.getBytes(StandardCharsets.UTF_8);
     return writer.patch("n", item, json, NO_LINE, Publication.ANONYMOUS, NO_PRECONDITION).join();
   }
 
-  private static void setLabel(ItemWriter writer, String item, String label) {
+  private static void setLabel(DirectChanges writer, String item, String label) {
     var metadata = new MetadataChange("", "", new TreeMap<>(Map.of("l", label)), null);
     WriteResult result =
         writer.setMetadata("n", item, metadata, Publication.ANONYMOUS, NO_PRECONDITION).join();
@@ -298,7 +298,7 @@ class ConcurrentWritesTest {
     assertEquals("a=1\nb=2\nc=3\n", item("x.properties").data().utf8());
   }
 
-  private static void setProperty(ItemWriter writer, String key, String value) {
+  private static void setProperty(DirectChanges writer, String key, String value) {
     WriteResult result =
         writer
             .setProperty(
@@ -358,7 +358,7 @@ class ConcurrentWritesTest {
 
   @Test
   void putEncryptsAnItemThatHasBecomeSecret() {
-    ItemWriter encrypting = new ItemWriter(store, new Secrets(TestMasterKeys.of("k")));
+    DirectChanges encrypting = new DirectChanges(store, new Secrets(TestMasterKeys.of("k")));
     put(encrypting, "x", "1");
     concurrentWrites.add(
         () -> put(encrypting, "x", "2", new MetadataChange(null, null, null, true)));

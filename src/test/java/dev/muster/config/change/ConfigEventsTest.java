@@ -14,7 +14,7 @@ import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
-import dev.muster.config.write.ConfigWrites;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
 import dev.muster.outbox.Delivery;
@@ -41,7 +41,7 @@ class ConfigEventsTest {
 
   private WriteResult.Written publish(String content) {
     return (WriteResult.Written)
-        new ItemWriter(store)
+        new DirectChanges(store)
             .put("shop", "web/a", "text/plain", Bytes.utf8(content), ANN, new Precondition.None())
             .join();
   }
@@ -49,8 +49,7 @@ class ConfigEventsTest {
   private WriteResult publish(ItemChange... changes) {
     var changeSet = new ChangeSet("shop", List.of(changes), ANN);
     var planner = new Planner(new Secrets(MasterKeys.NONE));
-    return ConfigWrites.run(
-            store, state -> CheckedPlan.of(planner.plan(state, changeSet)).toWrite())
+    return PlanWriter.run(store, state -> CheckedPlan.of(planner.plan(state, changeSet)).toWrite())
         .join();
   }
 
@@ -149,7 +148,9 @@ class ConfigEventsTest {
     RolloutPlan plan = RolloutPlan.of(RolloutSteps.parse("10:1m,100"), Selector.all(), 0);
     var rollouts = new RolloutWriter(store);
     var any = new Precondition.None();
-    rollouts.put("shop", "web/a", new Content("text/plain", Bytes.utf8("new")), plan, 0, ANN, any).join();
+    rollouts
+        .put("shop", "web/a", new Content("text/plain", Bytes.utf8("new")), plan, 0, ANN, any)
+        .join();
     String reason = "1 process(es) failed to apply the new content. pod-1: bad password 'hunter2'";
     for (int i = 0; i < 2; i++) {
       rollouts

@@ -24,7 +24,7 @@ class NamespaceQuotaTest {
 
   private final LocalStore store = new LocalStore();
   private final Namespaces namespaces = new Namespaces(store);
-  private final ItemWriter configs = new ItemWriter(store);
+  private final DirectChanges configs = new DirectChanges(store);
 
   @AfterEach
   void close() {

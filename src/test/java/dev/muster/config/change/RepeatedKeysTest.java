@@ -26,7 +26,7 @@ class RepeatedKeysTest {
   }
 
   private static WriteResult publish(LocalStore store) {
-    return new ItemWriter(store)
+    return new DirectChanges(store)
         .put(
             "shop",
             "a.properties",

@@ -62,7 +62,7 @@ class SecretItemsTest {
   private long clockMillis = TimeUnit.DAYS.toMillis(1_000);
   private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
   private final Secrets secrets = new Secrets(TestMasterKeys.of("a"));
-  private final ItemWriter configs = new ItemWriter(store, secrets);
+  private final DirectChanges configs = new DirectChanges(store, secrets);
   private final RolloutWriter rollouts = new RolloutWriter(store, secrets);
 
   @BeforeEach
@@ -89,7 +89,7 @@ class SecretItemsTest {
   }
 
   private WriteResult.Written put(
-      ItemWriter writer, String item, String text, MetadataChange metadata) {
+      DirectChanges writer, String item, String text, MetadataChange metadata) {
     Content content = new Content("application/yaml", Bytes.utf8(text));
     WriteResult result =
         writer.put("n", item, content, metadata, Publication.ANONYMOUS, ANY).join();
@@ -300,7 +300,7 @@ class SecretItemsTest {
             return keys.unwrap(id, wrapped, context);
           }
         };
-    ItemWriter remoteWriter = new ItemWriter(store, new Secrets(remoteKeys));
+    DirectChanges remoteWriter = new DirectChanges(store, new Secrets(remoteKeys));
     put(
         remoteWriter,
         "db.yaml",
@@ -310,7 +310,7 @@ class SecretItemsTest {
 
   @Test
   void requiresMasterKey() {
-    ItemWriter writerWithoutKey = new ItemWriter(store, new Secrets(MasterKeys.NONE));
+    DirectChanges writerWithoutKey = new DirectChanges(store, new Secrets(MasterKeys.NONE));
     CompletionException rejected =
         assertThrows(
             CompletionException.class,

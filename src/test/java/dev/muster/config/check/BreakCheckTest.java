@@ -76,7 +76,8 @@ class BreakCheckTest {
   void protectsWhatOnlyACanaryIncludes() {
     runCartWithInclude();
     fixture.put("shared/mq.yaml", "host: mq1");
-    assertPasses(fixture.startCanary("cart.yaml", "muster.include: shared/mq.yaml", Publication.ANONYMOUS));
+    assertPasses(
+        fixture.startCanary("cart.yaml", "muster.include: shared/mq.yaml", Publication.ANONYMOUS));
     assertTrue(isRefused(fixture.delete("shared/mq.yaml")));
     assertTrue(isRefused(fixture.delete("shared/db.yaml")));
 
@@ -91,8 +92,14 @@ class BreakCheckTest {
     assertTrue(isRefused(fixture.startCanary("cart.yaml", broken, Publication.ANONYMOUS)));
 
     fixture.startCanary("cart.yaml", broken, Publication.ANONYMOUS.allowing(Set.of(Harm.BREAK)));
-    assertPasses(fixture.rollouts.promote("n", "cart.yaml", Publication.ANONYMOUS, NONE, (state, rollout) -> true).join());
-    assertEquals(Set.of(Harm.BREAK), Releases.latest(fixture.store.local(), "n", "cart.yaml").publication().allowed());
+    assertPasses(
+        fixture
+            .rollouts
+            .promote("n", "cart.yaml", Publication.ANONYMOUS, NONE, (state, rollout) -> true)
+            .join());
+    assertEquals(
+        Set.of(Harm.BREAK),
+        Releases.latest(fixture.store.local(), "n", "cart.yaml").publication().allowed());
   }
 
   @Test
@@ -108,7 +115,11 @@ class BreakCheckTest {
           }
         };
     WriteResult result =
-        fixture.items.with(changeSet -> changeSet.withInitiator(seesAll)).delete("n", "shared/db.yaml", Publication.ANONYMOUS, NONE).join();
+        fixture
+            .items
+            .with(changeSet -> changeSet.withInitiator(seesAll))
+            .delete("n", "shared/db.yaml", Publication.ANONYMOUS, NONE)
+            .join();
     assertTrue(isRefused(result));
     assertFalse(result.toString().contains("line 2"), result::toString);
   }
@@ -127,16 +138,28 @@ class BreakCheckTest {
     fixture.put("cart.yaml", "a: 1");
     fixture.run(CART);
     var deletion = new Proposal("shared/db.yaml", null, MetadataChange.NONE, null, null);
-    assertPasses(fixture.requests.create("n", List.of(deletion), "ann", Publication.ANONYMOUS).join());
+    assertPasses(
+        fixture.requests.create("n", List.of(deletion), "ann", Publication.ANONYMOUS).join());
     var ann = new ChangeRequests.Actor("ann", any -> {});
     assertPasses(fixture.requests.schedule("n", 1, 1, ann).join());
     fixture.put("cart.yaml", "muster.include: shared/db.yaml");
 
     var scheduler = new ScheduledRequests(fixture.store, fixture.secrets, fixture.store.clock());
-    long term = fixture.store.submit(new Command.Transact(List.of(), List.of(new Change.Ensure(LeaderTerm.PATH, NodeLifetime.persistent())))).join() instanceof Reply.Done done ? done.revision() : 0;
+    long term =
+        fixture
+                    .store
+                    .submit(
+                        new Command.Transact(
+                            List.of(),
+                            List.of(new Change.Ensure(LeaderTerm.PATH, NodeLifetime.persistent()))))
+                    .join()
+                instanceof Reply.Done done
+            ? done.revision()
+            : 0;
     scheduler.begin(new LeaderTerm(term));
     scheduler.tick(0);
-    Supplier<String> failure = () -> ChangeRequest.find(fixture.store.local(), "n", 1).scheduleFailure();
+    Supplier<String> failure =
+        () -> ChangeRequest.find(fixture.store.local(), "n", 1).scheduleFailure();
     Await.until("the request is unscheduled", () -> !failure.get().isEmpty());
     assertTrue(failure.get().contains("configuration of an application fail"), failure);
     assertFalse(failure.get().contains("cart"), failure);
@@ -151,13 +174,16 @@ class BreakCheckTest {
     assertTrue(isHarmless("till.yaml", "a: 1"));
     assertFalse(isHarmless("cart.yaml", "which: a"));
 
-    fixture.put("application.yaml", "b: ${${which}}\nc: ${b}"); assertTrue(isRefused(fixture.put("cart.yaml", "which: c\na: 3")));
+    fixture.put("application.yaml", "b: ${${which}}\nc: ${b}");
+    assertTrue(isRefused(fixture.put("cart.yaml", "which: c\na: 3")));
   }
 
   private boolean isHarmless(String item, String text) {
     State state = fixture.store.local();
-    var version = new ItemVersion(content(item, text), ItemMetadata.NONE, 0, ItemVersion.Validation.NONE);
-    return HarmlessWrites.isHarmless(state, "n", item, Configs.find(state, "n", item), version.toNode());
+    var version =
+        new ItemVersion(content(item, text), ItemMetadata.NONE, 0, ItemVersion.Validation.NONE);
+    return HarmlessWrites.isHarmless(
+        state, "n", item, Configs.find(state, "n", item), version.toNode());
   }
 
   @Test
@@ -178,18 +204,33 @@ class BreakCheckTest {
 
   @Test
   void thePollsReuseWhatTheCheckHasParsed() {
-    var version = new ItemVersion(content("a.yaml", "reused: 1"), ItemMetadata.NONE, 0, ItemVersion.Validation.NONE);
-    var copy = new ItemVersion(content("a.yaml", "reused: 1"), ItemMetadata.NONE, 0, ItemVersion.Validation.NONE);
-    assertSame(ParsedItemCache.SHARED.get("a.yaml", version.toNode()), ParsedItemCache.SHARED.get("a.yaml", copy.toNode()));
+    var version =
+        new ItemVersion(
+            content("a.yaml", "reused: 1"), ItemMetadata.NONE, 0, ItemVersion.Validation.NONE);
+    var copy =
+        new ItemVersion(
+            content("a.yaml", "reused: 1"), ItemMetadata.NONE, 0, ItemVersion.Validation.NONE);
+    assertSame(
+        ParsedItemCache.SHARED.get("a.yaml", version.toNode()),
+        ParsedItemCache.SHARED.get("a.yaml", copy.toNode()));
   }
 
   @Test
   void withoutRoomForRecordsEveryKnownApplicationCountsAsRunning() {
     fixture.put("shared/db.yaml", "host: db1");
     fixture.put("cart.yaml", "muster.include: shared/db.yaml");
-    var filler = new Change.Put(NamespaceNodes.PROCESSES.child("other"), Bytes.wrap(new byte[900_000]), TreePMap.empty());
-    List<Change> changes = List.of(new Change.Ensure(NamespaceNodes.PROCESSES, NodeLifetime.persistent()), filler, new Change.SetDataBudget(3_000_000));
-    assertInstanceOf(Reply.Done.class, fixture.store.submit(new Command.Transact(List.of(), changes)).join());
+    var filler =
+        new Change.Put(
+            NamespaceNodes.PROCESSES.child("other"),
+            Bytes.wrap(new byte[900_000]),
+            TreePMap.empty());
+    List<Change> changes =
+        List.of(
+            new Change.Ensure(NamespaceNodes.PROCESSES, NodeLifetime.persistent()),
+            filler,
+            new Change.SetDataBudget(3_000_000));
+    assertInstanceOf(
+        Reply.Done.class, fixture.store.submit(new Command.Transact(List.of(), changes)).join());
     assertFalse(BreakCheck.knowsAllProcesses(fixture.store.local()));
 
     assertTrue(isRefused(fixture.delete("shared/db.yaml")));
@@ -203,7 +244,9 @@ class BreakCheckTest {
       fixture.run(ClientSpec.of("n", "app" + i, List.of()));
     }
     var source = new LayerSource(fixture.store.local(), "n", fixture.secrets);
-    source.budget.parsed(new ParsedItem(List.of(), null, new ConfigSize(0, EffectiveLimits.ANALYSIS_UNITS_MAX, 0, 0)));
+    source.budget.parsed(
+        new ParsedItem(
+            List.of(), null, new ConfigSize(0, EffectiveLimits.ANALYSIS_UNITS_MAX, 0, 0)));
     var check = new BreakCheck(source, "n", List.of(new Preview.Edit("application.yaml", null)));
     MusterException error = assertThrows(MusterException.class, () -> check.run(rollout -> true));
     assertEquals(503, error.status());

@@ -2,7 +2,7 @@ package dev.muster.config.check;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.application.process.RunningProcesses;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.effective.layer.ClientSpec;
@@ -29,7 +29,7 @@ final class CheckFixture implements AutoCloseable {
 
   final LocalStore store = new LocalStore();
   final Secrets secrets = new Secrets(TestMasterKeys.of("a"));
-  final ItemWriter items = new ItemWriter(store, secrets);
+  final DirectChanges items = new DirectChanges(store, secrets);
   final RolloutWriter rollouts = new RolloutWriter(store, secrets);
   final ChangeRequests requests = new ChangeRequests(store, secrets);
 
@@ -45,7 +45,9 @@ final class CheckFixture implements AutoCloseable {
   }
 
   WriteResult put(String item, String text) {
-    return items.put("n", item, content(item, text), MetadataChange.NONE, Publication.ANONYMOUS, NONE).join();
+    return items
+        .put("n", item, content(item, text), MetadataChange.NONE, Publication.ANONYMOUS, NONE)
+        .join();
   }
 
   WriteResult putSecret(String item, String text) {
@@ -67,7 +69,8 @@ final class CheckFixture implements AutoCloseable {
   }
 
   static boolean isRefused(WriteResult result) {
-    return result instanceof WriteResult.Rejected rejected && rejected.code() == ErrorCode.HARMFUL_CHANGE;
+    return result instanceof WriteResult.Rejected rejected
+        && rejected.code() == ErrorCode.HARMFUL_CHANGE;
   }
 
   @Override

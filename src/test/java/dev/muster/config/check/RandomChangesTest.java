@@ -49,7 +49,14 @@ class RandomChangesTest {
   private static final int CHANGES = 100;
 
   private static final List<String> ITEMS =
-      List.of("application.yaml", "cart.yaml", "cart-prod.yaml", "pay.yaml", "pay+eu.yaml", "db.yaml", "shared/mq.yaml");
+      List.of(
+          "application.yaml",
+          "cart.yaml",
+          "cart-prod.yaml",
+          "pay.yaml",
+          "pay+eu.yaml",
+          "db.yaml",
+          "shared/mq.yaml");
   private static final List<ClientSpec> CLIENTS =
       List.of(
           ClientSpec.of("n", "cart", List.of()),
@@ -58,7 +65,9 @@ class RandomChangesTest {
           ClientSpec.of("n", "pay", List.of()).withLabels(new TreeMap<>(Map.of("zone", "eu"))),
           ClientSpec.of("n", "pay", List.of()).throughConfigServer());
 
-  /** How many changes each verdict has had, and how many of the passed ones have broken a process. */
+  /**
+   * How many changes each verdict has had, and how many of the passed ones have broken a process.
+   */
   private static final class Tally {
     int passed;
     int refused;
@@ -98,7 +107,8 @@ class RandomChangesTest {
     private final Random random;
     private final Set<ClientSpec> running = new HashSet<>();
 
-    History(CheckFixture fixture, long seed, Tally tally, BiConsumer<Long, Set<ClientSpec>> onMiss) {
+    History(
+        CheckFixture fixture, long seed, Tally tally, BiConsumer<Long, Set<ClientSpec>> onMiss) {
       this.fixture = fixture;
       this.seed = seed;
       this.tally = tally;
@@ -132,9 +142,12 @@ class RandomChangesTest {
       }
     }
 
-    private static ErrorCode errorOf(Function<Publication, CompletableFuture<?>> change, Publication publication) {
+    private static ErrorCode errorOf(
+        Function<Publication, CompletableFuture<?>> change, Publication publication) {
       try {
-        return change.apply(publication).join() instanceof WriteResult.Rejected rejected ? rejected.code() : null;
+        return change.apply(publication).join() instanceof WriteResult.Rejected rejected
+            ? rejected.code()
+            : null;
       } catch (MusterException error) {
         return error.code();
       }
@@ -146,17 +159,29 @@ class RandomChangesTest {
       Content text = content(item, randomText(isSecret));
       var metadata =
           new MetadataChange(
-              null, null, item.contains("+") ? new TreeMap<>(Map.of("for.zone", pick(List.of("eu", "us")))) : null, isSecret);
+              null,
+              null,
+              item.contains("+")
+                  ? new TreeMap<>(Map.of("for.zone", pick(List.of("eu", "us"))))
+                  : null,
+              isSecret);
       String key = isSecret ? "port" : "which";
-String value = pick(List.of("a", "b", "c"));
+      String value = pick(List.of("a", "b", "c"));
       long release = 1 + random.nextInt(4);
       List<ItemChange> several =
           List.of(
               new ItemChange(item, ItemEdits.put(text, metadata, ItemVersion.Validation.STRICT)),
-              new ItemChange(pick(ITEMS.stream().filter(other -> !other.equals(item)).toList()), ItemEdits.DELETE));
+              new ItemChange(
+                  pick(ITEMS.stream().filter(other -> !other.equals(item)).toList()),
+                  ItemEdits.DELETE));
       return switch (random.nextInt(10)) {
         case 0, 6 -> by -> fixture.items.delete("n", item, by, NONE);
-        case 1, 2 -> by -> fixture.items.withRevealPermission().setProperty("n", item, key, value, 0, by, NONE);
+        case 1, 2 ->
+            by ->
+                fixture
+                    .items
+                    .withRevealPermission()
+                    .setProperty("n", item, key, value, 0, by, NONE);
         case 3 -> by -> fixture.items.rollback("n", item, release, by, NONE);
         case 4 -> by -> submit(new ChangeSet("n", several, by));
         case 5 -> by -> request(new Proposal(item, text, metadata, null, null), by);
@@ -166,13 +191,16 @@ String value = pick(List.of("a", "b", "c"));
 
     private CompletableFuture<?> submit(ChangeSet changeSet) {
       var route = new ChangePipeline.Route(ChangePipeline.ReviewMode.NEVER, null, "ann", 0);
-      return new ChangePipeline(fixture.requests).prepare(fixture.store.local(), changeSet, route).run();
+      return new ChangePipeline(fixture.requests)
+          .prepare(fixture.store.local(), changeSet, route)
+          .run();
     }
 
     private CompletableFuture<WriteResult> request(Proposal proposal, Publication by) {
       WriteResult opened = fixture.requests.create("n", List.of(proposal), "ann", by).join();
       return opened instanceof WriteResult.RequestUpdated request
-          ? fixture.requests.publish("n", request.number(), new ChangeRequests.Actor("ann", any -> {}), null)
+          ? fixture.requests.publish(
+              "n", request.number(), new ChangeRequests.Actor("ann", any -> {}), null)
           : CompletableFuture.completedFuture(opened);
     }
 
@@ -183,13 +211,15 @@ String value = pick(List.of("a", "b", "c"));
         switch (random.nextInt(7)) {
           case 0, 1 -> text.append("%s: x%d\n".formatted(key, random.nextInt(9)));
           case 2 -> text.append("%s: ${%s}\n".formatted(key, pick(List.of("a", "b", "c"))));
-          case 3 -> text.append(isSecret || random.nextBoolean() ? "" : key + ": ${${which:port}}\n");
+          case 3 ->
+              text.append(isSecret || random.nextBoolean() ? "" : key + ": ${${which:port}}\n");
           default -> {}
         }
       }
       return text.append(
               switch (random.nextInt(12)) {
-                case 0, 1 -> "muster.include: " + pick(List.of("db.yaml", "shared/mq.yaml", "db.yaml?"));
+                case 0, 1 ->
+                    "muster.include: " + pick(List.of("db.yaml", "shared/mq.yaml", "db.yaml?"));
                 case 2 -> "spring.config.import: " + pick(List.of("db.yaml", "shared/mq.yaml"));
                 case 3 -> "spring.profiles.active: prod";
                 case 4, 5 -> isSecret ? "" : "which: " + pick(List.of("a", "b", "port"));
@@ -206,7 +236,8 @@ String value = pick(List.of("a", "b", "c"));
 
     private boolean loads(State state, ClientSpec client) {
       try {
-        EffectiveConfig.of(new EffectiveConfigs(fixture.secrets).layers(state, client, secret -> true), true);
+        EffectiveConfig.of(
+            new EffectiveConfigs(fixture.secrets).layers(state, client, secret -> true), true);
         return true;
       } catch (EffectiveException broken) {
         return false;

@@ -1,7 +1,7 @@
 package dev.muster.config.delivery;
 
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.delivery.Deliveries.Recipient;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Publication;
@@ -61,7 +61,7 @@ abstract class DeliveryFixture {
 
   /** Publishes an item and returns its revision. */
   long put(String item, String content) {
-    new ItemWriter(store)
+    new DirectChanges(store)
         .put("n", item, "text/plain", Bytes.utf8(content), Publication.ANONYMOUS, NONE)
         .join();
     return store.local().revision();

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
@@ -79,7 +79,7 @@ class DeliveryRecorderTest extends DeliveryFixture {
   @Test
   void besideASecretStoresOnlyKeysThatTheItemShows() {
     store.submit(new Command.EnableFeature(Feature.RETESTS)).join();
-    new ItemWriter(store, new Secrets(TestMasterKeys.of("a")))
+    new DirectChanges(store, new Secrets(TestMasterKeys.of("a")))
         .put(
             "n",
             "mail",
@@ -292,7 +292,8 @@ class DeliveryRecorderTest extends DeliveryFixture {
   void laggingNodeCatchesUpBeforeRejectingReport() {
     long seen = put("y", "1");
     store.holdBack();
-    new ItemWriter(store).put("n", "y", "text/plain", Bytes.utf8("2"), Publication.ANONYMOUS, NONE);
+    new DirectChanges(store)
+        .put("n", "y", "text/plain", Bytes.utf8("2"), Publication.ANONYMOUS, NONE);
     CompletableFuture<WriteResult> report = one.recordReport("n", "y", "web", seen + 1, null);
     runScheduled();
     assertFalse(report.isDone());

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.delivery.Watchlist.Difference;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
@@ -40,7 +40,7 @@ class WatchlistTest {
   void differencesMatchIndividualReads(long seed) throws Exception {
     Random random = new Random(seed);
     try (LocalStore store = new LocalStore()) {
-      ItemWriter configs = new ItemWriter(store);
+      DirectChanges configs = new DirectChanges(store);
       new Namespaces(store).put("n", "", new Precondition.None()).get();
       new Namespaces(store).put("n-2", "", new Precondition.None()).get();
       List<State> states = new ArrayList<>();
@@ -90,7 +90,7 @@ class WatchlistTest {
     }
   }
 
-  private static void write(ItemWriter configs, Random random) throws Exception {
+  private static void write(DirectChanges configs, Random random) throws Exception {
     String namespace = random.nextBoolean() ? "n" : "n-2";
     String name = NAMES.get(random.nextInt(NAMES.size()));
     if (random.nextInt(3) == 0) {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
@@ -76,7 +76,8 @@ class BusyItemTest {
     store.submit(new Command.EnableFeature(Feature.CONCURRENT_WRITES)).join();
     store.stall();
     var write = publish(store);
-    var deletion = new ItemWriter(counting(store)).delete("n", "item", Publication.ANONYMOUS, ANY);
+    var deletion =
+        new DirectChanges(counting(store)).delete("n", "item", Publication.ANONYMOUS, ANY);
     store.resume();
 
     assertInstanceOf(WriteResult.Written.class, write.join());
@@ -86,7 +87,7 @@ class BusyItemTest {
 
   @Test
   void editsOfOneNodeTakeTurns() {
-    ItemWriter writer = new ItemWriter(counting(store));
+    DirectChanges writer = new DirectChanges(counting(store));
     writer
         .put("n", "a.properties", "text/x-java-properties", Bytes.EMPTY, Publication.ANONYMOUS, ANY)
         .join();
@@ -123,7 +124,7 @@ class BusyItemTest {
     }
     Bytes largest = Bytes.wrap(new byte[Limits.NODE_DATA_BYTES_MAX]);
     var write =
-        new ItemWriter(store).put("n", item, "image/png", largest, new Publication("", ""), ANY);
+        new DirectChanges(store).put("n", item, "image/png", largest, new Publication("", ""), ANY);
     assertInstanceOf(WriteResult.Written.class, write.join());
   }
 
@@ -141,7 +142,7 @@ class BusyItemTest {
   /** Each write has another description, so no guard on the attributes would hold. */
   private CompletableFuture<WriteResult> publish(ReplicatedStore node) {
     Bytes content = Bytes.utf8("value " + serial++);
-    return new ItemWriter(node)
+    return new DirectChanges(node)
         .put(
             "n",
             "item",

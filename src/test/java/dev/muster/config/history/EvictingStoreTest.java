@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.CheckedPlan;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdit;
 import dev.muster.config.change.ItemEdits;
 import dev.muster.config.change.ItemVersion.Validation;
-import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.Planner;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -22,7 +22,7 @@ import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
-import dev.muster.config.write.ConfigWrites;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
@@ -61,7 +61,7 @@ class EvictingStoreTest {
   private final LocalStore store = new LocalStore(() -> 1, Runnable::run);
   private final Queue<Runnable> scans = new ArrayDeque<>();
   private final EvictingStore evicting = new EvictingStore(store, scans::add);
-  private final ItemWriter configs = new ItemWriter(evicting);
+  private final DirectChanges configs = new DirectChanges(evicting);
   private ReplicatedStore publishing = evicting;
   private int scansRun;
 
@@ -241,7 +241,7 @@ class EvictingStoreTest {
     assertInstanceOf(
         WriteResult.Published.class,
         await(
-            ConfigWrites.run(
+            PlanWriter.run(
                 evicting, state -> CheckedPlan.of(planner.plan(state, changeSet)).toWrite())));
   }
 
@@ -281,7 +281,7 @@ class EvictingStoreTest {
   private CompletableFuture<WriteResult> publish(
       String namespace, String item, int bytes, ItemMetadata metadata) {
     Content content = new Content("text/plain", Bytes.utf8("x".repeat(bytes)));
-    return ConfigWrites.run(
+    return PlanWriter.run(
         publishing,
         state -> {
           List<Change> changes = new ArrayList<>();

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
@@ -33,7 +33,7 @@ class HistoryReaperTest {
   private long termMillis;
   private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
   private final Namespaces namespaces = new Namespaces(store);
-  private final ItemWriter configs = new ItemWriter(store);
+  private final DirectChanges configs = new DirectChanges(store);
   private final HistoryReaper reaper = new HistoryReaper(store, () -> clockMillis);
 
   @BeforeEach

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.history.RecentChanges.Filter;
 import dev.muster.config.history.RecentChanges.Position;
@@ -41,7 +41,7 @@ class RecentChangesTest {
   private static final List<String> AUTHORS = List.of("", "ann", "bob");
 
   private final LocalStore store = new LocalStore();
-  private final ItemWriter configs = new ItemWriter(store);
+  private final DirectChanges configs = new DirectChanges(store);
 
   @AfterEach
   void close() {

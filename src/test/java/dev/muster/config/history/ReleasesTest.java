@@ -3,7 +3,7 @@ package dev.muster.config.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.store.core.Bytes;
@@ -21,7 +21,7 @@ class ReleasesTest {
     try (LocalStore store = new LocalStore()) {
       assertEquals("١", "%d".formatted(1), "this locale has digits of its own");
       new Namespaces(store).put("n", "", new Precondition.None()).join();
-      new ItemWriter(store)
+      new DirectChanges(store)
           .put(
               "n",
               "x",

@@ -2,7 +2,7 @@ package dev.muster.config.item;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.replicated.LocalStore;
@@ -22,7 +22,7 @@ class ConfigPagesTest {
     Random random = new Random(seed);
     try (LocalStore store = new LocalStore()) {
       new Namespaces(store).put("n", "", new Precondition.None()).get();
-      ItemWriter configs = new ItemWriter(store);
+      DirectChanges configs = new DirectChanges(store);
       TreeSet<String> names = new TreeSet<>();
       for (int i = 0; i < 120; i++) {
         String name = name(random);

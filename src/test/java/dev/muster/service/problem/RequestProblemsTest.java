@@ -6,7 +6,7 @@ import dev.muster.config.application.process.ManualProcesses;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.application.process.Reading;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.delivery.UnusedKeys;
@@ -47,7 +47,7 @@ class RequestProblemsTest {
   private long now = 1_800_000_000_000L;
   private final ClusterClock clock = () -> now;
   private final LocalStore store = new LocalStore(() -> now, Runnable::run);
-  private final ItemWriter items = new ItemWriter(store);
+  private final DirectChanges items = new DirectChanges(store);
   private final Traffic traffic = new Traffic(clock);
   private final RequestProblems problems = new RequestProblems(traffic, clock);
   private final List<CountingProcess> running = new ArrayList<>();

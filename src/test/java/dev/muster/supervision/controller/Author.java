@@ -5,7 +5,7 @@ import static dev.muster.supervision.controller.Fleet.NS;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangeRequests;
@@ -62,7 +62,7 @@ final class Author {
   long publish(String item, Content content) {
     fleet.advanceClock();
     WriteResult result =
-        new ItemWriter(store)
+        new DirectChanges(store)
             .put(NS, item, content.type(), content.data(), Publication.ANONYMOUS, NONE)
             .join();
     return assertInstanceOf(WriteResult.Written.class, result).revision();
@@ -72,7 +72,7 @@ final class Author {
     long previous = Releases.latest(store.local(), NS, item).number() - 1;
     assertInstanceOf(
         WriteResult.Written.class,
-        new ItemWriter(store).rollback(NS, item, previous, Publication.ANONYMOUS, NONE).join());
+        new DirectChanges(store).rollback(NS, item, previous, Publication.ANONYMOUS, NONE).join());
   }
 
   /**

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.reason.ReasonKind;
@@ -359,7 +359,7 @@ class BakeTest {
   void aRollbackThatIsRefusedIsReported() {
     bakeDirectWrites(Style.OWN);
     fleet.author.publish("cart.yml", Effect.WRONG_PASSWORD);
-    new ItemWriter(fleet.store).purgeHistory(Fleet.NS, "cart.yml", Fleet.NONE).join();
+    new DirectChanges(fleet.store).purgeHistory(Fleet.NS, "cart.yml", Fleet.NONE).join();
     fleet.run(2 * MINUTE);
     assertFalse(latest().isRollback());
     assertEquals(1, fleet.rollbacks.refused());

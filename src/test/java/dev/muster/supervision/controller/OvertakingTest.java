@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.application.process.ProcessRecord.Kind;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
@@ -106,7 +106,7 @@ class OvertakingTest {
     long previous = Releases.latest(fleet.store.local(), Fleet.NS, item).number() - 1;
     assertInstanceOf(
         WriteResult.Written.class,
-        new ItemWriter(fleet.store)
+        new DirectChanges(fleet.store)
             .rollback(Fleet.NS, item, previous, Publication.ANONYMOUS, Fleet.NONE)
             .join());
   }

@@ -11,7 +11,7 @@ import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.cluster.Await;
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.SchemaWriter;
 import dev.muster.config.delivery.DeliveryRecorder;
@@ -57,7 +57,7 @@ class RolloutProgressTest {
   private long clockMillis = 1_000_000;
   private long termMillis;
   private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
-  private final ItemWriter configs = new ItemWriter(store);
+  private final DirectChanges configs = new DirectChanges(store);
   private final RolloutWriter rollouts = new RolloutWriter(store);
   private final DeliveryRecorder deliveries =
       new DeliveryRecorder(

@@ -26,7 +26,7 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
-import dev.muster.config.write.ConfigWrites;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
@@ -159,9 +159,9 @@ public class ChangeRequests {
       String namespace, List<Proposal> proposals, String author, Publication publication) {
     ChangeSet changeSet =
         Proposal.changeSet(namespace, proposals, publication).withInitiator(initiator);
-    return ConfigWrites.runOnWorker(
+    return PlanWriter.runOnWorker(
         store,
-        ConfigWrites.ATTEMPTS_MAX,
+        PlanWriter.ATTEMPTS_MAX,
         state -> {
           Preconditions.requireNamespace(state, namespace);
           return RequestWrites.planVersion(
@@ -331,9 +331,9 @@ public class ChangeRequests {
       Actor actor,
       Predicate<ChangeRequest> acceptsClosed,
       BiFunction<State, ChangeRequest, PlannedWrite> planner) {
-    return ConfigWrites.runOnWorker(
+    return PlanWriter.runOnWorker(
         store,
-        ConfigWrites.CHANGE_ATTEMPTS_MAX,
+        PlanWriter.CHANGE_ATTEMPTS_MAX,
         state -> {
           Preconditions.requireNamespace(state, namespace);
           ChangeRequest request = ChangeRequest.find(state, namespace, number);

@@ -33,7 +33,8 @@ final class Overwrites {
    * @param own the item as the request has it
    * @param merged the result of {@link ItemMerge}
    */
-  static List<HarmFinding> of(Planner planner, State state, String namespace, Item own, Item merged) {
+  static List<HarmFinding> of(
+      Planner planner, State state, String namespace, Item own, Item merged) {
     String name = merged.name();
     Node node = Configs.find(state, namespace, name);
     if (node == null || node.stat().modifiedRevision() == merged.base()) {
@@ -45,8 +46,9 @@ final class Overwrites {
     Content published = decrypt.apply(Content.of(node));
     Content requested = merged.content() == null ? null : decrypt.apply(merged.content());
     // A rollback is not merged, so it replaces whatever was published.
-Content edited = own.content() == null || own.origin() != 0 ? null : decrypt.apply(own.content());
-List<String> lost = new ArrayList<>(lostValues(name, original, published, edited, requested));
+    Content edited =
+        own.content() == null || own.origin() != 0 ? null : decrypt.apply(own.content());
+    List<String> lost = new ArrayList<>(lostValues(name, original, published, edited, requested));
     if (requested != null) {
       lost.addAll(
           lostFields(
@@ -75,8 +77,12 @@ List<String> lost = new ArrayList<>(lostValues(name, original, published, edited
   private static List<String> lostValues(
       String name,
       @Nullable Content original,
-      Content published, @Nullable Content edited, @Nullable Content requested) { if (hasSameData(published, original) || hasSameData(published, requested)) {
-      return List.of(); }
+      Content published,
+      @Nullable Content edited,
+      @Nullable Content requested) {
+    if (hasSameData(published, original) || hasSameData(published, requested)) {
+      return List.of();
+    }
     Set<String> theirs = ItemMerge.changedKeys(name, original, published);
     Set<String> ours = requested == null ? null : ItemMerge.changedKeys(name, published, requested);
     if (theirs != null && ours != null) {
@@ -86,24 +92,25 @@ List<String> lost = new ArrayList<>(lostValues(name, original, published, edited
           .map("the key '%s'"::formatted)
           .toList();
     }
-    boolean isKept = original != null && edited != null && editOtherLines(original, published, edited);
-return isKept ? List.of() : List.of("its content");
+    boolean isKept =
+        original != null && edited != null && editOtherLines(original, published, edited);
+    return isKept ? List.of() : List.of("its content");
   }
 
   /** Returns whether two edits merge into the same text, whichever of them wins a conflict. */
-private static boolean editOtherLines(Content original, Content published, Content edited) {
+  private static boolean editOtherLines(Content original, Content published, Content edited) {
     String base = original.text();
     String theirs = published.text();
     String ours = edited.text();
     if (base == null || theirs == null || ours == null) {
       return false;
     }
-    
+
     String merged = TextDiff.merge(base, ours, theirs);
-return merged != null && merged.equals(TextDiff.merge(base, theirs, ours));
+    return merged != null && merged.equals(TextDiff.merge(base, theirs, ours));
   }
 
-private static boolean hasSameData(Content content, @Nullable Content other) {
+  private static boolean hasSameData(Content content, @Nullable Content other) {
     return other != null && content.data().equals(other.data());
   }
 

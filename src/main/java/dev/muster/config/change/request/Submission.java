@@ -11,7 +11,7 @@ import dev.muster.config.history.Origin;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
-import dev.muster.config.write.ConfigWrites;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
@@ -275,15 +275,14 @@ public final class Submission {
         };
     CompletableFuture<Attempt<WriteResult>> first =
         isCurrent
-            ? ConfigWrites.submit(store, plan.state(), toWrite.apply(planned))
+            ? PlanWriter.submit(store, plan.state(), toWrite.apply(planned))
             : CompletableFuture.completedFuture(Attempt.retry());
     return first.thenCompose(
         attempt ->
             attempt
                 .map(CompletableFuture::completedFuture)
                 .orElseGet(
-                    () ->
-                        ConfigWrites.runOnWorker(store, ConfigWrites.CHANGE_ATTEMPTS_MAX, replan)));
+                    () -> PlanWriter.runOnWorker(store, PlanWriter.CHANGE_ATTEMPTS_MAX, replan)));
   }
 
   private ChangeRule rule() {

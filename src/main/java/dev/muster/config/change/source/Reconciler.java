@@ -25,7 +25,7 @@ import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.secret.Secrets;
-import dev.muster.config.write.ConfigWrites;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -185,7 +185,7 @@ public final class Reconciler {
             write.including(RolloutEnd.abort(state, rollout, ChangeRecord.End.REPLACED, reason));
       }
     }
-    var attempt = ConfigWrites.submit(fenced(List.of()), state, write).join();
+    var attempt = PlanWriter.submit(fenced(List.of()), state, write).join();
     // After a conflict the rollout has moved on, which the next step sees.
     if (attempt instanceof Attempt.Done<WriteResult> done) {
       requireDone(done.result());

@@ -1,7 +1,7 @@
 package dev.muster.service.config.effective;
 
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
@@ -47,14 +47,14 @@ import org.jspecify.annotations.Nullable;
 /** Merges the items that apply to an application. */
 @Singleton
 public class EffectiveService {
-  private final ItemWriter items;
+  private final DirectChanges items;
   private final EffectiveConfigs configs;
   private final BlockingQueries queries;
   private final DeliveryTracker tracker;
   private final SharedSearches searches;
 
   EffectiveService(
-      ItemWriter items,
+      DirectChanges items,
       EffectiveConfigs configs,
       BlockingQueries queries,
       DeliveryTracker tracker,

@@ -1,6 +1,6 @@
 package dev.muster.service.config.history;
 
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 /** Compares a release with another one or with unpublished content. Release 0 is empty. */
 @Singleton
 public class DiffService {
-  private final ItemWriter writer;
+  private final DirectChanges writer;
   private final BlockingQueries queries;
   private final SecretAccess secrets;
 
-  DiffService(ItemWriter writer, BlockingQueries queries, SecretAccess secrets) {
+  DiffService(DirectChanges writer, BlockingQueries queries, SecretAccess secrets) {
     this.writer = writer;
     this.queries = queries;
     this.secrets = secrets;

@@ -2,10 +2,10 @@ package dev.muster.service.config.history;
 
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.HarmRule;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdits;
-import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.Rollback;
 import dev.muster.config.change.RollbackHarms;
 import dev.muster.config.history.Histories;
@@ -50,14 +50,17 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class HistoryService {
 
-  private final ItemWriter writer;
+  private final DirectChanges writer;
   private final BlockingQueries queries;
   private final NamespaceQueries lists;
 
   private final ChangeService changes;
 
   HistoryService(
-      ItemWriter writer, BlockingQueries queries, NamespaceQueries lists, ChangeService changes) {
+      DirectChanges writer,
+      BlockingQueries queries,
+      NamespaceQueries lists,
+      ChangeService changes) {
 
     this.writer = writer;
     this.queries = queries;

@@ -68,7 +68,9 @@ public record Transfer(
       @Nullable String problem,
       @Nullable String unified,
       @Nullable List<MetadataDiff> metadata,
-      @Nullable Boolean canary, @Nullable Boolean secret, @Nullable Boolean abortsRollout) {
+      @Nullable Boolean canary,
+      @Nullable Boolean secret,
+      @Nullable Boolean abortsRollout) {
     static TransferStep of(Plan plan, Step step, @Nullable Outcome outcome, @Nullable String diff) {
       String action = step.action().name().toLowerCase(Locale.ROOT);
       Long revision = outcome == null ? null : outcome.published().get(step.item());
@@ -94,7 +96,8 @@ public record Transfer(
           diff,
           metadata.isEmpty() ? null : metadata,
           step.change().canary() != null ? true : null,
-          step.isSecret() ? true : null, abortsRollout(plan, step) ? true : null);
+          step.isSecret() ? true : null,
+          endsRollout(plan, step) ? true : null);
     }
   }
 
@@ -158,7 +161,7 @@ public record Transfer(
   }
 
   /** Returns whether only {@code steps=none} keeps a running rollout from blocking the step. */
-  private static boolean abortsRollout(Plan plan, Step step) {
+  private static boolean endsRollout(Plan plan, Step step) {
     return plan.changeSet().endsRollouts()
         && Rollouts.findBlocker(plan.state(), plan.namespace(), step.item()) != null
         && !plan.isRollback();

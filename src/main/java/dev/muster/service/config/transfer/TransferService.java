@@ -170,10 +170,11 @@ public class TransferService {
       HarmRule rule,
       Runnable prepare) {
     Bundle bundle = options.keepInvalid() ? InvalidFiles.keep(state, namespace, source) : source;
-    List<ItemChange> items = new ArrayList<>(BundleChanges.of(state, namespace, prefix, bundle, options.mode()));
-if (options.mode() == BundleChanges.Mode.MIRROR && options.change().skipsCanary()) {
- items.addAll(BundleChanges.ofCanaries(state, namespace, prefix, bundle));
-}
+    List<ItemChange> items =
+        new ArrayList<>(BundleChanges.of(state, namespace, prefix, bundle, options.mode()));
+    if (options.mode() == BundleChanges.Mode.MIRROR && options.change().skipsCanary()) {
+      items.addAll(BundleChanges.ofCanaries(state, namespace, prefix, bundle));
+    }
     Submission submission =
         changes.prepare(
             call,

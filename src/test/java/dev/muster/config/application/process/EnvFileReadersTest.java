@@ -9,7 +9,7 @@ import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.application.RevealedEnvFiles;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.harm.Harm;
@@ -30,7 +30,7 @@ class EnvFileReadersTest extends ProcessFixture {
       ClientSpec.of("n", "cart", List.of()).withEnvFiles(List.of(ITEM));
 
   private WriteResult write(String text) {
-    return new ItemWriter(store)
+    return new DirectChanges(store)
         .put("n", ITEM, Content.TYPE_DEFAULT, Bytes.utf8(text), Publication.ANONYMOUS, NONE)
         .join();
   }
@@ -60,15 +60,18 @@ class EnvFileReadersTest extends ProcessFixture {
 
     assertTrue(
         assertInstanceOf(WriteResult.Rejected.class, write(BROKEN)).detail().contains("Line 2"));
-    var writer = new ItemWriter(store);
+    var writer = new DirectChanges(store);
     assertHarmful(writer.rollback("n", ITEM, 1, Publication.ANONYMOUS, NONE).join());
     assertInstanceOf(
         WriteResult.Written.class,
-        writer.rollback("n", ITEM, 1, Publication.ANONYMOUS.allowing(Set.of(Harm.BREAK)), NONE).join());
+        writer
+            .rollback("n", ITEM, 1, Publication.ANONYMOUS.allowing(Set.of(Harm.BREAK)), NONE)
+            .join());
   }
 
   private static void assertHarmful(WriteResult result) {
-    assertEquals(ErrorCode.HARMFUL_CHANGE, assertInstanceOf(WriteResult.Rejected.class, result).code());
+    assertEquals(
+        ErrorCode.HARMFUL_CHANGE, assertInstanceOf(WriteResult.Rejected.class, result).code());
   }
 
   @Test
@@ -86,7 +89,7 @@ class EnvFileReadersTest extends ProcessFixture {
     }
 
     assertTrue(processes().all().get(0).isEnded());
-    
+
     assertEquals(1, analyze(BROKEN).failures(ChangeAnalysis.SecretReader.NONE).size());
     assertEquals(List.of(), analyze(BROKEN).regressions());
     assertInstanceOf(WriteResult.Written.class, write(BROKEN));

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.item.Configs;
@@ -104,7 +104,7 @@ abstract class ProcessFixture {
   }
 
   long publish(String namespace, String item, String content) {
-    new ItemWriter(store)
+    new DirectChanges(store)
         .put(namespace, item, "application/yaml", Bytes.utf8(content), Publication.ANONYMOUS, NONE)
         .join();
     return Configs.revision(store.local(), Configs.path(namespace, item));

@@ -15,7 +15,12 @@ public final class RunningProcesses {
   public static void start(ReplicatedStore store, List<ClientSpec> requests) {
     try (var recorder = new ProcessRecorder(store)) {
       for (ClientSpec request : requests) {
-        String client = "%s@%x".formatted(request.app(), (request.profiles() + "" + request.labels() + (request.configServer() == null)).hashCode());
+        String client =
+            "%s@%x"
+                .formatted(
+                    request.app(),
+                    (request.profiles() + "" + request.labels() + (request.configServer() == null))
+                        .hashCode());
         recorder.record(
             request.namespace(),
             new Identity(client, request.app(), "127.0.0.1", "rest", Kind.OWN),

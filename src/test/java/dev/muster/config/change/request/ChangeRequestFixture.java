@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.muster.config.InterleavingStore;
 import dev.muster.config.WriteResult;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.Initiator;
-import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangeRequests.Actor;
@@ -50,7 +50,7 @@ abstract class ChangeRequestFixture {
   final ReplicatedStore interleaving = InterleavingStore.wrap(store, concurrentWrites);
 
   final Namespaces namespaces = new Namespaces(store);
-  final ItemWriter configs = new ItemWriter(store);
+  final DirectChanges configs = new DirectChanges(store);
   final RolloutWriter rollouts = new RolloutWriter(store);
   final ChangeRequests requests = new ChangeRequests(store);
   final ChangeReviews reviews = new ChangeReviews(requests);
@@ -99,7 +99,7 @@ abstract class ChangeRequestFixture {
     return new Proposal(item, text == null ? null : content(text), MetadataChange.NONE, null, null);
   }
 
-  static CompletableFuture<WriteResult> put(ItemWriter writer, String item, String text) {
+  static CompletableFuture<WriteResult> put(DirectChanges writer, String item, String text) {
     return writer.put("n", item, content(text), MetadataChange.NONE, ANN, NONE);
   }
 

@@ -6,8 +6,8 @@ import dev.muster.config.InterleavingStore;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.ItemChange;
-import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.request.ChangePipeline.ReviewMode;
 import dev.muster.config.change.request.ChangePipeline.Route;
@@ -55,7 +55,7 @@ abstract class PipelineFixture {
       new LocalStore(() -> System.currentTimeMillis() + skippedMillis, Runnable::run);
   final Deque<Runnable> concurrentWrites = new ArrayDeque<>();
   final Secrets secrets = new Secrets(TestMasterKeys.of("k"));
-  final ItemWriter items = new ItemWriter(store, secrets);
+  final DirectChanges items = new DirectChanges(store, secrets);
   final ChangeRequests requests = new ChangeRequests(store, secrets);
   ChangePipeline pipeline =
       new ChangePipeline(requests).withStore(InterleavingStore.wrap(store, concurrentWrites));

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.audit.AuditedOperation;
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangeRequests.Actor;
@@ -61,7 +61,7 @@ class RequestedRolloutsTest {
   private long termMillis;
   private Selector where = Selector.all();
   private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
-  private final ItemWriter configs = new ItemWriter(store);
+  private final DirectChanges configs = new DirectChanges(store);
   private final RolloutWriter rollouts = new RolloutWriter(store);
   private final ChangeRequests requests = new ChangeRequests(store);
   private final RolloutProgress progress =

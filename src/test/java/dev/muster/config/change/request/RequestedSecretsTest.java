@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.harm.Harm;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -84,7 +84,9 @@ class RequestedSecretsTest extends ChangeRequestFixture {
             new Proposal("canary", content("clear"), MetadataChange.NONE, null, plan));
     MetadataChange secret = new MetadataChange(null, null, null, true);
     for (String item : List.of("x", "deleted", "canary")) {
-      new ItemWriter(store, secrets).put("n", item, content("hunter2"), secret, ANN, NONE).join();
+      new DirectChanges(store, secrets)
+          .put("n", item, content("hunter2"), secret, ANN, NONE)
+          .join();
     }
     configs.delete("n", "deleted", ANN, NONE).join();
     find(number)
@@ -93,7 +95,7 @@ class RequestedSecretsTest extends ChangeRequestFixture {
     assertRejected(ErrorCode.BASE_MOVED, publish(number));
 
     assertRejected(ErrorCode.HARMFUL_CHANGE, writer.rebase("n", number, actor("ann")).join());
-writer.withInitiator(allowing(Harm.OVERWRITE)).rebase("n", number, actor("ann")).join();
+    writer.withInitiator(allowing(Harm.OVERWRITE)).rebase("n", number, actor("ann")).join();
     find(number).items().forEach(item -> assertTrue(item.content().isEncrypted(), item.name()));
     assertInstanceOf(
         WriteResult.RequestUpdated.class, writer.publish("n", number, actor("ann"), null).join());

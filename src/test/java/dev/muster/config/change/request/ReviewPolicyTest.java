@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
@@ -42,7 +42,7 @@ class ReviewPolicyTest extends ChangeRequestFixture {
   /** Returns every kind of direct write that changes what clients receive, by name. */
   private Map<String, Supplier<CompletableFuture<WriteResult>>> directWrites(
       ReplicatedStore target) {
-    ItemWriter writer = new ItemWriter(target);
+    DirectChanges writer = new DirectChanges(target);
     RolloutWriter rolloutWriter = new RolloutWriter(target);
     Audience all = new Audience(100, Selector.all(), new TreeSet<>(), List.of());
     Map<String, Supplier<CompletableFuture<WriteResult>>> writes = new LinkedHashMap<>();

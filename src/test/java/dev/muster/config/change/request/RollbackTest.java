@@ -10,10 +10,10 @@ import dev.muster.config.InterleavingStore;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.ChangeTimeline;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdits;
 import dev.muster.config.change.ItemVersion;
-import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.PastStates;
 import dev.muster.config.change.Rollback;
 import dev.muster.config.change.RolloutWriter;
@@ -273,7 +273,7 @@ class RollbackTest extends PipelineFixture {
           });
     }
     if (isOfOneItem) {
-      new ItemWriter(InterleavingStore.wrap(store, concurrentWrites))
+      new DirectChanges(InterleavingStore.wrap(store, concurrentWrites))
           .rollback("n", "till.yml", 1, ANN, new Precondition.Modified(latest))
           .join();
     } else {

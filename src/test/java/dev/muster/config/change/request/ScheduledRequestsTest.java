@@ -10,7 +10,7 @@ import dev.muster.audit.AuditEvents;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.cluster.Await;
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.request.ChangeRequests.Actor;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Content;
@@ -48,7 +48,7 @@ class ScheduledRequestsTest {
   private long elapsedMillis;
   private final LocalStore store = new LocalStore(this::clock, Runnable::run);
   private final ChangeRequests requests = new ChangeRequests(store);
-  private final ItemWriter configs = new ItemWriter(store);
+  private final DirectChanges configs = new DirectChanges(store);
 
   private final List<AuditEntry> auditLog = new ArrayList<>();
   private final AuditOutbox outbox =

@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @QuarkusTest
 class HarmfulChangesTest extends EffectiveConfigTestBase {
-  private static final String DELETION = "{\"changes\": [{\"item\": \"shared/db.yaml\", \"delete\": true}]}";
+  private static final String DELETION =
+      "{\"changes\": [{\"item\": \"shared/db.yaml\", \"delete\": true}]}";
 
   private ValidatableResponse send(String method, String target, String body) {
     String type =
@@ -31,14 +32,27 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
           case "PATCH" -> "application/merge-patch+json";
           default -> "text/plain; charset=utf-8";
         };
-    return given().config(Http.EXACT_CONTENT_TYPE).contentType(type).body(body).request(method, Http.API + "/namespaces/" + namespace + "/" + target).then();
+    return given()
+        .config(Http.EXACT_CONTENT_TYPE)
+        .contentType(type)
+        .body(body)
+        .request(method, Http.API + "/namespaces/" + namespace + "/" + target)
+        .then();
   }
 
   private void run(String application) {
-    given().header("Muster-Client", application + "@a").get(path(application, "")).then().statusCode(200);
+    given()
+        .header("Muster-Client", application + "@a")
+        .get(path(application, ""))
+        .then()
+        .statusCode(200);
     Await.until(
         "the process is recorded",
-        () -> send("GET", "applications/" + application, "").extract().asString().contains(application + "@a"));
+        () ->
+            send("GET", "applications/" + application, "")
+                .extract()
+                .asString()
+                .contains(application + "@a"));
   }
 
   private void runCart() {
@@ -48,7 +62,12 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
   }
 
   private static ValidatableResponse assertRefused(ValidatableResponse response, String harm) {
-    return response.statusCode(409).body("code", equalTo("harmful-change")).body("harms.harm", contains(harm)).body("allow", equalTo(harm)).body("detail", containsString("--allow " + harm));
+    return response
+        .statusCode(409)
+        .body("code", equalTo("harmful-change"))
+        .body("harms.harm", contains(harm))
+        .body("allow", equalTo(harm))
+        .body("detail", containsString("--allow " + harm));
   }
 
   private int latestRevision() {
@@ -82,7 +101,10 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
   }
 
   private static void assertRefused(ValidatableResponse response, String harm, String allowed) {
-    response.statusCode(409).body("harms.harm", contains(harm)).body("allow", equalTo(harm + "," + allowed));
+    response
+        .statusCode(409)
+        .body("harms.harm", contains(harm))
+        .body("allow", equalTo(harm + "," + allowed));
   }
 
   @Test
@@ -93,7 +115,9 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
         .body("harms[0].applications", contains("cart"))
         .body("harms[0].detail", containsString("cart.yaml, line 1, includes 'shared/db.yaml'"));
     get("cart", "").statusCode(200);
-    send("DELETE", "configs/shared/db.yaml?allow=all", "").statusCode(400).body("parameter", equalTo("allow"));
+    send("DELETE", "configs/shared/db.yaml?allow=all", "")
+        .statusCode(400)
+        .body("parameter", equalTo("allow"));
   }
 
   @Test
@@ -112,14 +136,17 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
     String source = Http.createNamespace();
     Http.put(source, "shared/db.yaml", "host: ${url}");
     for (String target : List.of("copy?from=" + source, "promote?from=" + source)) {
-      String picks = target.startsWith("copy") ? "" : "{\"items\": [{\"name\": \"shared/db.yaml\"}]}";
+      String picks =
+          target.startsWith("copy") ? "" : "{\"items\": [{\"name\": \"shared/db.yaml\"}]}";
       assertRefused(send("POST", target + "&dryRun=true", picks), "break")
           .body("transfer.steps.name", contains("shared/db.yaml"))
           .body("transfer.warnings", not(hasItem(containsString("fails"))));
       assertRefused(send("POST", target, picks), "break").body("transfer", nullValue());
       send("POST", target + "&dryRun=true&allow=break", picks).statusCode(200);
     }
-    send("POST", "copy?allow=break&from=" + source, "").statusCode(200).body("replaced", equalTo(1));
+    send("POST", "copy?allow=break&from=" + source, "")
+        .statusCode(200)
+        .body("replaced", equalTo(1));
   }
 
   @Test
@@ -128,7 +155,9 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
     assertRefused(send("POST", "change-requests?author=ann&dryRun=true", DELETION), "break");
     assertRefused(send("POST", "change-requests?author=ann", DELETION), "break");
     send("POST", "change-requests?author=ann&allow=break", DELETION).statusCode(201);
-    send("GET", "change-requests/1", "").body("request.allowed", contains("break")).body("blocked", nullValue());
+    send("GET", "change-requests/1", "")
+        .body("request.allowed", contains("break"))
+        .body("blocked", nullValue());
     send("POST", "change-requests/1?action=publish", "").statusCode(200);
     send("GET", "changes", "").body("changes[0].allowed", contains("break"));
   }
@@ -138,7 +167,9 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
     put("shared/db.yaml", "host: db1");
     send("POST", "change-requests?author=ann", DELETION).statusCode(201);
     runCart();
-    send("GET", "change-requests/1", "").body("blocked", equalTo("harmful-change")).body("harms[0].applications", contains("cart"));
+    send("GET", "change-requests/1", "")
+        .body("blocked", equalTo("harmful-change"))
+        .body("harms[0].applications", contains("cart"));
     assertRefused(send("POST", "change-requests/1?action=publish", ""), "break");
     send("POST", "change-requests/1?action=publish&allow=break", "").statusCode(200);
     send("GET", "change-requests/1", "").body("request.allowed", contains("break"));
@@ -147,9 +178,14 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
   @Test
   void aRebaseNamesTheValueThatItWouldDiscard() {
     put("cart.yaml", "a: 1");
-    send("POST", "change-requests?author=ann", "{\"changes\": [{\"item\": \"cart.yaml\", \"content\": \"a: 2\"}]}").statusCode(201);
+    send(
+            "POST",
+            "change-requests?author=ann",
+            "{\"changes\": [{\"item\": \"cart.yaml\", \"content\": \"a: 2\"}]}")
+        .statusCode(201);
     put("cart.yaml", "a: 99");
-    assertRefused(send("POST", "change-requests/1?action=rebase", ""), "overwrite").body("detail", containsString("the key 'a'"));
+    assertRefused(send("POST", "change-requests/1?action=rebase", ""), "overwrite")
+        .body("detail", containsString("the key 'a'"));
     send("POST", "change-requests/1?action=rebase&allow=overwrite", "").statusCode(200);
   }
 
@@ -167,16 +203,24 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
         .body("harms[0].items", contains("application.yaml"))
         .body("harms[0].applications", contains("pay"))
         .body("detail", containsString("--no-shared"));
-    send("POST", rollback + "&shared=false", "").statusCode(200).body("steps.name", contains("cart.yaml"));
-    send("POST", rollback + "&allow=shared", "").statusCode(200).body("steps.name", contains("application.yaml"));
+    send("POST", rollback + "&shared=false", "")
+        .statusCode(200)
+        .body("steps.name", contains("cart.yaml"));
+    send("POST", rollback + "&allow=shared", "")
+        .statusCode(200)
+        .body("steps.name", contains("application.yaml"));
   }
-
-
 
   @Test
   void aFreezeIsReportedBeforeAHarm() {
     put("cart.yaml", "a: 1");
-    given().contentType("application/json").body("{\"freezes\": [{\"from\": \"2020-01-01T00:00:00Z\", \"until\": \"2120-01-01T00:00:00Z\", \"reason\": \"sale\"}]}").put(Http.API + "/namespaces/" + namespace).then().statusCode(200);
+    given()
+        .contentType("application/json")
+        .body(
+            "{\"freezes\": [{\"from\": \"2020-01-01T00:00:00Z\", \"until\": \"2120-01-01T00:00:00Z\", \"reason\": \"sale\"}]}")
+        .put(Http.API + "/namespaces/" + namespace)
+        .then()
+        .statusCode(200);
     send("PUT", "configs/cart.yaml", "").statusCode(409).body("code", equalTo("frozen"));
   }
 

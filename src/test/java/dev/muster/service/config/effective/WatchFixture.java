@@ -8,7 +8,7 @@ import dev.muster.access.role.Role;
 import dev.muster.access.role.Roles;
 import dev.muster.audit.AuditedOperation;
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.ClientSpec;
@@ -58,7 +58,7 @@ final class WatchFixture implements AutoCloseable {
 
   final LocalStore store = new LocalStore(() -> 1_000_000, Runnable::run);
   final Secrets secrets = new Secrets(TestMasterKeys.of("a"));
-  final ItemWriter items = new ItemWriter(store, secrets).withRevealPermission();
+  final DirectChanges items = new DirectChanges(store, secrets).withRevealPermission();
   final RolloutWriter rollouts = new RolloutWriter(store, secrets);
   int searches;
   int evaluations;

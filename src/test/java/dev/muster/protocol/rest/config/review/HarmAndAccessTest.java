@@ -27,16 +27,29 @@ class HarmAndAccessTest extends ReviewFixture {
     name = namespace.substring(namespace.lastIndexOf('/') + 1);
     setReviewPolicy("{\"approvals\": 0}").statusCode(200);
     as(admin).body("host: db1").put(namespace + "/configs/db.yaml").then().statusCode(201);
-    as(admin).body("muster.include: db.yaml").put(namespace + "/configs/cart.yaml").then().statusCode(201);
+    as(admin)
+        .body("muster.include: db.yaml")
+        .put(namespace + "/configs/cart.yaml")
+        .then()
+        .statusCode(201);
     String cart = token("cart-" + name, "read", "/namespaces/" + name + "/configs");
-    as(cart).header("Muster-Client", "cart@a").get(namespace + "/effective/cart").then().statusCode(200);
-    Await.until("the process is recorded", () -> as(admin).get(namespace + "/applications/cart").asString().contains("cart@a"));
+    as(cart)
+        .header("Muster-Client", "cart@a")
+        .get(namespace + "/effective/cart")
+        .then()
+        .statusCode(200);
+    Await.until(
+        "the process is recorded",
+        () -> as(admin).get(namespace + "/applications/cart").asString().contains("cart@a"));
   }
 
   @Test
   void aRefusalNamesNoApplicationOrFileThatTheCallerMayNotSee() {
     String owner = token("db-" + name, "publish", "/namespaces/" + name + "/configs/db.yaml");
-    as(owner).delete(namespace + "/configs/db.yaml").then().statusCode(409)
+    as(owner)
+        .delete(namespace + "/configs/db.yaml")
+        .then()
+        .statusCode(409)
         .body("harms[0].applications", empty())
         .body("detail", containsString("an application"))
         .body(not(containsString("cart")));
@@ -45,12 +58,18 @@ class HarmAndAccessTest extends ReviewFixture {
   @Test
   void aLockoutIsABreakAndTheAuditLogKeepsWhatWasAllowed() {
     String item = namespace + "/configs/db.yaml";
-    as(admin).body("host: db2").put(item + "?secret=true").then().statusCode(409)
+    as(admin)
+        .body("host: db2")
+        .put(item + "?secret=true")
+        .then()
+        .statusCode(409)
         .body("harms[0].harm", equalTo("break"))
         .body("detail", containsString("The token 'cart-" + name + "' lacks reveal:"));
 
     as(admin).body("host: db2").put(item + "?secret=true&allow=break").then().statusCode(200);
-    as(admin).get(Http.API + "/audit?subject=" + item.substring(Http.API.length() + 1)).then()
+    as(admin)
+        .get(Http.API + "/audit?subject=" + item.substring(Http.API.length() + 1))
+        .then()
         .body(containsString("\"allow\":\"break\""));
   }
 
@@ -65,7 +84,12 @@ class HarmAndAccessTest extends ReviewFixture {
 
     as(admin).post(namespace + "/rollback?dryRun=true&revision=" + rotation).then().statusCode(200);
     for (String scope : List.of("", "&app=till")) {
-      as(admin).post(rollback + scope).then().statusCode(409).body("allow", equalTo("secret")).body("harms[0].items", contains("till-prod.yaml"));
+      as(admin)
+          .post(rollback + scope)
+          .then()
+          .statusCode(409)
+          .body("allow", equalTo("secret"))
+          .body("harms[0].items", contains("till-prod.yaml"));
     }
     as(admin).post(rollback + "&allow=secret").then().statusCode(200);
     assertEquals("password: old", read("till-prod.yaml"));

@@ -129,7 +129,9 @@ class EmergencyWriteTest {
 
   @Test
   void aDryRunAnOpenRequestAndAnotherItemLeaveTheRollout() {
-    write(Way.IMPORT, 2, "steps=none&dryRun=true").statusCode(200).body("steps.abortsRollout", contains(true))
+    write(Way.IMPORT, 2, "steps=none&dryRun=true")
+        .statusCode(200)
+        .body("steps.abortsRollout", contains(true))
         .body("warnings", hasItem(containsString("aborts the rollout")));
     write(Way.IMPORT, 2, "steps=none&review=always").statusCode(202);
     send("PUT", "/configs/pay.yml?steps=none", "application/yaml", "fee: 2".getBytes(UTF_8))
@@ -139,7 +141,8 @@ class EmergencyWriteTest {
 
   @Test
   void aMirrorAbortsTheRolloutOfAnItemThatOnlyCanariesHave() {
-    send("POST", "/import?steps=1:1h,100", "application/zip", Zips.of("till.yml", "a: 1")).statusCode(202);
+    send("POST", "/import?steps=1:1h,100", "application/zip", Zips.of("till.yml", "a: 1"))
+        .statusCode(202);
     publish(2).statusCode(200);
     byte[] files = Zips.of(ITEM, "pool: 1", "pay.yml", "fee: 1");
     send("POST", "/import?mode=mirror&steps=none", "application/zip", files).statusCode(200);

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class ConfigWritesTest {
+class PlanWriterTest {
   private final LocalStore store = new LocalStore(System::currentTimeMillis, Runnable::run);
   private int plans;
 
@@ -25,7 +25,7 @@ class ConfigWritesTest {
   void returnsContentionAsAResultAtTheLimit() {
     var conflicting = PlannedWrite.deletion(List.of(new Guard.Exists(Path.of("/a"))), List.of());
     WriteResult result =
-        ConfigWrites.run(
+        PlanWriter.run(
                 store,
                 state -> {
                   plans++;
@@ -35,6 +35,6 @@ class ConfigWritesTest {
 
     String detail = "The write conflicted with concurrent changes 8 times in a row. Try again.";
     assertEquals(new Rejected(ErrorCode.CONTENTION, detail), result);
-    assertEquals(ConfigWrites.ATTEMPTS_MAX, plans);
+    assertEquals(PlanWriter.ATTEMPTS_MAX, plans);
   }
 }

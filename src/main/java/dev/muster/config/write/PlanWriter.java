@@ -17,14 +17,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Runs configuration writes in a {@link RetryLoop}, subject to the namespace's change rule.
+ * The last step of every configuration write: submits its planned transaction in a {@link
+ * RetryLoop}, subject to the namespace's change rule.
  *
  * <p>A planner is a function from a state to a {@link PlannedWrite}. It runs again if a guard
  * fails. It rejects a write by throwing {@link RejectedWriteException}; the rejection is confirmed
  * against a linearizable read and then returned as the result. Any other exception fails the
  * future.
  */
-public final class ConfigWrites {
+public final class PlanWriter {
   public static final int ATTEMPTS_MAX = 8;
 
   /**
@@ -33,7 +34,7 @@ public final class ConfigWrites {
    */
   public static final int CHANGE_ATTEMPTS_MAX = RetryLoop.UNCONDITIONAL_ATTEMPTS_MAX;
 
-  private ConfigWrites() {}
+  private PlanWriter() {}
 
   /** Runs a write whose planner is cheap enough for an event loop. */
   public static CompletableFuture<WriteResult> run(

@@ -17,7 +17,7 @@ import dev.muster.config.schema.ContentValidator;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
-import dev.muster.config.write.ConfigWrites;
+import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Publishes, edits, rolls back and deletes single items. Each is a plan with one step. */
 @Singleton
-public class ItemWriter {
+public class DirectChanges {
   private final ReplicatedStore store;
   private final OptimisticWriter edits;
   private final Planner planner;
@@ -54,7 +54,7 @@ public class ItemWriter {
   private final Consumer<Plan> policy;
 
   @Inject
-  public ItemWriter(ReplicatedStore store, Secrets secrets) {
+  public DirectChanges(ReplicatedStore store, Secrets secrets) {
     this(
         store,
         new OptimisticWriter(store, new WriteQueues()),
@@ -64,11 +64,11 @@ public class ItemWriter {
   }
 
   /** Creates an instance without master keys. */
-  public ItemWriter(ReplicatedStore store) {
+  public DirectChanges(ReplicatedStore store) {
     this(store, new Secrets(MasterKeys.NONE));
   }
 
-  private ItemWriter(
+  private DirectChanges(
       ReplicatedStore store,
       OptimisticWriter edits,
       Planner planner,
@@ -82,24 +82,24 @@ public class ItemWriter {
   }
 
   /** Returns a copy that writes through another store, such as one tied to a leader term. */
-  public ItemWriter withStore(ReplicatedStore other) {
-    return new ItemWriter(other, edits, planner, asCaller, policy);
+  public DirectChanges withStore(ReplicatedStore other) {
+    return new DirectChanges(other, edits, planner, asCaller, policy);
   }
 
   /** Returns a copy that adjusts each change set to its caller. */
-  public ItemWriter with(UnaryOperator<ChangeSet> more) {
-    return new ItemWriter(
+  public DirectChanges with(UnaryOperator<ChangeSet> more) {
+    return new DirectChanges(
         store, edits, planner, changeSet -> more.apply(asCaller.apply(changeSet)), policy);
   }
 
   /** Returns a copy for a caller with the reveal permission; see {@link ChangeSet}. */
-  public ItemWriter withRevealPermission() {
+  public DirectChanges withRevealPermission() {
     return with(changeSet -> changeSet.withReveal(any -> true));
   }
 
   /** Returns a copy that passes each valid plan to a policy that may throw. */
-  public ItemWriter withPolicy(Consumer<Plan> other) {
-    return new ItemWriter(store, edits, planner, asCaller, other);
+  public DirectChanges withPolicy(Consumer<Plan> other) {
+    return new DirectChanges(store, edits, planner, asCaller, other);
   }
 
   /**
@@ -229,9 +229,9 @@ public class ItemWriter {
   public CompletableFuture<WriteResult> delete(
       String namespace, String item, Publication publication, Precondition precondition) {
     ChangeSet deletion = changeSet(namespace, item, ItemEdits.DELETE, publication, precondition);
-    return ConfigWrites.runAsync(
+    return PlanWriter.runAsync(
         store,
-        ConfigWrites.CHANGE_ATTEMPTS_MAX,
+        PlanWriter.CHANGE_ATTEMPTS_MAX,
         state -> {
           // An item that a rollout adds exists only for its canaries.
           if (!deletion.endsRollouts() || Rollouts.find(state, namespace, item) == null) {
@@ -244,9 +244,9 @@ public class ItemWriter {
   /** Deletes an item's superseded releases, or the whole history of a deleted item. */
   public CompletableFuture<WriteResult> purgeHistory(
       String namespace, String item, Precondition precondition) {
-    return ConfigWrites.runOnWorker(
+    return PlanWriter.runOnWorker(
         store,
-        ConfigWrites.ATTEMPTS_MAX,
+        PlanWriter.ATTEMPTS_MAX,
         state -> {
           Preconditions.requireNamespace(state, namespace);
           Path path = Releases.path(namespace, item);
@@ -273,8 +273,8 @@ public class ItemWriter {
     ChangeSet changeSet = changeSet(namespace, item, edit, publication, precondition);
     Supplier<CompletableFuture<WriteResult>> write =
         () ->
-            ConfigWrites.runAsync(
-                store, ConfigWrites.CHANGE_ATTEMPTS_MAX, state -> prepare(state, changeSet));
+            PlanWriter.runAsync(
+                store, PlanWriter.CHANGE_ATTEMPTS_MAX, state -> prepare(state, changeSet));
     // Of concurrent edits of the content only one succeeds, so this node's edits take turns.
     return edit.dependsOnContent()
         ? edits.enqueue(Configs.path(namespace, item), write)
@@ -288,7 +288,7 @@ public class ItemWriter {
         () ->
             planner.isSlow(state, changeSet)
                 ? Optional.empty()
-                : CheckedPlan.ifQuick(plan(state, changeSet)).map(ItemWriter::toWrite);
+                : CheckedPlan.ifQuick(plan(state, changeSet)).map(DirectChanges::toWrite);
     Supplier<PlannedWrite> slow = () -> toWrite(CheckedPlan.forPublication(plan(state, changeSet)));
     return ParseExecutor.run(false, quick)
         .thenCompose(
