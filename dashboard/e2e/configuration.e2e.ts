@@ -7,5 +7,6 @@ TestEnvironment.share({
   changes: () => import("./changes.suite"),
   applications: () => import("./applications.suite"),
   traffic: () => import("./traffic.suite"),
+  harms: () => import("./harms.suite"),
   sources: () => import("./sources.suite"),
 });

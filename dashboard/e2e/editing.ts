@@ -1,4 +1,5 @@
 import type { Page } from "playwright-core";
+import { expect } from "vitest";
 
 /** Replaces the text in the item's editor. */
 export async function write(page: Page, name: string, text: string): Promise<void> {
@@ -14,6 +15,15 @@ export async function confirmDialog(page: Page, action: string, message?: string
   if (message !== undefined) await dialog.getByLabel("Message").fill(message);
   await dialog.getByRole("button", { name: action }).click();
   await dialog.waitFor({ state: "detached" });
+}
+
+/** Checks that a harm is not allowed yet and disables the dialog's action, and then allows it. */
+export async function allowHarm(page: Page, harm: string, action: string): Promise<void> {
+  const dialog = page.getByRole("dialog");
+  const checkbox = dialog.getByRole("checkbox", { name: `Allow ${harm}` });
+  expect(await checkbox.isChecked()).toBe(false);
+  expect(await dialog.getByRole("button", { name: action, exact: true }).isDisabled()).toBe(true);
+  await checkbox.check();
 }
 
 /** Waits until the dialog of a change has its plan, so that a key can confirm it. */

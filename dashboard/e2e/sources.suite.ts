@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { allowHarm } from "./editing";
 import { TestEnvironment } from "./environment";
 import { startGitServer } from "./pipeline/programs";
 
@@ -29,6 +30,7 @@ test("a repository is connected, shows its errors and drift, and is disconnected
   await second.getByLabel("Repository URL").fill(git.url);
   await click("Preview the sync");
   await dialog.getByText("Would be deleted: old.yaml").waitFor();
+  await allowHarm(page, "delete", "Save and sync");
   await browser.checkAccessibility("source-form");
   await click("Save and sync");
   await page.getByText("Add the cart").first().waitFor();
@@ -64,5 +66,38 @@ test("a repository is connected, shows its errors and drift, and is disconnected
   await click("Disconnect");
   await dialog.getByRole("button", { name: "Disconnect" }).click();
   await page.getByRole("heading", { name: "No Git source" }).waitFor();
+  browser.expectNoErrors();
+});
+
+test("a harmful commit waits until its harm is allowed, and a later one waits again", async () => {
+  const git = await startGitServer();
+  await git.pushFiles({ "cart.yaml": "size: 1\n", "pay.yaml": "fee: 1\n" }, "Add the files");
+  const read = (item: string) => env.muster.call("GET", `namespaces/waiting/configs/${item}`);
+  await env.muster.call("PUT", "namespaces/waiting");
+  await env.muster.call("PUT", "namespaces/waiting/source", { url: git.url });
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const harms = page.getByRole("region", { name: "Harms" });
+  const allow = harms.getByRole("checkbox", { name: "Allow empty" });
+  const syncCommit = harms.getByRole("button", { name: "Sync this commit" });
+  await browser.go("/ns/waiting/source");
+  await page.getByRole("status").filter({ hasText: "synced" }).waitFor();
+
+  await git.push("cart.yaml", "", "Empty the cart");
+  await page.getByRole("button", { name: "Sync now" }).click();
+  await harms.getByText("Items: cart.yaml").waitFor();
+  expect(await syncCommit.isDisabled()).toBe(true);
+  await allow.check();
+  await browser.checkAccessibility("source-harms");
+
+  await git.push("pay.yaml", "", "Empty the payment");
+  await page.getByRole("button", { name: "Sync now" }).click();
+  await harms.getByText("Items: cart.yaml, pay.yaml").waitFor();
+  expect(await allow.isChecked()).toBe(false);
+  expect(await read("cart.yaml")).toBe("size: 1\n");
+  await allow.check();
+  await syncCommit.click();
+  await harms.waitFor({ state: "detached" });
+  expect(await read("pay.yaml")).toBe("");
   browser.expectNoErrors();
 });

@@ -4,6 +4,7 @@ import { Link } from "react-router";
 import { resourceIn, usePermissions } from "../api/permissions";
 import { itemAddress, requestAddress } from "../ui/addresses";
 import { ConfigStatus } from "../ui/ConfigStatus";
+import { AllowedLabels } from "../ui/harms/AllowedHarms";
 import { Loaded } from "../ui/Loaded";
 import { formatCount, formatList } from "../ui/numbers";
 import { CorrectButton } from "../ui/pending/CorrectButton";
@@ -79,8 +80,9 @@ export function TimelineTab({
     const inTheWay = forbidden(later.filter((each) => stands(each) && !each.rollback));
     const since = later.filter(stands).flatMap(({ items }) => items.map(({ name }) => name));
     const own = since.filter((item) => !isShared(application, item));
+    // A user who may roll back all files gets this choice from the server's verdict.
     const offersOwn =
-      own.length > 0 && own.length < since.length && !own.some((item) => inTheWay.includes(item));
+      inTheWay.length > 0 && own.length > 0 && !own.some((item) => inTheWay.includes(item));
     const button = (kind: Rollback, text: string, variant: "secondary" | "link") => (
       <Button size="sm" variant={variant} onClick={() => setDialog({ kind, change })}>
         {text}
@@ -120,6 +122,7 @@ export function TimelineTab({
                     <time dateTime={change.at}>{timeOf(change)}</time>
                     <ConfigStatus status={change.outcome} />
                     {change.rollback && <Label isCompact>rollback</Label>}
+                    <AllowedLabels allowed={change.allowed} />
                     <b className="muster-message">{subjectOf(change.message)}</b>
                     <span className="muster-spacer" />
                     {actionsOf(change, changes.slice(0, index))}
@@ -152,7 +155,7 @@ export function TimelineTab({
             )}
             {dialog && dialog.kind !== "one" && (
               <PlanDialog
-                title={`Roll back ${application.name} to ${timeOf(dialog.change)}`}
+                title={`Roll back ${application.name}${dialog.kind === "own" ? "'s own files" : ""} to ${timeOf(dialog.change)}`}
                 action="Roll back"
                 request={{
                   route: "namespaces/{namespace}/rollback",
@@ -162,6 +165,17 @@ export function TimelineTab({
                     app: application.name,
                     ...(dialog.kind === "own" && { shared: false }),
                   },
+                }}
+                remedies={{
+                  shared: dialog.kind === "to" && (
+                    <Button
+                      variant="link"
+                      isInline
+                      onClick={() => setDialog({ ...dialog, kind: "own" })}
+                    >
+                      Roll back only {application.name}'s own files
+                    </Button>
+                  ),
                 }}
                 onClose={close}
               />

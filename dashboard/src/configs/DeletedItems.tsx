@@ -1,8 +1,9 @@
 import { Button, EmptyState, EmptyStateBody } from "@patternfly/react-core";
-import { useMutation } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "react-router";
 import { itemAddress } from "../ui/addresses";
+import { HarmDialog } from "../ui/harms/HarmDialog";
+import { useCheckedWrite } from "../ui/harms/useCheckedWrite";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
 import { RelativeTime } from "../ui/time";
@@ -73,30 +74,36 @@ export function DeletedItems({ namespace }: { namespace: string }) {
 
 function Restore({ namespace, item }: { namespace: string; item: DeletedItem }) {
   const canPublish = useCanPublish({ namespace, name: item.name });
-  const restoring = useMutation({
-    mutationFn: (release: number) => restore(namespace, item.name, release),
-    onSuccess: (request) =>
+  const { restorable } = item;
+  const restoring = useCheckedWrite({
+    subject: [namespace, item.name, restorable],
+    write: async (allow) => {
+      if (restorable === undefined) return;
+      const request = await restore(namespace, item.name, restorable, allow);
       notify(
         request ? `Opened change request ${request} for ${item.name}` : `Restored ${item.name}`,
-      ),
+      );
+    },
     onError: (problem) => notify(`Could not restore ${item.name}: ${problem.message}`, "danger"),
   });
   if (restoring.isSuccess || !canPublish) {
     return <Link to={itemAddress(namespace, item.name)}>View</Link>;
   }
-  const { restorable } = item;
   return restorable === undefined ? (
     <span className="muster-subtle">Not restorable</span>
   ) : (
-    <Button
-      variant="secondary"
-      size="sm"
-      aria-label={`Restore ${item.name}`}
-      isLoading={restoring.isPending}
-      isDisabled={restoring.isPending}
-      onClick={() => restoring.mutate(restorable)}
-    >
-      Restore
-    </Button>
+    <>
+      <Button
+        variant="secondary"
+        size="sm"
+        aria-label={`Restore ${item.name}`}
+        isLoading={restoring.isPending}
+        isDisabled={restoring.isPending}
+        onClick={restoring.submit}
+      >
+        Restore
+      </Button>
+      <HarmDialog title={`Restore ${item.name}?`} action="Restore" check={restoring} />
+    </>
   );
 }

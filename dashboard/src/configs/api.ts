@@ -190,10 +190,15 @@ export function useDeletedItems(namespace: string) {
  *
  * @returns the number of the change request, if the namespace requires review
  */
-export async function restore(namespace: string, item: string, release: number) {
+export async function restore(
+  namespace: string,
+  item: string,
+  release: number,
+  allow: string | undefined,
+) {
   const { data } = await call("POST", "namespaces/{namespace}/rollback/{item}", {
     path: { namespace, item },
-    query: { release, review: "auto", author: AUTHOR.get(), message: "restored" },
+    query: { release, review: "auto", author: AUTHOR.get(), message: "restored", allow },
     headers: { "If-Match": '"0"' },
   });
   showWarnings(data);

@@ -1,33 +1,44 @@
 import { Alert, Button } from "@patternfly/react-core";
 import { ProblemAlert } from "../ui/Loaded";
-import { usePreviewSource, type SourceBody } from "./api";
+import type { SourcePreview } from "./api";
+import type { ApiProblem } from "../api/http";
 
 const NAMES_SHOWN_MAX = 200;
 
-/** Lists on request what the first sync would change. A result disappears with its settings. */
-export function DryRun({ namespace, body }: { namespace: string; body: SourceBody }) {
-  const preview = usePreviewSource(namespace);
-  const isCurrent = JSON.stringify(preview.variables) === JSON.stringify(body);
-  const plan = isCurrent ? preview.data : undefined;
+/** Lists on request what the first sync would change. */
+export function DryRun({
+  plan,
+  error,
+  isPending,
+  isReady,
+  onPreview,
+}: {
+  plan: SourcePreview | undefined;
+  error: ApiProblem | null;
+  isPending: boolean;
+  /** Whether the settings are complete. */
+  isReady: boolean;
+  onPreview: () => void;
+}) {
   return (
     <>
       <div>
         <Button
           variant="secondary"
-          isLoading={preview.isPending}
-          isDisabled={preview.isPending || body.url === ""}
-          onClick={() => preview.mutate(body)}
+          isLoading={isPending}
+          isDisabled={isPending || !isReady}
+          onClick={onPreview}
         >
           Preview the sync
         </Button>
       </div>
       <div aria-live="polite">
-        {isCurrent && preview.error && <ProblemAlert problem={preview.error} />}
+        {error && <ProblemAlert problem={error} />}
         {plan && (
           <Alert
             isInline
             component="p"
-            variant={plan.deleted.length > 0 ? "warning" : "info"}
+            variant="info"
             title={`${plan.deleted.length} deleted, ${plan.replaced.length} replaced, ${plan.created.length} created, ${plan.unchanged} unchanged`}
           >
             {(["deleted", "replaced", "created"] as const)

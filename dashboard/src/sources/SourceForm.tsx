@@ -1,7 +1,8 @@
-import { Alert, Button } from "@patternfly/react-core";
+import { Button } from "@patternfly/react-core";
 import { useState } from "react";
 import { FormDialog } from "../ui/FormDialog";
-import { useSaveSource, type Source } from "./api";
+import { useCheckedWrite } from "../ui/harms/useCheckedWrite";
+import { syncSubject, usePreviewSource, useSourceWrites, type Source } from "./api";
 import { bodyOf, draftOf, repositoryOf, type RepositoryDraft } from "./draft";
 import { DryRun } from "./DryRun";
 import { KEPT, RemoteFields, RepositoryFields } from "./RepositoryFields";
@@ -19,8 +20,18 @@ export function SourceForm({
 }) {
   const [draft, setDraft] = useState(() => draftOf(source));
   const { field, checkbox } = useFields(draft, setDraft);
-  const save = useSaveSource(namespace);
   const body = bodyOf(draft);
+  const preview = usePreviewSource(namespace);
+  // A preview disappears with its settings.
+  const isPreviewed = JSON.stringify(preview.variables) === JSON.stringify(body);
+  const previewed = isPreviewed ? preview.data : undefined;
+  const { save } = useSourceWrites(namespace);
+  const saving = useCheckedWrite({
+    subject: [body, previewed?.result.commit, source && syncSubject(source)],
+    known: { verdict: previewed?.verdict, reload: () => preview.mutate(body) },
+    write: (allow) => save(body, allow),
+    onDone: onClose,
+  });
   const { repositories } = draft;
   const setRepositories = (changed: RepositoryDraft[]) =>
     setDraft({ ...draft, repositories: changed });
@@ -30,8 +41,9 @@ export function SourceForm({
       title={source ? "Edit Git source" : "Connect a repository"}
       action="Save and sync"
       isReady={body.url !== ""}
-      mutation={save}
-      onSubmit={() => save.mutate(body, { onSuccess: onClose })}
+      mutation={saving}
+      check={saving}
+      onSubmit={saving.submit}
       onClose={onClose}
     >
       <RemoteFields draft={draft} onChange={(remote) => setDraft({ ...draft, ...remote })} />
@@ -71,14 +83,13 @@ export function SourceForm({
       >
         Add a repository
       </Button>
-      <Alert
-        isInline
-        isPlain
-        component="p"
-        variant="warning"
-        title={`A sync deletes the items in ${draft.into || namespace} that have no file, except secrets and excluded ones.`}
+      <DryRun
+        plan={previewed?.result}
+        error={isPreviewed ? preview.error : null}
+        isPending={preview.isPending}
+        isReady={body.url !== ""}
+        onPreview={() => preview.mutate(body)}
       />
-      <DryRun namespace={namespace} body={body} />
     </FormDialog>
   );
 }

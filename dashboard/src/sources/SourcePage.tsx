@@ -1,13 +1,23 @@
 import { Button, Flex } from "@patternfly/react-core";
+import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { useParams } from "react-router";
 import { resourceIn, useCan } from "../api/permissions";
 import { EmptyHelp } from "../ui/EmptyHelp";
 import { FormDialog } from "../ui/FormDialog";
+import { HarmDialog } from "../ui/harms/HarmDialog";
+import { useCheckedWrite } from "../ui/harms/useCheckedWrite";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
 import { Screen } from "../ui/Screen";
-import { isSyncResult, useDeleteSource, useSource, useSyncSource, type Source } from "./api";
+import {
+  isSyncResult,
+  syncSubject,
+  useSource,
+  useSourceWrites,
+  waitingVerdict,
+  type Source,
+} from "./api";
 import { SourceForm } from "./SourceForm";
 import { SourceStatus, StateLabel } from "./SourceStatus";
 
@@ -16,15 +26,22 @@ interface DialogProps {
   readonly onClose: () => void;
 }
 
-function ReapplyDialog({ namespace, onClose }: DialogProps) {
-  const sync = useSyncSource(namespace);
+function ReapplyDialog({ namespace, source, onClose }: DialogProps & { source: Source }) {
+  const { sync } = useSourceWrites(namespace);
+  const reapplying = useCheckedWrite({
+    subject: syncSubject(source),
+    known: { verdict: waitingVerdict(source) },
+    write: (allow) => sync({ reapply: true, allow }),
+    onDone: onClose,
+  });
   return (
     <FormDialog
       title="Apply the newest commit again?"
       action="Reapply"
       isDanger
-      mutation={sync}
-      onSubmit={() => sync.mutate(true, { onSuccess: onClose })}
+      mutation={reapplying}
+      check={reapplying}
+      onSubmit={reapplying.submit}
       onClose={onClose}
     >
       This overwrites the changes that were made outside Git, and retries halted changes. If the
@@ -34,7 +51,7 @@ function ReapplyDialog({ namespace, onClose }: DialogProps) {
 }
 
 function DisconnectDialog({ namespace, onClose }: DialogProps) {
-  const remove = useDeleteSource(namespace);
+  const remove = useMutation({ mutationFn: useSourceWrites(namespace).remove });
   return (
     <FormDialog
       title="Disconnect the repository?"
@@ -52,7 +69,7 @@ function DisconnectDialog({ namespace, onClose }: DialogProps) {
 
 function Actions({ namespace, source }: { namespace: string; source: Source | null }) {
   const [dialog, setDialog] = useState<"edit" | "reapply" | "disconnect">();
-  const sync = useSyncSource(namespace);
+  const { sync } = useSourceWrites(namespace);
   const canSync = useCan("publish", resourceIn(namespace, "configs"));
   const canRead = useCan("read", resourceIn(namespace, "configs"));
   const canReveal = useCan("reveal", resourceIn(namespace, "configs"));
@@ -61,16 +78,22 @@ function Actions({ namespace, source }: { namespace: string; source: Source | nu
   const canConfigure = isAdmin && source?.owner === undefined;
   const canEdit = canConfigure && canSync && canRead && canReveal;
   const props = { namespace, onClose: () => setDialog(undefined) };
-  const syncNow = () =>
-    sync.mutate(false, {
-      onError: (problem) => {
-        if (!isSyncResult(problem)) notify("The sync did not start", "danger", [problem.message]);
-      },
-    });
+  // If the sync finds a new harmful commit, the subject changes, and the status shows the harms.
+  const syncing = useCheckedWrite({
+    subject: source && syncSubject(source),
+    write: (allow) => sync({ allow }),
+    onError: (problem) => {
+      if (!isSyncResult(problem)) notify("The sync did not start", "danger", [problem.message]);
+    },
+  });
   return (
     <Flex gap={{ default: "gapSm" }}>
       {source && canSync && (
-        <Button isLoading={sync.isPending} isDisabled={sync.isPending} onClick={syncNow}>
+        <Button
+          isLoading={syncing.isPending}
+          isDisabled={syncing.isPending}
+          onClick={syncing.submit}
+        >
           Sync now
         </Button>
       )}
@@ -92,7 +115,8 @@ function Actions({ namespace, source }: { namespace: string; source: Source | nu
         </Button>
       )}
       {dialog === "edit" && <SourceForm {...props} source={source} />}
-      {dialog === "reapply" && <ReapplyDialog {...props} />}
+      {dialog === "reapply" && source && <ReapplyDialog {...props} source={source} />}
+      <HarmDialog title="Sync the newest commit?" action="Sync" check={syncing} />
       {dialog === "disconnect" && <DisconnectDialog {...props} />}
     </Flex>
   );

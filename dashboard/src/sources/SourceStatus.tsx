@@ -18,6 +18,7 @@ import { apiUrl } from "../api/http";
 import { itemAddress, requestAddress, sourceAddress } from "../ui/addresses";
 import { RelativeTime } from "../ui/time";
 import type { Commit, Source } from "./api";
+import { WaitingCommit } from "./WaitingCommit";
 
 const COLORS: Readonly<Record<string, LabelProps["color"]>> = {
   synced: "green",
@@ -165,6 +166,7 @@ export function SourceStatus({ source }: { source: Source }) {
   return (
     <Stack hasGutter style={{ height: "auto" }}>
       <Problems source={source} />
+      <WaitingCommit source={source} />
       <DescriptionList
         horizontalTermWidthModifier={{ md: "18ch" }}
         orientation={{ md: "horizontal" }}

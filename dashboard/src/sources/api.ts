@@ -1,10 +1,12 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { ApiProblem, call, type Schemas } from "../api/http";
+import { checkedDryRun, type Verdict } from "../api/harms";
+import { ApiProblem, call, type Query, type Schemas } from "../api/http";
 import { pollEvery } from "../api/queries";
 import { sourceQuery, type Source } from "../api/sources";
 
 export type { Source };
 export type SourceBody = Schemas["SourceBody"];
+export type SourcePreview = Schemas["SourcePreview"];
 export type Commit = Schemas["SourceCommit"];
 
 const SOURCE = "namespaces/{namespace}/source";
@@ -22,49 +24,53 @@ export function useSource(namespace: string) {
   });
 }
 
-/** Runs a write and then shows the source that it returns, or none. */
-function useSourceWrite<V>(namespace: string, write: (value: V) => Promise<Source | null>) {
+/** The writes of a source. Each then shows the source that it returns, or none. */
+export function useSourceWrites(namespace: string) {
   const client = useQueryClient();
-  return useMutation({
-    mutationFn: write,
-    onSuccess: async (source) => {
-      await client.cancelQueries({ queryKey: ["source", namespace] });
-      client.setQueryData(["source", namespace], source);
-    },
-    onError: () => client.invalidateQueries({ queryKey: ["source", namespace] }),
-  });
+  const queryKey = ["source", namespace];
+  const path = { namespace };
+  const write = async (sent: Promise<{ data: Source | null }>) => {
+    try {
+      const { data } = await sent;
+      await client.cancelQueries({ queryKey });
+      client.setQueryData(queryKey, data);
+    } catch (problem) {
+      await client.invalidateQueries({ queryKey });
+      throw problem;
+    }
+  };
+  return {
+    save: (body: SourceBody, allow: string | undefined) =>
+      write(call("PUT", SOURCE, { path, query: { allow }, body })),
+    sync: (query: Query<"POST", `${typeof SOURCE}/sync`>) =>
+      write(call("POST", `${SOURCE}/sync`, { path, query })),
+    remove: () => write(call("DELETE", SOURCE, { path }).then(() => ({ data: null }))),
+  };
 }
 
-export function useSaveSource(namespace: string) {
-  return useSourceWrite(
-    namespace,
-    async (body: SourceBody) => (await call("PUT", SOURCE, { path: { namespace }, body })).data,
-  );
-}
-
+/** The dry run of a source's settings. Its variables are the settings that it has previewed. */
 export function usePreviewSource(namespace: string) {
   return useMutation({
-    mutationFn: async (body: SourceBody) =>
-      (await call("POST", `${SOURCE}/preview`, { path: { namespace }, body })).data,
+    mutationFn: (body: SourceBody) =>
+      checkedDryRun(async (allow) => {
+        const options = { path: { namespace }, query: { allow }, body };
+        return (await call("POST", `${SOURCE}/preview`, options)).data;
+      }),
   });
+}
+
+/** Returns the verdict on the commit that waits for its harms to be allowed, if one does. */
+export function waitingVerdict({ error }: Source): Verdict | undefined {
+  const harms = error?.harms ?? [];
+  return harms.length > 0 ? { harms, allow: harms.map(({ harm }) => harm).join(",") } : undefined;
+}
+
+/** Identifies what a sync would publish, so that no harm stays allowed for a later commit. */
+export function syncSubject({ namespace, revision, commit, error }: Source): unknown {
+  return [namespace, revision, commit?.id, error?.commit?.id];
 }
 
 /** Returns whether a sync ran and did not succeed, which the source's status shows. */
 export function isSyncResult(problem: unknown): boolean {
   return problem instanceof ApiProblem && ["sync-failed", "sync-blocked"].includes(problem.code);
-}
-
-export function useSyncSource(namespace: string) {
-  return useSourceWrite(
-    namespace,
-    async (reapply: boolean) =>
-      (await call("POST", `${SOURCE}/sync`, { path: { namespace }, query: { reapply } })).data,
-  );
-}
-
-export function useDeleteSource(namespace: string) {
-  return useSourceWrite<undefined>(namespace, async () => {
-    await call("DELETE", SOURCE, { path: { namespace } });
-    return null;
-  });
 }

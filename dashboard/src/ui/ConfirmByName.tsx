@@ -1,8 +1,9 @@
 import { Content, FormGroup, TextInput } from "@patternfly/react-core";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import { useId, useState, type ReactNode } from "react";
 import { FormDialog } from "./FormDialog";
 import { ConcurrentChange } from "./ConcurrentChange";
+import { useCheckedWrite, type KnownVerdict } from "./harms/useCheckedWrite";
 
 /** Confirms a destructive action by having the user type the resource's name. */
 export function ConfirmByName({
@@ -11,6 +12,7 @@ export function ConfirmByName({
   action,
   revision = 0,
   changesSince,
+  known,
   children,
   onConfirm,
   onDone,
@@ -28,13 +30,15 @@ export function ConfirmByName({
   revision?: number;
   /** Describes what changed since a revision. */
   changesSince?: (since: number) => ReactNode;
+  /** The verdict of a dry run, if the action changes items. */
+  known?: KnownVerdict;
   /** The consequences of the action. */
   children: ReactNode;
   /**
    * Performs the action, conditional on the revision. If it throws, the dialog stays open and shows
    * the error.
    */
-  onConfirm: (revision: number) => Promise<unknown>;
+  onConfirm: (revision: number, allow: string | undefined) => Promise<unknown>;
   /** Called after success, unless the user has closed the dialog in the meantime. */
   onDone?: () => unknown;
   onClose: () => void;
@@ -43,8 +47,14 @@ export function ConfirmByName({
   const [baseRevision, setBaseRevision] = useState(revision);
   const fieldId = useId();
   const queries = useQueryClient();
-  const mutation = useMutation({
-    mutationFn: () => onConfirm(baseRevision),
+  const mutation = useCheckedWrite({
+    subject: [name, baseRevision],
+    known,
+    write: (allow) => onConfirm(baseRevision, allow),
+    onDone: () => {
+      onClose();
+      onDone?.();
+    },
     onError: (problem) => {
       // A concurrent write happened, and its event has not arrived yet.
       if (problem.status === 412) void queries.invalidateQueries();
@@ -53,13 +63,6 @@ export function ConfirmByName({
   // A change during the request is the action's own effect.
   const isStale = revision !== baseRevision && !mutation.isPending;
   const isDeleted = revision === 0;
-  const confirm = () =>
-    mutation.mutate(undefined, {
-      onSuccess: () => {
-        onClose();
-        onDone?.();
-      },
-    });
   return (
     <FormDialog
       title={title}
@@ -67,7 +70,8 @@ export function ConfirmByName({
       isReady={typed === name && !isStale}
       isDanger
       mutation={isStale ? { isPending: false, error: null } : mutation}
-      onSubmit={confirm}
+      check={isStale ? undefined : mutation}
+      onSubmit={mutation.submit}
       onClose={onClose}
     >
       <Content>{children}</Content>

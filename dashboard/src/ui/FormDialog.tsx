@@ -9,17 +9,15 @@ import {
 } from "@patternfly/react-core";
 import { useId, type ReactNode } from "react";
 import type { ApiProblem } from "../api/http";
+import { HarmAlert } from "./harms/HarmAlert";
+import type { CheckedWrite } from "./harms/useCheckedWrite";
 import { ProblemAlert } from "./Loaded";
+import { reveal } from "./reveal";
 
 /** Focuses the first field instead of the dialog's close button. */
 function focusFirstField(form: HTMLFormElement | null): void {
   if (form === null || form.contains(document.activeElement)) return;
   form.querySelector<HTMLElement>("input:enabled, select:enabled, textarea:enabled")?.focus();
-}
-
-/** Shows an error that appears at the end of a form that is taller than the dialog. */
-function reveal(element: HTMLElement | null): void {
-  element?.scrollIntoView({ block: "nearest" });
 }
 
 /** A modal form. If the submission fails, it stays open and shows the error. */
@@ -30,6 +28,7 @@ export function FormDialog({
   isReady = true,
   isDanger = false,
   mutation,
+  check,
   alternative,
   onSubmit,
   onClose,
@@ -45,6 +44,8 @@ export function FormDialog({
   isDanger?: boolean;
   /** The state of the submission, if it is asynchronous. */
   mutation?: { readonly isPending: boolean; readonly error: ApiProblem | null };
+  /** Shows the verdict on a change of items, and disables the action until its harms are allowed. */
+  check?: CheckedWrite;
   /** A second way to submit the form. */
   alternative?: { readonly action: string; readonly onSubmit: () => void };
   onSubmit: () => void;
@@ -53,7 +54,7 @@ export function FormDialog({
 }) {
   const form = useId();
   const isPending = mutation?.isPending ?? false;
-  const ready = isReady && !isPending;
+  const ready = isReady && !isPending && check?.isAllowed !== false;
   return (
     <Modal isOpen variant="small" onClose={onClose} aria-label={title}>
       <ModalHeader
@@ -71,6 +72,7 @@ export function FormDialog({
           }}
         >
           {children}
+          {check && <HarmAlert check={check} />}
           {mutation?.error && (
             <div ref={reveal}>
               <ProblemAlert problem={mutation.error} />

@@ -60,11 +60,11 @@ export function useRequestWrites(namespace: string) {
     }
   };
   return {
-    create: (change: ProposedChange, message: string) =>
+    create: (change: ProposedChange, message: string, allow: string | undefined) =>
       write(
         call("POST", "namespaces/{namespace}/change-requests", {
           path: { namespace },
-          query: { author: AUTHOR.get(), message },
+          query: { author: AUTHOR.get(), message, allow },
           body: { changes: [change] },
         }),
       ),
@@ -90,8 +90,12 @@ export function useProposeChange({ namespace, name }: ItemId) {
   const needsReview = useReviewReason(namespace) !== undefined;
   const startsCanary = useRequiresCanary(namespace) && !needsReview;
   const navigate = useNavigate();
-  return async (change: Omit<ProposedChange, "item">, message: string): Promise<void> => {
-    const number = await create({ item: name, ...change }, message);
+  return async (
+    change: Omit<ProposedChange, "item">,
+    message: string,
+    allow: string | undefined,
+  ): Promise<void> => {
+    const number = await create({ item: name, ...change }, message, allow);
     notify(`Opened change request ${number} in ${namespace}`);
     if (startsCanary) {
       await advance(number, { action: "publish", version: 1 }).catch((problem: unknown) =>

@@ -20,7 +20,7 @@ const NO_PROFILE = "default";
  */
 export function usePendingValues(namespace: string) {
   const change = usePendingChange(namespace);
-  const plan = usePendingPlan(change).data;
+  const plan = usePendingPlan(change).data?.transfer;
   return (column: ValueColumn): ReadonlyMap<string, PendingValue> => {
     const values = new Map<string, PendingValue>();
     if (column.namespace !== namespace || column.labels !== "") return values;

@@ -7,8 +7,9 @@ import {
   HelperTextItem,
   TextInput,
 } from "@patternfly/react-core";
-import { useMutation } from "@tanstack/react-query";
 import { useId, useState } from "react";
+import { HarmAlert } from "../../ui/harms/HarmAlert";
+import { useCheckedWrite } from "../../ui/harms/useCheckedWrite";
 import { ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
 import { useCanPublish } from "../permissions";
@@ -50,18 +51,19 @@ export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
   const changed = FIELDS.some(([key]) => textOf(key) !== stored[key]);
   // Labels can select a variant, so they are the only field that reaches clients.
   const needsCanary = useRequiresCanary(id.namespace) && textOf("labels") !== stored.labels;
-  const saving = useMutation({
-    mutationFn: async () => {
+  const saving = useCheckedWrite({
+    subject: [id, newest.revision, FIELDS.map(([key]) => textOf(key))],
+    write: async (allow) => {
       const metadata = {
         owner: textOf("owner"),
         description: textOf("description"),
         labels: parseLabels(textOf("labels")),
       };
       if (requiresReview || needsCanary) {
-        await propose(newest, metadata, newest.revision, "");
+        await propose(newest, metadata, newest.revision, "", allow);
         return;
       }
-      await saveMetadata(metadata, newest);
+      await saveMetadata(metadata, newest, allow);
       setTyped({});
       notify("Metadata saved");
     },
@@ -70,7 +72,7 @@ export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
     <Form
       onSubmit={(event) => {
         event.preventDefault();
-        if (changed && !saving.isPending) saving.mutate();
+        if (changed) saving.submit();
       }}
     >
       {FIELDS.map(([key, name, example]) => (
@@ -89,10 +91,15 @@ export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
           <ConcurrentChangeWarning typed={typed[key]} now={stored[key]} />
         </FormGroup>
       ))}
-      {saving.isError && <ProblemAlert problem={saving.error} />}
+      <HarmAlert check={saving} />
+      {saving.error && <ProblemAlert problem={saving.error} />}
       {canPublish && (
         <div className="item-bar">
-          <Button type="submit" isDisabled={!changed} isLoading={saving.isPending}>
+          <Button
+            type="submit"
+            isDisabled={!changed || !saving.isAllowed}
+            isLoading={saving.isPending}
+          >
             {requiresReview ? "Request change" : needsCanary ? "Start canary" : "Save"}
           </Button>
           {changed && (

@@ -146,19 +146,21 @@ export function useItemWrites(id: ItemId) {
   const writeAndRead = (sent: Promise<{ data: unknown }>) => write(sent).then(readReleases);
 
   return {
-    saveMetadata: (metadata: Metadata, newest: Release) =>
+    saveMetadata: (metadata: Metadata, newest: Release, allow: string | undefined) =>
       writeAndRead(
         call("PUT", "namespaces/{namespace}/metadata/{item}", {
           path,
-          query: { author: AUTHOR.get() },
+          query: { author: AUTHOR.get(), allow },
           ifRevision: newest.revision,
           body: metadata,
         }),
       ),
 
     /** Deletes the item if it is still at this revision. */
-    remove: (ifRevision: number) =>
-      writeAndRead(call("DELETE", ITEM, { path, query: { author: AUTHOR.get() }, ifRevision })),
+    remove: (ifRevision: number, allow: string | undefined) =>
+      writeAndRead(
+        call("DELETE", ITEM, { path, query: { author: AUTHOR.get(), allow }, ifRevision }),
+      ),
   };
 }
 

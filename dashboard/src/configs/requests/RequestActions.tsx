@@ -1,8 +1,11 @@
 import { Button, FormGroup, TextInput } from "@patternfly/react-core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
+import { CHECK_INCOMPLETE, HARMFUL_CHANGE } from "../../api/harms";
 import { resourceIn, usePermissions, type Verb } from "../../api/permissions";
 import { FormDialog } from "../../ui/FormDialog";
+import { HarmDialog } from "../../ui/harms/HarmDialog";
+import { useCheckedWrite } from "../../ui/harms/useCheckedWrite";
 import { Hint } from "../../ui/Hint";
 import { ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
@@ -36,20 +39,36 @@ export function RequestActions({
   const { advance, withdraw } = useRequestWrites(namespace);
   /** Pins the version on screen, since a new one may arrive while the dialog is open. */
   const [dialog, setDialog] = useState<readonly [Dialog, number]>();
-  const mutation = useMutation({ mutationFn: (work: () => Promise<unknown>) => work() });
+  const withdrawing = useMutation({
+    mutationFn: (seen: number) => withdraw(number, seen),
+    onSuccess: () => setDialog(undefined),
+  });
+  // The diffs are part of the subject, because they change when somebody publishes an item.
+  const subject = [namespace, number, version, detail.changes];
+  const rebasing = useCheckedWrite({
+    subject,
+    write: (allow) => advance(number, { action: "rebase", version, allow }),
+  });
+  const isFrozen = blocked === FROZEN;
+  const publishing = useCheckedWrite({
+    subject: [...subject, isFrozen],
+    write: async (allow) => {
+      await advance(number, { action: "publish", version, force: isFrozen || undefined, allow });
+      const isCanary = detail.changes.some(({ rollout }) => rollout);
+      notify(`Change request ${number} ${isCanary ? "started its canary" : "published"}`);
+    },
+  });
+  const publishLabel = isFrozen ? "Publish despite freeze" : "Publish";
+  // The user can lift these blockers by allowing the harms that the publication's refusal names.
+  const isPublishable = [undefined, HARMFUL_CHANGE, CHECK_INCOMPLETE].includes(blocked);
+  const isPending = rebasing.isPending || publishing.isPending || withdrawing.isPending;
   const close = () => setDialog(undefined);
   const button = (text: string, variant: "primary" | "secondary" | "link", work: () => void) => (
-    <Button variant={variant} isDisabled={mutation.isPending} onClick={work}>
+    <Button variant={variant} isDisabled={isPending} onClick={work}>
       {text}
     </Button>
   );
   const open = (kind: Dialog) => () => setDialog([kind, version]);
-  const publish = (force: boolean) => () =>
-    mutation.mutate(async () => {
-      await advance(number, { action: "publish", version, force: force || undefined });
-      const isCanary = detail.changes.some(({ rollout }) => rollout);
-      notify(`Change request ${number} ${isCanary ? "started its canary" : "published"}`);
-    });
   return (
     <>
       {isOwn && blocked === REVIEW_NEEDED && <span>You cannot approve your own request.</span>}
@@ -69,27 +88,29 @@ export function RequestActions({
       )}
       {may("publish") && (
         <>
-          {needsRebase &&
-            button("Rebase", "primary", () =>
-              mutation.mutate(() => advance(number, { action: "rebase", version })),
-            )}
+          {needsRebase && button("Rebase", "primary", rebasing.submit)}
           {!needsRebase && !isFromSource(request) && (
             <CorrectButton namespace={namespace} number={number} />
           )}
-          {(blocked === undefined || blocked === FROZEN) &&
+          {(isPublishable || isFrozen) &&
             button(
               request.state === "scheduled" ? "Reschedule" : "Schedule",
               "secondary",
               open("schedule"),
             )}
-          {blocked === undefined && button("Publish", "primary", publish(false))}
-          {blocked === FROZEN &&
-            can("admin", resourceIn(namespace)) &&
-            button("Publish despite freeze", "primary", publish(true))}
+          {(isPublishable || (isFrozen && can("admin", resourceIn(namespace)))) &&
+            button(publishLabel, "primary", publishing.submit)}
           {button("Withdraw request", "link", open("withdraw"))}
         </>
       )}
-      {mutation.isError && <ProblemAlert problem={mutation.error} />}
+      {rebasing.error && <ProblemAlert problem={rebasing.error} />}
+      {publishing.error && <ProblemAlert problem={publishing.error} />}
+      <HarmDialog title={`Rebase change request ${number}?`} action="Rebase" check={rebasing} />
+      <HarmDialog
+        title={`Publish change request ${number}?`}
+        action={publishLabel}
+        check={publishing}
+      />
       {dialog && dialog[0] !== "schedule" && dialog[0] !== "withdraw" && (
         <ReviewForm
           namespace={namespace}
@@ -108,13 +129,8 @@ export function RequestActions({
           description="This closes the request and discards its changes."
           action="Withdraw"
           isDanger
-          mutation={mutation}
-          onSubmit={() =>
-            mutation.mutate(async () => {
-              await withdraw(number, dialog[1]);
-              close();
-            })
-          }
+          mutation={withdrawing}
+          onSubmit={() => withdrawing.mutate(dialog[1])}
           onClose={close}
         >
           {null}
@@ -137,10 +153,11 @@ function ScheduleForm({
 }) {
   const { advance } = useRequestWrites(namespace);
   const [at, setAt] = useState("");
-  const mutation = useMutation({
-    mutationFn: () =>
-      advance(number, { action: "publish", version, at: new Date(at).toISOString() }),
-    onSuccess: onClose,
+  const mutation = useCheckedWrite({
+    subject: [namespace, number, version],
+    write: (allow) =>
+      advance(number, { action: "publish", version, at: new Date(at).toISOString(), allow }),
+    onDone: onClose,
   });
   return (
     <FormDialog
@@ -148,7 +165,8 @@ function ScheduleForm({
       action="Schedule"
       isReady={at !== ""}
       mutation={mutation}
-      onSubmit={mutation.mutate}
+      check={mutation}
+      onSubmit={mutation.submit}
       onClose={onClose}
     >
       <FormGroup label="Publish at" fieldId="request-at">

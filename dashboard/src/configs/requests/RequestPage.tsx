@@ -3,6 +3,7 @@ import { useState } from "react";
 import { useParams } from "react-router";
 import { resourceIn, usePermissions } from "../../api/permissions";
 import { isFromSource, type RequestDetail } from "../../ui/changeRequests";
+import { AllowedHarms } from "../../ui/harms/AllowedHarms";
 import { Loaded, ProblemAlert } from "../../ui/Loaded";
 import { CorrectButton } from "../../ui/pending/CorrectButton";
 import { RollBackChangeDialog } from "../../ui/plan/RollBackChangeDialog";
@@ -80,6 +81,7 @@ function RequestView({ detail, progress }: { detail: RequestDetail; progress?: P
       <StageTrack
         stages={stagesOf(withOutcome(request, progress), rollout?.steps ?? plan?.steps, rollout)}
       />
+      <AllowedHarms allowed={request.allowed} />
       {request.missed !== undefined && (
         <Alert isInline component="p" variant="danger" title="Scheduled publication failed">
           {request.missed}

@@ -11,6 +11,7 @@ export function useProposeRelease(id: ItemId) {
     { owner, description, labels }: Metadata,
     base: number,
     message: string,
+    allow: string | undefined,
   ): Promise<void> => {
     const { data } = await getBytes("namespaces/{namespace}/configs/{item}", {
       path: itemPath(id),
@@ -21,6 +22,7 @@ export function useProposeRelease(id: ItemId) {
     await propose(
       { base, contentType, contentBase64, secret, owner, description, labels },
       message,
+      allow,
     );
   };
 }

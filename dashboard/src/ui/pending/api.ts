@@ -1,7 +1,8 @@
 import { skipToken, useQuery } from "@tanstack/react-query";
+import { checkedDryRun, transferIn } from "../../api/harms";
 import { ApiProblem, call, formWith, getBytes, type Schemas } from "../../api/http";
 import { getRequest, type ProposedChange, type RequestedItem } from "../changeRequests";
-import type { Choices, Operation, Outcome, Transfer } from "../plan/api";
+import type { Choices, Operation, Outcome, Preview } from "../plan/api";
 import { checksQueryOf, NO_CANARY, planOf, type CanaryTarget } from "../plan/canary";
 import { AUTHOR } from "../stored";
 import { showWarnings } from "../warnings";
@@ -63,15 +64,24 @@ async function proposalOf(
 async function dryRun(
   { namespace, drafts }: PendingChange,
   rollout: Schemas["PlannedRollout"],
-): Promise<Transfer> {
-  const { data } = await call("POST", REQUESTS, {
-    path: { namespace },
-    query: { dryRun: true, diff: true },
-    body: {
-      changes: await Promise.all(drafts.map((draft) => proposalOf(namespace, draft, rollout))),
-    },
-  });
-  return formWith("steps", data);
+): Promise<Omit<Preview, "apply">> {
+  const changes = await Promise.all(drafts.map((draft) => proposalOf(namespace, draft, rollout)));
+  const { result, verdict } = await checkedDryRun(async (allow) => {
+    const { data } = await call("POST", REQUESTS, {
+      path: { namespace },
+      query: { dryRun: true, diff: true, allow },
+      body: { changes },
+    });
+    return formWith("steps", data);
+  }, transferIn);
+  return { transfer: result, verdict };
+}
+
+/** The query parameters of every write of a pending change. */
+interface WriteOptions {
+  readonly message: string;
+  readonly bake: Choices["bake"];
+  readonly allow: string | undefined;
 }
 
 /** The plan of a pending change, for showing its effect before the user reviews it. */
@@ -96,25 +106,24 @@ async function writeFile(
   namespace: string,
   { item, base, text, contentType, fields }: TextDraft,
   canary: CanaryTarget | undefined,
-  message: string,
-  bake: Choices["bake"],
+  { message, bake, allow }: WriteOptions,
 ): Promise<Outcome> {
   const options = {
     path: { namespace, item },
     body: encode(text, base.lineBreak),
     headers: { "Content-Type": contentType },
   };
-  const attribution = { author: AUTHOR.get(), message };
+  const query = { author: AUTHOR.get(), message, allow };
   const { data } = await (canary === undefined
     ? call("PUT", "namespaces/{namespace}/configs/{item}", {
         ...options,
-        query: { ...attribution, ...NO_CANARY, secret: fields?.secret, bake },
+        query: { ...query, ...NO_CANARY, secret: fields?.secret, bake },
         ifRevision: base.revision,
       })
     : call("PUT", "namespaces/{namespace}/rollouts/{item}", {
         ...options,
         query: {
-          ...attribution,
+          ...query,
           ...checksQueryOf(canary),
           ...(bake && { bake }),
           base: base.revision,
@@ -130,10 +139,9 @@ async function writeFile(
 async function writeRequest(
   { namespace, drafts, corrects }: PendingChange,
   rollout: Schemas["PlannedRollout"],
-  message: string,
-  bake: Choices["bake"],
+  options: WriteOptions,
 ): Promise<Outcome> {
-  const query = { author: AUTHOR.get(), message, bake };
+  const query = { author: AUTHOR.get(), ...options };
   const changes = await Promise.all(
     drafts.map(async (draft) => ({
       ...(await proposalOf(namespace, draft, rollout)),
@@ -164,11 +172,11 @@ export function publishOperation(change: PendingChange): Operation {
     const rollout = hasSteps ? planOf(canary) : NO_CANARY;
     const file = review || hasSteps ? undefined : singleFileOf(change);
     return {
-      transfer: await dryRun(change, rollout),
-      apply: (message: string) =>
+      ...(await dryRun(change, rollout)),
+      apply: (message: string, allow?: string) =>
         file
-          ? writeFile(change.namespace, file, canary, message, bake)
-          : writeRequest(change, rollout, message, bake),
+          ? writeFile(change.namespace, file, canary, { message, bake, allow })
+          : writeRequest(change, rollout, { message, bake, allow }),
     };
   };
   return { key: change.version, preview };

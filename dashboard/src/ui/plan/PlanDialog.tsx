@@ -17,6 +17,8 @@ export function PlanDialog({
   isReady?: boolean;
   /** Shown above the plan. */
   notes?: (transfer: Transfer) => ReactNode;
+  /** Ways to avoid a harm, by its name. */
+  remedies?: Readonly<Record<string, ReactNode>>;
   /** The form fields. */
   children?: ReactNode;
   onClose: () => void;

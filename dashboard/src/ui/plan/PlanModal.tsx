@@ -15,6 +15,8 @@ import { useState, type ReactNode } from "react";
 import type { Schemas } from "../../api/http";
 import { useNamespaces, useRequiresCanary } from "../../api/namespaces";
 import { AuthorField } from "../AuthorField";
+import { HarmAlert } from "../harms/HarmAlert";
+import { useCheckedWrite } from "../harms/useCheckedWrite";
 import { ProblemAlert } from "../Loaded";
 import { useReviewReason } from "../NamespaceStatus";
 import { formatCount } from "../numbers";
@@ -50,6 +52,8 @@ interface Props {
   readonly isReady: (transfer: Transfer) => boolean;
   /** Shown above the plan. */
   readonly notes?: (transfer: Transfer) => ReactNode;
+  /** Ways to avoid a harm, by its name. */
+  readonly remedies?: Readonly<Record<string, ReactNode>>;
   readonly extraAction?: ReactNode;
   /** The form fields. */
   readonly children?: ReactNode;
@@ -78,13 +82,23 @@ export function PlanModal(props: Props) {
   const bakeTime = namespaces.data?.find(({ name }) => name === namespace)?.rollout?.bake;
   const [bake, setBake] = useState<"0s">();
   const preview = usePreview(operation, { review, canary: settledCanary, bake });
-  const mutation = useApply(namespace, async () => {
+  const apply = useApply(namespace, async () => {
     await props.onApplied?.();
     onClose();
   });
 
   const previewed = operation === undefined || preview.isError ? undefined : preview.data;
   const transfer = previewed?.transfer;
+  const mutation = useCheckedWrite({
+    // Each dry run may have other content, even if it looks the same, as that of a secret does.
+    subject: [operation?.key, preview.dataUpdatedAt],
+    known: { verdict: previewed?.verdict, reload: preview.refetch },
+    write: async (allow) => {
+      if (previewed) await apply({ preview: previewed, message, allow, review, canary });
+    },
+    // This attempt or another writer may have changed the items.
+    onError: () => void preview.refetch(),
+  });
   const changes = transfer ? countChanges(transfer) : 0;
   const canaryError = settledCanary && fieldErrorOf(preview.error ?? mutation.error, settledCanary);
   // A change request has steps, so it cannot hold a canary that is selected in another way.
@@ -99,12 +113,10 @@ export function PlanModal(props: Props) {
     canary === settledCanary &&
     canary?.value.trim() !== "" &&
     !(isTargeted && onlySteps) &&
+    mutation.isAllowed &&
     !mutation.isPending;
   const submit = () => {
-    if (!canApply || previewed === undefined) return;
-    // Reloads the preview after an error: this attempt or another writer may have changed the items.
-    const onError = () => void preview.refetch();
-    mutation.mutate({ preview: previewed, message, review, canary }, { onError });
+    if (canApply) mutation.submit();
   };
   useSaveKey(submit);
 
@@ -208,9 +220,10 @@ export function PlanModal(props: Props) {
             onRetry={() => void namespaces.refetch()}
           />
         )}
-        {mutation.isError && !canaryError && <PlanError problem={mutation.error} />}
+        {mutation.error && !canaryError && <PlanError problem={mutation.error} />}
         {preview.isError && !canaryError && <PlanError problem={preview.error} />}
         {preview.isLoading && <Skeleton height="6rem" screenreaderText="Comparing" />}
+        <HarmAlert check={mutation} remedies={props.remedies} />
         {transfer && props.notes?.(transfer)}
         {transfer && <TransferView transfer={transfer} />}
       </ModalBody>

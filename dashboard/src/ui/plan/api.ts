@@ -1,4 +1,5 @@
 import { keepPreviousData, skipToken, useQuery } from "@tanstack/react-query";
+import { checkedDryRun, transferIn, type Verdict } from "../../api/harms";
 import { ApiProblem, call, type Input, type Query, type Schemas } from "../../api/http";
 import { AUTHOR } from "../stored";
 import { showWarnings } from "../warnings";
@@ -39,8 +40,9 @@ export interface Outcome {
 
 export interface Preview {
   readonly transfer: Transfer;
+  readonly verdict: Verdict | undefined;
   /** Writes this plan. Fails if the items have changed since. */
-  apply(message: string): Promise<Outcome>;
+  apply(message: string, allow?: string): Promise<Outcome>;
 }
 
 /** A write that can be previewed. */
@@ -93,8 +95,15 @@ async function checkFileType(file: File): Promise<void> {
 export async function dryRun(request: PlanRequest) {
   const file = fileOf(request);
   if (file) await checkFileType(file);
-  const { data, headers } = await send(request, { dryRun: true, diff: true });
-  return { transfer: data, tag: headers.get("ETag") ?? undefined };
+  const { result, verdict } = await checkedDryRun<{ data: Transfer; headers: Headers }>(
+    (allow) => send(request, { dryRun: true, diff: true, allow }),
+    (refusal) => {
+      const data = transferIn(refusal);
+      // Without the ETag, the write could not be tied to this preview.
+      return data && refusal.headers.has("ETag") ? { data, headers: refusal.headers } : undefined;
+    },
+  );
+  return { transfer: result.data, verdict, tag: result.headers.get("ETag") ?? undefined };
 }
 
 /** Returns the operation of an import, copy, promotion or rollback. */
@@ -105,16 +114,16 @@ export function transferOperation(base: PlanRequest): Operation {
       ...(canary ? { ...planOf({ ...canary, checks: {} }), ...checksQueryOf(canary) } : NO_CANARY),
       ...(bake && { bake }),
     });
-    const { transfer, tag } = await dryRun(request);
-    const apply = async (message: string): Promise<Outcome> => {
+    const { transfer, verdict, tag } = await dryRun(request);
+    const apply = async (message: string, allow?: string): Promise<Outcome> => {
       const expected = request.revision === undefined ? tag : `"${request.revision}"`;
-      const { data } = await send(request, { author: AUTHOR.get(), message }, expected);
+      const { data } = await send(request, { author: AUTHOR.get(), message, allow }, expected);
       if (data.request !== undefined) return { request: { number: data.request, version: 1 } };
       // The user has just confirmed the warnings of the plan.
       showWarnings({ warnings: data.warnings.filter((each) => !transfer.warnings.includes(each)) });
       return {};
     };
-    return { transfer, apply };
+    return { transfer, verdict, apply };
   };
   const file = fileOf(base);
   return { key: { ...base, file: file && [file.name, file.size, file.lastModified] }, preview };

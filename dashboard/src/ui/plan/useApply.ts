@@ -1,4 +1,3 @@
-import { useMutation } from "@tanstack/react-query";
 import { useLocation, useNavigate } from "react-router";
 import { applicationAddress, requestAddress, rolloutAddress } from "../addresses";
 import { useRequestWrites } from "../changeRequests";
@@ -9,11 +8,13 @@ import { countChanges, type Choices, type Preview } from "./api";
 interface Submission extends Choices {
   readonly preview: Preview;
   readonly message: string;
+  readonly allow: string | undefined;
 }
 
 /**
- * Applies a previewed plan. If that opens a change request which needs no review, publishes the
- * request too. Then reports the result, and goes to the page where the change continues.
+ * Returns a function that applies a previewed plan. If that opens a change request which needs no
+ * review, it publishes the request too. Then it reports the result, and goes to the page where the
+ * change continues.
  */
 export function useApply(namespace: string, onApplied: () => Promise<void>) {
   const navigate = useNavigate();
@@ -21,8 +22,8 @@ export function useApply(namespace: string, onApplied: () => Promise<void>) {
   const { advance } = useRequestWrites(namespace);
 
   /** Returns the address of the page to show next, if any. */
-  const write = async ({ preview, message, review, canary }: Submission) => {
-    const { request, rolloutItem = "" } = await preview.apply(message);
+  const write = async ({ preview, message, allow, review, canary }: Submission) => {
+    const { request, rolloutItem = "" } = await preview.apply(message, allow);
     if (request !== undefined) {
       const { number, version } = request;
       if (review) {
@@ -49,11 +50,9 @@ export function useApply(namespace: string, onApplied: () => Promise<void>) {
       : rolloutAddress(namespace, rolloutItem, request?.number);
   };
 
-  return useMutation({
-    mutationFn: async (submission: Submission) => {
-      const next = await write(submission);
-      await onApplied();
-      if (next !== undefined) await navigate(next);
-    },
-  });
+  return async (submission: Submission) => {
+    const next = await write(submission);
+    await onApplied();
+    if (next !== undefined) await navigate(next);
+  };
 }

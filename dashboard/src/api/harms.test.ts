@@ -1,0 +1,33 @@
+import { expect, test, vi } from "vitest";
+import { checkedDryRun } from "./harms";
+import { ApiProblem } from "./http";
+
+const EMPTY = { harm: "empty", detail: "", items: ["cart.yaml"], applications: [] };
+const INCOMPLETE = new ApiProblem(503, "check-incomplete", "Too busy.");
+
+test("a harmless dry run is sent once, and has no verdict", async () => {
+  const send = vi.fn(() => Promise.resolve("plan"));
+  expect(await checkedDryRun(send)).toEqual({ result: "plan", verdict: undefined });
+  expect(send.mock.calls).toEqual([[undefined]]);
+});
+
+test("a dry run collects its refusals until it has a result", async () => {
+  const send = vi
+    .fn<(allow: string | undefined) => Promise<string>>()
+    .mockRejectedValueOnce(INCOMPLETE)
+    .mockRejectedValueOnce(
+      new ApiProblem(409, "harmful-change", "", { harms: [EMPTY], allow: "break,empty" }),
+    )
+    .mockResolvedValue("plan");
+  expect(await checkedDryRun(send)).toEqual({
+    result: "plan",
+    verdict: { harms: [EMPTY], incomplete: "Too busy.", allow: "break,empty" },
+  });
+  expect(send.mock.calls).toEqual([[undefined], ["break"], ["break,empty"]]);
+});
+
+test("a dry run fails if allowing does not help", async () => {
+  const send = vi.fn(() => Promise.reject(INCOMPLETE));
+  await expect(checkedDryRun(send)).rejects.toBe(INCOMPLETE);
+  expect(send).toHaveBeenCalledTimes(2);
+});

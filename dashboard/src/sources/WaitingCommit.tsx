@@ -1,0 +1,34 @@
+import { Button } from "@patternfly/react-core";
+import { resourceIn, useCan } from "../api/permissions";
+import { HarmAlert } from "../ui/harms/HarmAlert";
+import { useCheckedWrite } from "../ui/harms/useCheckedWrite";
+import { ProblemAlert } from "../ui/Loaded";
+import { isSyncResult, syncSubject, useSourceWrites, waitingVerdict, type Source } from "./api";
+
+/** Shows the harms that a commit waits for, and syncs it once the user has allowed them. */
+export function WaitingCommit({ source }: { source: Source }) {
+  const { sync } = useSourceWrites(source.namespace);
+  const canSync = useCan("publish", resourceIn(source.namespace, "configs"));
+  const syncing = useCheckedWrite({
+    subject: syncSubject(source),
+    known: { verdict: waitingVerdict(source) },
+    write: (allow) => sync({ allow }),
+  });
+  return (
+    <>
+      <HarmAlert check={syncing} isReadOnly={!canSync}>
+        {canSync && (
+          <Button
+            variant="danger"
+            isDisabled={!syncing.isAllowed || syncing.isPending}
+            isLoading={syncing.isPending}
+            onClick={syncing.submit}
+          >
+            Sync this commit
+          </Button>
+        )}
+      </HarmAlert>
+      {syncing.error && !isSyncResult(syncing.error) && <ProblemAlert problem={syncing.error} />}
+    </>
+  );
+}
