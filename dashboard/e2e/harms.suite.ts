@@ -118,10 +118,9 @@ test("a request that has become harmful is published once that is allowed", asyn
   await api("POST", "/change-requests", { changes: [{ item: "shared/db.yaml", delete: true }] });
   await run("cart");
   await go("/changes/1");
-  await page.getByText("Not ready to publish").waitFor();
+  await page.getByText("Applications: cart").waitFor();
   await page.getByRole("button", { name: "Schedule" }).click();
   await dialog.getByLabel("Publish at").fill(`${new Date().getFullYear() + 1}-01-01T12:00`);
-  await dialog.getByRole("button", { name: "Schedule" }).click();
   await allowHarm(page, "break", "Schedule");
   await confirmDialog(page, "Cancel");
 

@@ -1,7 +1,7 @@
 import { ApiProblem, type Schemas } from "./http";
 
 /** One kind of harm that a change would do, with the items and applications concerned. */
-export type Harm = Schemas["HarmView"];
+export type Harm = Schemas["RefusedHarm"];
 
 /** Why the server does not accept a change as it is. */
 export interface Verdict {
@@ -33,6 +33,11 @@ export function verdictOf(problem: unknown, allowed?: Verdict): Verdict | undefi
   const { harms, allow } = problem.body as { harms: Harm[]; allow: string };
   const others = earlier.filter(({ harm }) => !harms.some((each) => each.harm === harm));
   return { ...allowed, harms: [...others, ...harms], allow };
+}
+
+/** Returns the verdict of the harms in a status, or undefined if there are none. */
+export function verdictFrom(harms: readonly Harm[] = []): Verdict | undefined {
+  return harms.length > 0 ? { harms, allow: harms.map(({ harm }) => harm).join(",") } : undefined;
 }
 
 /**

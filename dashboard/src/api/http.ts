@@ -56,7 +56,6 @@ export class ApiProblem extends Error {
     detail: string,
     /** The whole response body. */
     readonly body: Readonly<Record<string, unknown>> = {},
-    readonly headers = new Headers(),
   ) {
     super(detail);
     this.name = "ApiProblem";
@@ -196,7 +195,6 @@ async function problemOf(response: Response): Promise<ApiProblem> {
       asText(body.code),
       asText(body.detail) || asText(body.title),
       body,
-      response.headers,
     );
   } catch {
     return new ApiProblem(response.status, "", text.slice(0, 300) || response.statusText);

@@ -6636,7 +6636,7 @@ export interface components {
              * @description The stable error code, for programs to match on
              * @enum {string}
              */
-            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-application" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "canary-needed" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "instance-taken-over" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "wrong-cluster" | "invalid-secret" | "revision-not-reached" | "unavailable" | "internal-error";
+            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-application" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "canary-needed" | "harmful-change" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "instance-taken-over" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "wrong-cluster" | "invalid-secret" | "revision-not-reached" | "check-incomplete" | "unavailable" | "internal-error";
             /** @description An explanation of this occurrence; the wording may change */
             detail: string;
             /**
@@ -7028,6 +7028,16 @@ export interface components {
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
         };
+        RefusedHarm: {
+            /** @description The first 100 applications that suffer it, as far as the caller may know of them */
+            applications: string[];
+            /** @description What the change would do */
+            detail: string;
+            /** @description One of `break`, `empty`, `delete`, `shared`, `secret` and `overwrite` */
+            harm: string;
+            /** @description The first 100 items that cause the harm or suffer it */
+            items: string[];
+        };
         RegionBridge: {
             /** @description The bridge's random id */
             id: string;
@@ -7321,6 +7331,8 @@ export interface components {
             changes: components["schemas"]["RequestedItem"][];
             /** @description The comments on all versions of the request */
             comments: components["schemas"]["RequestComment"][];
+            /** @description The harms that publishing the request now would do, and that it does not allow; absent if there are none */
+            harms?: components["schemas"]["RefusedHarm"][];
             /** @description The namespace's name */
             namespace: string;
             /** @description The `after` parameter for the next page of `changes`, which has no `applications` or `warnings`; absent on the last page */
@@ -7419,6 +7431,8 @@ export interface components {
             namespaceWrites?: number;
         };
         RequestSummary: {
+            /** @description The harms that the request may do, such as `break`; absent if there are none */
+            allowed?: string[];
             /** @description The approvals of the current version */
             approvals: components["schemas"]["Approval"][];
             /** @description The scheduled publication time (RFC 3339); absent if there is none */
@@ -8734,6 +8748,8 @@ export interface components {
             unhealthyThreshold?: number;
         };
         TimelineChange: {
+            /** @description The harms that the change was allowed to do, such as `break`; absent if there are none */
+            allowed?: string[];
             /** @description The first 100 applications that read the listed items now */
             applications: string[];
             /** @description When that happened */
@@ -11966,6 +11982,8 @@ export interface operations {
     createChangeRequest: {
         parameters: {
             query?: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
@@ -12069,6 +12087,8 @@ export interface operations {
     replaceChangeRequest: {
         parameters: {
             query?: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
@@ -12122,6 +12142,8 @@ export interface operations {
             query: {
                 /** @description The action to perform */
                 action: "approve" | "unapprove" | "reject" | "comment" | "rebase" | "publish";
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description Schedules the publication, for example `2027-01-31T06:00:00Z` */
                 at?: string;
                 /** @description The author of the change, recorded in the history */
@@ -12495,6 +12517,8 @@ export interface operations {
     putConfig: {
         parameters: {
             query?: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
@@ -12599,6 +12623,8 @@ export interface operations {
     deleteConfig: {
         parameters: {
             query?: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
@@ -12701,6 +12727,8 @@ export interface operations {
     patchConfig: {
         parameters: {
             query?: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
@@ -12761,6 +12789,8 @@ export interface operations {
     copyConfigs: {
         parameters: {
             query: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
@@ -14341,6 +14371,8 @@ export interface operations {
     rollBackConfig: {
         parameters: {
             query: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description The reason for the change, recorded in the history */
@@ -14449,6 +14481,8 @@ export interface operations {
     importConfigs: {
         parameters: {
             query?: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
@@ -15127,6 +15161,8 @@ export interface operations {
     putMetadata: {
         parameters: {
             query?: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
@@ -15337,6 +15373,8 @@ export interface operations {
     promoteConfigs: {
         parameters: {
             query: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
@@ -15472,6 +15510,8 @@ export interface operations {
     putProperty: {
         parameters: {
             query: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
@@ -15534,6 +15574,8 @@ export interface operations {
     deleteProperty: {
         parameters: {
             query: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
@@ -16349,6 +16391,8 @@ export interface operations {
     restoreNamespace: {
         parameters: {
             query?: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
@@ -16444,6 +16488,8 @@ export interface operations {
     rollBackChange: {
         parameters: {
             query?: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description Limits `to` to the items of this application, including shared ones */
                 app?: string;
                 /** @description The author of the change, recorded in the history */
@@ -16536,6 +16582,8 @@ export interface operations {
     rollBackWithPlan: {
         parameters: {
             query: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
@@ -16724,6 +16772,8 @@ export interface operations {
             query?: {
                 /** @description Comma-separated addresses or ranges, for example `10.1.0.0/16` */
                 addresses?: string;
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */

@@ -2,6 +2,7 @@ import { Button, Flex } from "@patternfly/react-core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { useParams } from "react-router";
+import { verdictFrom } from "../api/harms";
 import { resourceIn, useCan } from "../api/permissions";
 import { EmptyHelp } from "../ui/EmptyHelp";
 import { FormDialog } from "../ui/FormDialog";
@@ -10,14 +11,7 @@ import { useCheckedWrite } from "../ui/harms/useCheckedWrite";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
 import { Screen } from "../ui/Screen";
-import {
-  isSyncResult,
-  syncSubject,
-  useSource,
-  useSourceWrites,
-  waitingVerdict,
-  type Source,
-} from "./api";
+import { isSyncResult, syncSubject, useSource, useSourceWrites, type Source } from "./api";
 import { SourceForm } from "./SourceForm";
 import { SourceStatus, StateLabel } from "./SourceStatus";
 
@@ -30,7 +24,7 @@ function ReapplyDialog({ namespace, source, onClose }: DialogProps & { source: S
   const { sync } = useSourceWrites(namespace);
   const reapplying = useCheckedWrite({
     subject: syncSubject(source),
-    known: { verdict: waitingVerdict(source) },
+    known: { verdict: verdictFrom(source.error?.harms) },
     write: (allow) => sync({ reapply: true, allow }),
     onDone: onClose,
   });

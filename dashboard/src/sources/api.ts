@@ -1,5 +1,5 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { checkedDryRun, type Verdict } from "../api/harms";
+import { checkedDryRun } from "../api/harms";
 import { ApiProblem, call, type Query, type Schemas } from "../api/http";
 import { pollEvery } from "../api/queries";
 import { sourceQuery, type Source } from "../api/sources";
@@ -59,15 +59,9 @@ export function usePreviewSource(namespace: string) {
   });
 }
 
-/** Returns the verdict on the commit that waits for its harms to be allowed, if one does. */
-export function waitingVerdict({ error }: Source): Verdict | undefined {
-  const harms = error?.harms ?? [];
-  return harms.length > 0 ? { harms, allow: harms.map(({ harm }) => harm).join(",") } : undefined;
-}
-
 /** Identifies what a sync would publish, so that no harm stays allowed for a later commit. */
-export function syncSubject({ namespace, revision, commit, error }: Source): unknown {
-  return [namespace, revision, commit?.id, error?.commit?.id];
+export function syncSubject({ namespace, revision, error, changes }: Source): unknown {
+  return [namespace, revision, error?.commit?.id, changes.map(({ commits }) => commits)];
 }
 
 /** Returns whether a sync ran and did not succeed, which the source's status shows. */

@@ -1,7 +1,7 @@
 import { Button, FormGroup, TextInput } from "@patternfly/react-core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import { CHECK_INCOMPLETE, HARMFUL_CHANGE } from "../../api/harms";
+import { CHECK_INCOMPLETE, HARMFUL_CHANGE, verdictFrom, type Harm } from "../../api/harms";
 import { resourceIn, usePermissions, type Verb } from "../../api/permissions";
 import { FormDialog } from "../../ui/FormDialog";
 import { HarmDialog } from "../../ui/harms/HarmDialog";
@@ -44,7 +44,7 @@ export function RequestActions({
     onSuccess: () => setDialog(undefined),
   });
   // The diffs are part of the subject, because they change when somebody publishes an item.
-  const subject = [namespace, number, version, detail.changes];
+  const subject = [namespace, number, version, detail.changes, detail.harms];
   const rebasing = useCheckedWrite({
     subject,
     write: (allow) => advance(number, { action: "rebase", version, allow }),
@@ -121,7 +121,13 @@ export function RequestActions({
         />
       )}
       {dialog?.[0] === "schedule" && (
-        <ScheduleForm namespace={namespace} number={number} version={dialog[1]} onClose={close} />
+        <ScheduleForm
+          namespace={namespace}
+          number={number}
+          version={dialog[1]}
+          harms={detail.harms}
+          onClose={close}
+        />
       )}
       {dialog?.[0] === "withdraw" && (
         <FormDialog
@@ -144,17 +150,20 @@ function ScheduleForm({
   namespace,
   number,
   version,
+  harms,
   onClose,
 }: {
   namespace: string;
   number: number;
   version: number;
+  harms: readonly Harm[] | undefined;
   onClose: () => void;
 }) {
   const { advance } = useRequestWrites(namespace);
   const [at, setAt] = useState("");
   const mutation = useCheckedWrite({
     subject: [namespace, number, version],
+    known: { verdict: verdictFrom(harms) },
     write: (allow) =>
       advance(number, { action: "publish", version, at: new Date(at).toISOString(), allow }),
     onDone: onClose,

@@ -1,9 +1,11 @@
 import { Alert, Button } from "@patternfly/react-core";
 import { useState } from "react";
 import { useParams } from "react-router";
+import { HARMFUL_CHANGE } from "../../api/harms";
 import { resourceIn, usePermissions } from "../../api/permissions";
 import { isFromSource, type RequestDetail } from "../../ui/changeRequests";
 import { AllowedHarms } from "../../ui/harms/AllowedHarms";
+import { HarmNotice } from "../../ui/harms/HarmAlert";
 import { Loaded, ProblemAlert } from "../../ui/Loaded";
 import { CorrectButton } from "../../ui/pending/CorrectButton";
 import { RollBackChangeDialog } from "../../ui/plan/RollBackChangeDialog";
@@ -87,7 +89,8 @@ function RequestView({ detail, progress }: { detail: RequestDetail; progress?: P
           {request.missed}
         </Alert>
       )}
-      {why !== undefined && why !== request.missed && (
+      <HarmNotice harms={detail.harms} />
+      {why !== undefined && why !== request.missed && detail.blocked !== HARMFUL_CHANGE && (
         <Alert isInline component="p" variant="info" title="Not ready to publish">
           <ServerText text={why} />
         </Alert>

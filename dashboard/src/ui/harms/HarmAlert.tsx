@@ -8,49 +8,44 @@ import { effectOf } from "./effects";
 import "./harms.css";
 import type { CheckedWrite } from "./useCheckedWrite";
 
+const TITLE = "This change would do harm";
 const NAMES_SHOWN_MAX = 20;
 
 /** Shows the server's verdict on a write, with a checkbox that allows each harm. */
 export function HarmAlert({
   check,
   remedies = {},
-  isReadOnly = false,
   children,
 }: {
   check: CheckedWrite;
   /** Ways to avoid a harm, by its name. */
   remedies?: Readonly<Record<string, ReactNode>>;
-  /** Omits the checkboxes, for a user who may not make the change. */
-  isReadOnly?: boolean;
   /** Shown below the harms. */
   children?: ReactNode;
 }) {
   const id = useId();
   const { verdict } = check;
   if (verdict === undefined) return null;
-  const checkbox = (harm: string, text: string) =>
-    !isReadOnly && (
-      <Checkbox
-        id={`${id}-${harm}`}
-        label={
-          <>
-            Allow <code>{harm}</code>: {text}
-          </>
-        }
-        isChecked={check.ticked.includes(harm)}
-        isDisabled={check.isPending}
-        onChange={(_, isTicked) => check.tick(harm, isTicked)}
-      />
-    );
+  const checkbox = (harm: string, text: string) => (
+    <Checkbox
+      id={`${id}-${harm}`}
+      label={
+        <>
+          Allow <code>{harm}</code>: {text}
+        </>
+      }
+      isChecked={check.ticked.includes(harm)}
+      isDisabled={check.isPending}
+      onChange={(_, isTicked) => check.tick(harm, isTicked)}
+    />
+  );
   return (
     <section ref={reveal} aria-label="Harms" aria-live="polite">
       <Alert
         isInline
         component="p"
         variant="danger"
-        title={
-          verdict.harms.length > 0 ? "This change would do harm" : "This change is not checked"
-        }
+        title={verdict.harms.length > 0 ? TITLE : "This change is not checked"}
       >
         <ul className="harms">
           {verdict.incomplete !== undefined && (
@@ -80,6 +75,22 @@ export function HarmAlert({
         {children}
       </Alert>
     </section>
+  );
+}
+
+/** Shows the harms that a change would do, without a way to allow them. */
+export function HarmNotice({ harms = [] }: { harms: readonly Harm[] | undefined }) {
+  if (harms.length === 0) return null;
+  return (
+    <Alert isInline component="p" variant="danger" title={TITLE}>
+      <ul className="harms">
+        {harms.map((harm) => (
+          <li key={harm.harm}>
+            <Description harm={harm} />
+          </li>
+        ))}
+      </ul>
+    </Alert>
   );
 }
 

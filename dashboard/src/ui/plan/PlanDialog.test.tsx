@@ -30,11 +30,12 @@ const TRANSFER: Transfer = {
 
 const DELETION = { ...TRANSFER, deleted: 2 };
 
-function refusal(tag: string): Response {
+function harmfulDryRun(query: URLSearchParams, tag: string): Response {
+  if (query.get("allow") === "delete") return Response.json(DELETION, { headers: { ETag: tag } });
   const harms = [{ harm: "delete", detail: "Deletes all.", items: ["a.yml"], applications: [] }];
   return Response.json(
     { code: "harmful-change", harms, allow: "delete", transfer: DELETION },
-    { status: 409, headers: { ETag: tag } },
+    { status: 409 },
   );
 }
 
@@ -91,7 +92,7 @@ const checkbox = (name: RegExp) => screen.findByRole<HTMLInputElement>("checkbox
 test("shows the verdict with the preview, and writes that plan once it is allowed", async () => {
   const writes: unknown[] = [];
   open((query, headers) => {
-    if (query.has("dryRun")) return refusal('"7"');
+    if (query.has("dryRun")) return harmfulDryRun(query, '"7"');
     writes.push([query.get("allow"), headers.get("If-Match")]);
     return Response.json(DELETION);
   });
@@ -108,7 +109,9 @@ test("shows the verdict with the preview, and writes that plan once it is allowe
 test("a new preview starts without ticks, even if it looks the same", async () => {
   let revision = 7;
   open((query) =>
-    query.has("dryRun") ? refusal(`"${revision++}"`) : Response.json({}, { status: 412 }),
+    query.has("dryRun")
+      ? harmfulDryRun(query, `"${revision++}"`)
+      : Response.json({}, { status: 412 }),
   );
   await userEvent.click(await checkbox(/Allow delete/));
   await userEvent.click(action());

@@ -1,5 +1,5 @@
 import { keepPreviousData, skipToken, useQuery } from "@tanstack/react-query";
-import { checkedDryRun, transferIn, type Verdict } from "../../api/harms";
+import { checkedDryRun, type Verdict } from "../../api/harms";
 import { ApiProblem, call, type Input, type Query, type Schemas } from "../../api/http";
 import { AUTHOR } from "../stored";
 import { showWarnings } from "../warnings";
@@ -95,13 +95,9 @@ async function checkFileType(file: File): Promise<void> {
 export async function dryRun(request: PlanRequest) {
   const file = fileOf(request);
   if (file) await checkFileType(file);
-  const { result, verdict } = await checkedDryRun<{ data: Transfer; headers: Headers }>(
-    (allow) => send(request, { dryRun: true, diff: true, allow }),
-    (refusal) => {
-      const data = transferIn(refusal);
-      // Without the ETag, the write could not be tied to this preview.
-      return data && refusal.headers.has("ETag") ? { data, headers: refusal.headers } : undefined;
-    },
+  // A refusal has the preview but not its ETag, so a harmful dry run is repeated with `allow`.
+  const { result, verdict } = await checkedDryRun((allow) =>
+    send(request, { dryRun: true, diff: true, allow }),
   );
   return { transfer: result.data, verdict, tag: result.headers.get("ETag") ?? undefined };
 }
