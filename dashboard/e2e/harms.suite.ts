@@ -6,7 +6,7 @@ import { TestEnvironment } from "./environment";
 const env = TestEnvironment.shared();
 
 const DB = "db.host: db1\n";
-const CART = "muster.include: shared/db.yaml\nurl: ${db.host}\nsize: 1\n";
+const CART = "muster.include: shared/db.yaml\nmax: ${size}\nsize: 1\n";
 
 /** Creates a namespace with these items, opens a window, and returns functions for both. */
 async function setUp(namespace: string, items: Record<string, string>) {
@@ -98,7 +98,7 @@ test("a harmful value goes to review, and its reviewers see what was allowed", a
   });
   await run("cart");
   await go("/applications/cart?tab=values");
-  await editValue(page, "size for no profile", "${size}");
+  await editValue(page, "size for no profile", "${max}");
   await dialog.getByRole("button", { name: "Add and review" }).click();
   await dialog.getByLabel("Open a change request").check();
   await allowHarm(page, "break", "Request change");
@@ -106,7 +106,7 @@ test("a harmful value goes to review, and its reviewers see what was allowed", a
   await page.getByRole("list", { name: "Allowed harms" }).getByText("break:").waitFor();
   await browser.checkAccessibility("harms-request");
   await page.getByRole("button", { name: "Publish", exact: true }).click();
-  await expect.poll(() => read("cart.yaml")).toContain("${size}");
+  await expect.poll(() => read("cart.yaml")).toContain("${max}");
   browser.expectNoErrors();
 });
 
@@ -137,7 +137,7 @@ test("a rebase that would overwrite a colleague's value is refused, and then all
   await api("POST", "/change-requests", { changes: [{ item: "cart.yaml", content: "a: 2\n" }] });
   await put("cart.yaml", "a: 99\n");
   await go("/changes/1");
-  await page.getByRole("button", { name: "Rebase" }).click();
+  await page.getByRole("button", { name: "Rebase", exact: true }).click();
   await allowHarm(page, "overwrite", "Rebase");
   await confirmDialog(page, "Rebase");
   await page.getByRole("list", { name: "Allowed harms" }).getByText("overwrite:").waitFor();

@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import type { BrowserWindow } from "./browser";
+import { allowHarm } from "./editing";
 import { TestEnvironment } from "./environment";
 
 const env = TestEnvironment.shared();
@@ -116,6 +117,8 @@ test("a request whose item has changed is rebased, and one can be withdrawn", as
   await page.getByText("Rebase required").waitFor();
   await page.getByText("-max: 7").waitFor();
   await page.getByRole("button", { name: "Rebase" }).click();
+  await allowHarm(page, "overwrite", "Rebase");
+  await confirmDialog(page, "Rebase");
   await page.getByText("Rebase required").waitFor({ state: "detached" });
   await page.getByRole("button", { name: "Withdraw" }).click();
   await confirmDialog(page, "Withdraw");
