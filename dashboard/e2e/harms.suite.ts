@@ -42,7 +42,7 @@ function timelineEntry(page: Page, hasText: string): Locator {
 }
 
 async function chooseArchive(page: Page, name: string, buffer: Buffer): Promise<void> {
-  await page.getByRole("button", { name: "Import from" }).first().click();
+  await page.getByRole("button", { name: "Import", exact: true }).click();
   const mimeType = "application/octet-stream";
   await page.locator("input[type=file]").setInputFiles({ name, mimeType, buffer });
 }

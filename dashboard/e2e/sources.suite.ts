@@ -39,6 +39,8 @@ test("a repository is connected, shows its errors and drift, and is disconnected
   await click("Edit");
   await click("Remove repository 2");
   await click("Save and sync");
+  await allowHarm(page, "delete", "Save and sync");
+  await click("Save and sync");
   await page.getByText("Repository @base").waitFor({ state: "detached" });
   await page.getByRole("status").filter({ hasText: "synced" }).waitFor();
   await page.getByText("No other branch or tag matches release/*").waitFor();
@@ -74,7 +76,7 @@ test("a harmful commit waits until its harm is allowed, and a later one waits ag
   await git.pushFiles({ "cart.yaml": "size: 1\n", "pay.yaml": "fee: 1\n" }, "Add the files");
   const read = (item: string) => env.muster.call("GET", `namespaces/waiting/configs/${item}`);
   await env.muster.call("PUT", "namespaces/waiting");
-  await env.muster.call("PUT", "namespaces/waiting/source", { url: git.url });
+  await env.muster.call("PUT", "namespaces/waiting/source", { url: git.url, ref: "main" });
   const browser = await env.openWindow();
   const { page } = browser;
   const harms = page.getByRole("region", { name: "Harms" });

@@ -1476,7 +1476,7 @@ export interface paths {
         /** Returns an item's metadata (supports long polling) */
         get: operations["getMetadata"];
         /**
-         * Replaces an item's owner, description and labels
+         * Updates an item's owner, description and labels; omitted fields keep their values
          * @description Creates a `described` release with unchanged content.
          */
         put: operations["putMetadata"];
@@ -2053,7 +2053,7 @@ export interface paths {
         };
         /** Read a service's settings or the defaults */
         get: operations["getService"];
-        /** Replace a service's settings; omitted fields get their defaults */
+        /** Update a service's settings; omitted fields keep their values */
         put: operations["putService"];
         post?: never;
         /** Reset a service's settings; its instances stay */
@@ -2310,7 +2310,7 @@ export interface paths {
         get: operations["getSource"];
         /**
          * Make a namespace follow a Git branch
-         * @description The first sync runs in the background. It deletes items that have no file.
+         * @description Responds with 409, and stores nothing, if the first sync would do harm, such as deleting items that have no file. That sync runs in the background.
          */
         put: operations["putSource"];
         post?: never;
@@ -2332,7 +2332,7 @@ export interface paths {
         put?: never;
         /**
          * Show what connecting a Git source would create, replace and delete
-         * @description Fetches the commit and stores nothing. Responds with 409 if the sync would fail.
+         * @description Fetches the commit and stores nothing. Responds with 409 if the sync would fail or do harm.
          */
         post: operations["previewSource"];
         delete?: never;
@@ -2352,7 +2352,7 @@ export interface paths {
         put?: never;
         /**
          * Sync a Git source now
-         * @description Responds with 200 if the newest commit is published, and with 409 if the sync failed or is blocked. 202 means that the commit waits for a review or a rollout, or that the sync has not ended after 8 seconds.
+         * @description Responds with 200 if the newest commit is published, and with 409 if the sync failed or is blocked. 202 means that the commit waits for a review or a rollout, or that the sync has not ended after 8 seconds. `allow` covers the commits that wait already, or the one that `commit` names.
          */
         post: operations["syncSource"];
         delete?: never;
@@ -5917,13 +5917,13 @@ export interface components {
             secret?: boolean;
         };
         MetadataBody: {
-            /** @description The item's description; cleared if omitted */
+            /** @description The item's description; kept if omitted, and cleared if empty */
             description?: string;
-            /** @description All labels of the item, by name; cleared if omitted */
+            /** @description All labels of the item, by name; kept if omitted, and cleared if empty */
             labels?: {
                 [key: string]: string;
             };
-            /** @description The item's owner; cleared if omitted */
+            /** @description The item's owner; kept if omitted, and cleared if empty */
             owner?: string;
         };
         MetadataDiff: {
@@ -7951,7 +7951,7 @@ export interface components {
             protectionMaxSeconds: number;
             /**
              * Format: double
-             * @description Mass-failure protection starts when more than this fraction of the serving instances expires within one TTL; 1 disables it. If omitted, it is 0.5, and at least three must expire
+             * @description Mass-failure protection starts when more than this fraction of the serving instances expires within one TTL; 1 disables it. By default it is 0.5, and at least three must expire. Null restores that default
              */
             protectionThreshold: number;
             /**
@@ -7985,9 +7985,9 @@ export interface components {
             protectionMaxSeconds?: number;
             /**
              * Format: double
-             * @description Mass-failure protection starts when more than this fraction of the serving instances expires within one TTL; 1 disables it. If omitted, it is 0.5, and at least three must expire
+             * @description Mass-failure protection starts when more than this fraction of the serving instances expires within one TTL; 1 disables it. By default it is 0.5, and at least three must expire. Null restores that default
              */
-            protectionThreshold?: number;
+            protectionThreshold?: number | null;
             /** @description Up to 16 rules, of which the first that matches overrides an instance's registered weight */
             weights?: components["schemas"]["Weight"][];
         };
@@ -8505,6 +8505,8 @@ export interface components {
         SourceError: {
             /** @description The commit that could not be applied; absent if none could be read */
             commit?: components["schemas"]["SourceCommit"];
+            /** @description What the waiting commits would do, and what a sync can name in `allow`; absent if none waits for that */
+            harms?: components["schemas"]["RefusedHarm"][];
             /** @description What went wrong */
             message: string;
             /** @description The invalid files, at most 20 */
@@ -8778,7 +8780,7 @@ export interface components {
             message: string;
             /** @description One of `direct`, `request`, `import`, `promotion`, `git`, `region` and `bridge`; `unknown` if an older version published it */
             origin: string;
-            /** @description One of `rolling-out`, `paused`, `halted`, `aborted`, `replaced`, `published`, `partly-rolled-back` and `rolled-back` */
+            /** @description One of `rolling-out`, `paused`, `halted`, `aborted`, `replaced`, `published`, `incomplete`, `partly-rolled-back` and `rolled-back` */
             outcome: string;
             /**
              * Format: int64
@@ -18651,7 +18653,10 @@ export interface operations {
     };
     putSource: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
+            };
             header?: never;
             path: {
                 namespace: string;
@@ -18735,7 +18740,10 @@ export interface operations {
     };
     previewSource: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
+            };
             header?: never;
             path: {
                 namespace: string;
@@ -18776,6 +18784,8 @@ export interface operations {
     syncSource: {
         parameters: {
             query?: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description A commit id, or `newest`. Reports only on that commit and those of its author that arrived with it */
                 commit?: string;
                 /** @description Applies the commit even if it is not new, which reverts drift */
