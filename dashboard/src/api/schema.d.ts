@@ -12535,7 +12535,7 @@ export interface operations {
                 owner?: string;
                 /** @description Encrypts the item and requires the reveal permission to read it. Unchanged if omitted */
                 secret?: boolean;
-                /** @description `none` publishes even if the namespace requires a canary, as does `bake=0s`. The audit log records it */
+                /** @description `none` publishes even if the namespace requires a canary, and aborts a rollout of the item. The audit log records it */
                 steps?: "none";
             };
             header?: {
@@ -12633,7 +12633,7 @@ export interface operations {
                 bake?: "0s";
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
-                /** @description `none` publishes even if the namespace requires a canary, as does `bake=0s`. The audit log records it */
+                /** @description `none` publishes even if the namespace requires a canary, and aborts a rollout of the item. The audit log records it */
                 steps?: "none";
             };
             header?: {
@@ -12739,7 +12739,7 @@ export interface operations {
                 line?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
-                /** @description `none` publishes even if the namespace requires a canary, as does `bake=0s`. The audit log records it */
+                /** @description `none` publishes even if the namespace requires a canary, and aborts a rollout of the item. The audit log records it */
                 steps?: "none";
             };
             header?: {
@@ -12827,7 +12827,7 @@ export interface operations {
                 review?: "never" | "auto" | "always";
                 /** @description The service of the clients that do not reveal their application */
                 service?: string;
-                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout, and aborts the rollouts of the items */
                 steps?: string;
                 /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
                 untried?: "wait" | "publish";
@@ -14523,7 +14523,7 @@ export interface operations {
                 root?: string;
                 /** @description The service of the clients that do not reveal their application */
                 service?: string;
-                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout, and aborts the rollouts of the items */
                 steps?: string;
                 /** @description The destination folder */
                 under?: string;
@@ -15171,7 +15171,7 @@ export interface operations {
                 bake?: "0s";
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
-                /** @description `none` publishes even if the namespace requires a canary, as does `bake=0s`. The audit log records it */
+                /** @description `none` publishes even if the namespace requires a canary, and aborts a rollout of the item. The audit log records it */
                 steps?: "none";
             };
             header?: {
@@ -15405,7 +15405,7 @@ export interface operations {
                 review?: "never" | "auto" | "always";
                 /** @description The service of the clients that do not reveal their application */
                 service?: string;
-                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout, and aborts the rollouts of the items */
                 steps?: string;
                 /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
                 untried?: "wait" | "publish";
@@ -15524,7 +15524,7 @@ export interface operations {
                 line?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
-                /** @description `none` publishes even if the namespace requires a canary, as does `bake=0s`. The audit log records it */
+                /** @description `none` publishes even if the namespace requires a canary, and aborts a rollout of the item. The audit log records it */
                 steps?: "none";
             };
             header?: {
@@ -15588,7 +15588,7 @@ export interface operations {
                 line?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
-                /** @description `none` publishes even if the namespace requires a canary, as does `bake=0s`. The audit log records it */
+                /** @description `none` publishes even if the namespace requires a canary, and aborts a rollout of the item. The audit log records it */
                 steps?: "none";
             };
             header?: {
@@ -16427,7 +16427,7 @@ export interface operations {
                 review?: "never" | "auto" | "always";
                 /** @description The service of the clients that do not reveal their application */
                 service?: string;
-                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout, and aborts the rollouts of the items */
                 steps?: string;
                 /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
                 untried?: "wait" | "publish";
@@ -16524,7 +16524,7 @@ export interface operations {
                 service?: string;
                 /** @description With `app`, `false` leaves the shared files as they are */
                 shared?: boolean;
-                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout, and aborts the rollouts of the items */
                 steps?: string;
                 /** @description Goes back to the state after this revision, or at a time such as `2027-01-31T14:00:00Z` */
                 to?: string;
@@ -16614,7 +16614,7 @@ export interface operations {
                 review?: "never" | "auto" | "always";
                 /** @description The service of the clients that do not reveal their application */
                 service?: string;
-                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout, and aborts the rollouts of the items */
                 steps?: string;
                 /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
                 untried?: "wait" | "publish";
