@@ -5560,17 +5560,18 @@ components:
         owner:
           type: string
           maxLength: 256
-          description: The item's owner; cleared if omitted
+          description: "The item's owner; kept if omitted, and cleared if empty"
         description:
           type: string
           maxLength: 1024
-          description: The item's description; cleared if omitted
+          description: "The item's description; kept if omitted, and cleared if empty"
         labels:
           type: object
           additionalProperties:
             type: string
           maxProperties: 32
-          description: "All labels of the item, by name; cleared if omitted"
+          description: "All labels of the item, by name; kept if omitted, and cleared\
+            \ if empty"
     MetadataDiff:
       type: object
       properties:
@@ -7253,6 +7254,32 @@ components:
             \ so that entries and counts leave out the rest; otherwise absent"
       required:
       - changes
+    RefusedHarm:
+      type: object
+      properties:
+        harm:
+          type: string
+          description: "One of `break`, `empty`, `delete`, `shared`, `secret` and\
+            \ `overwrite`"
+        detail:
+          type: string
+          description: What the change would do
+        items:
+          type: array
+          items:
+            type: string
+          description: The first 100 items that cause the harm or suffer it
+        applications:
+          type: array
+          items:
+            type: string
+          description: "The first 100 applications that suffer it, as far as the caller\
+            \ may know of them"
+      required:
+      - harm
+      - detail
+      - items
+      - applications
     RegionBridge:
       type: object
       properties:
@@ -7783,6 +7810,12 @@ components:
         why:
           type: string
           description: The message of the error in `blocked`
+        harms:
+          type: array
+          items:
+            $ref: "#/components/schemas/RefusedHarm"
+          description: "The harms that publishing the request now would do, and that\
+            \ it does not allow; absent if there are none"
         applications:
           type: array
           items:
@@ -7871,6 +7904,12 @@ components:
           type: string
           description: "`0s` if the request declines the bake time, and so is never\
             \ rolled back automatically; otherwise absent"
+        allowed:
+          type: array
+          items:
+            type: string
+          description: "The harms that the request may do, such as `break`; absent\
+            \ if there are none"
         items:
           type: array
           items:
@@ -8832,8 +8871,8 @@ components:
           type: number
           format: double
           description: "Mass-failure protection starts when more than this fraction\
-            \ of the serving instances expires within one TTL; 1 disables it. If omitted,\
-            \ it is 0.5, and at least three must expire"
+            \ of the serving instances expires within one TTL; 1 disables it. By default\
+            \ it is 0.5, and at least three must expire. Null restores that default"
         protectionMaxSeconds:
           type: integer
           format: int64
@@ -8884,13 +8923,15 @@ components:
           maxProperties: 64
           description: Free-form text entries about the service
         protectionThreshold:
-          type: number
+          type:
+          - number
+          - "null"
           format: double
           maximum: 1
           exclusiveMinimum: 0
           description: "Mass-failure protection starts when more than this fraction\
-            \ of the serving instances expires within one TTL; 1 disables it. If omitted,\
-            \ it is 0.5, and at least three must expire"
+            \ of the serving instances expires within one TTL; 1 disables it. By default\
+            \ it is 0.5, and at least three must expire. Null restores that default"
         protectionMaxSeconds:
           type: integer
           format: int64
@@ -9786,6 +9827,12 @@ components:
           items:
             $ref: "#/components/schemas/FileProblem"
           description: "The invalid files, at most 20"
+        harms:
+          type: array
+          items:
+            $ref: "#/components/schemas/RefusedHarm"
+          description: "What the waiting commits would do, and what a sync can name\
+            \ in `allow`; absent if none waits for that"
         since:
           type: string
           description: When this failure first occurred
@@ -10238,7 +10285,7 @@ components:
         outcome:
           type: string
           description: "One of `rolling-out`, `paused`, `halted`, `aborted`, `replaced`,\
-            \ `published`, `partly-rolled-back` and `rolled-back`"
+            \ `published`, `incomplete`, `partly-rolled-back` and `rolled-back`"
         untried:
           type: boolean
           description: Whether it was published although an affected application had
@@ -10259,6 +10306,12 @@ components:
         message:
           type: string
           description: The message of its releases
+        allowed:
+          type: array
+          items:
+            type: string
+          description: "The harms that the change was allowed to do, such as `break`;\
+            \ absent if there are none"
         commits:
           type: array
           items:
@@ -10623,6 +10676,10 @@ components:
         secret:
           type: boolean
           description: True if the item is stored as a secret; otherwise absent
+        abortsRollout:
+          type: boolean
+          description: True if `steps=none` aborts a running rollout of the item;
+            otherwise absent
       required:
       - name
       - action
@@ -11331,6 +11388,7 @@ components:
           - rollout-under-way
           - review-needed
           - canary-needed
+          - harmful-change
           - frozen
           - base-moved
           - change-request-ended
@@ -11362,6 +11420,7 @@ components:
           - wrong-cluster
           - invalid-secret
           - revision-not-reached
+          - check-incomplete
           - unavailable
           - internal-error
           description: "The stable error code, for programs to match on"
@@ -14907,6 +14966,13 @@ paths:
         required: true
         schema:
           type: string
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
       - description: "The author of the change, recorded in the history"
         name: author
         in: query
@@ -15071,6 +15137,13 @@ paths:
         required: true
         schema:
           type: string
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
       - description: "The author of the change, recorded in the history"
         name: author
         in: query
@@ -15231,6 +15304,13 @@ paths:
           - comment
           - rebase
           - publish
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
       - description: "Schedules the publication, for example `2027-01-31T06:00:00Z`"
         name: at
         in: query
@@ -15654,6 +15734,13 @@ paths:
         schema:
           type: string
           pattern: .+
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
       - description: "The author of the change, recorded in the history"
         name: author
         in: query
@@ -15694,8 +15781,8 @@ paths:
         in: query
         schema:
           type: boolean
-      - description: "`none` publishes even if the namespace requires a canary, as\
-          \ does `bake=0s`. The audit log records it"
+      - description: "`none` publishes even if the namespace requires a canary, and\
+          \ aborts a rollout of the item. The audit log records it"
         name: steps
         in: query
         schema:
@@ -15810,6 +15897,13 @@ paths:
         schema:
           type: string
           pattern: .+
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
       - description: "The author of the change, recorded in the history"
         name: author
         in: query
@@ -15836,8 +15930,8 @@ paths:
         in: query
         schema:
           type: string
-      - description: "`none` publishes even if the namespace requires a canary, as\
-          \ does `bake=0s`. The audit log records it"
+      - description: "`none` publishes even if the namespace requires a canary, and\
+          \ aborts a rollout of the item. The audit log records it"
         name: steps
         in: query
         schema:
@@ -16014,6 +16108,13 @@ paths:
         schema:
           type: string
           pattern: .+
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
       - description: "The author of the change, recorded in the history"
         name: author
         in: query
@@ -16032,8 +16133,8 @@ paths:
         in: query
         schema:
           type: string
-      - description: "`none` publishes even if the namespace requires a canary, as\
-          \ does `bake=0s`. The audit log records it"
+      - description: "`none` publishes even if the namespace requires a canary, and\
+          \ aborts a rollout of the item. The audit log records it"
         name: steps
         in: query
         schema:
@@ -16162,6 +16263,13 @@ paths:
         required: true
         schema:
           type: string
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
       - description: "The author of the change, recorded in the history"
         name: author
         in: query
@@ -16275,7 +16383,7 @@ paths:
           type: string
       - description: "Opens a change request whose changes start as one canary, with\
           \ steps such as `5:10m,25:1h,100`. `none` declines the namespace's default\
-          \ rollout"
+          \ rollout, and aborts the rollouts of the items"
         name: steps
         in: query
         schema:
@@ -18482,6 +18590,13 @@ paths:
         schema:
           type: string
           pattern: .+
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
       - description: "The author of the change, recorded in the history"
         name: author
         in: query
@@ -18700,6 +18815,13 @@ paths:
         required: true
         schema:
           type: string
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
       - description: "The author of the change, recorded in the history"
         name: author
         in: query
@@ -18832,7 +18954,7 @@ paths:
           type: string
       - description: "Opens a change request whose changes start as one canary, with\
           \ steps such as `5:10m,25:1h,100`. `none` declines the namespace's default\
-          \ rollout"
+          \ rollout, and aborts the rollouts of the items"
         name: steps
         in: query
         schema:
@@ -19669,7 +19791,8 @@ paths:
           $ref: "#/components/responses/Status507"
   /api/v1/namespaces/{namespace}/metadata/{item}:
     put:
-      summary: "Replaces an item's owner, description and labels"
+      summary: "Updates an item's owner, description and labels; omitted fields keep\
+        \ their values"
       description: Creates a `described` release with unchanged content.
       operationId: putMetadata
       tags:
@@ -19687,6 +19810,13 @@ paths:
         schema:
           type: string
           pattern: .+
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
       - description: "The author of the change, recorded in the history"
         name: author
         in: query
@@ -19705,8 +19835,8 @@ paths:
         in: query
         schema:
           type: string
-      - description: "`none` publishes even if the namespace requires a canary, as\
-          \ does `bake=0s`. The audit log records it"
+      - description: "`none` publishes even if the namespace requires a canary, and\
+          \ aborts a rollout of the item. The audit log records it"
         name: steps
         in: query
         schema:
@@ -20044,6 +20174,13 @@ paths:
         required: true
         schema:
           type: string
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
       - description: "The author of the change, recorded in the history"
         name: author
         in: query
@@ -20134,7 +20271,7 @@ paths:
           type: string
       - description: "Opens a change request whose changes start as one canary, with\
           \ steps such as `5:10m,25:1h,100`. `none` declines the namespace's default\
-          \ rollout"
+          \ rollout, and aborts the rollouts of the items"
         name: steps
         in: query
         schema:
@@ -20233,6 +20370,13 @@ paths:
         schema:
           type: string
           pattern: .+
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
       - description: "The author of the change, recorded in the history"
         name: author
         in: query
@@ -20265,8 +20409,8 @@ paths:
         in: query
         schema:
           type: string
-      - description: "`none` publishes even if the namespace requires a canary, as\
-          \ does `bake=0s`. The audit log records it"
+      - description: "`none` publishes even if the namespace requires a canary, and\
+          \ aborts a rollout of the item. The audit log records it"
         name: steps
         in: query
         schema:
@@ -20411,6 +20555,13 @@ paths:
         schema:
           type: string
           pattern: .+
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
       - description: "The author of the change, recorded in the history"
         name: author
         in: query
@@ -20443,8 +20594,8 @@ paths:
         in: query
         schema:
           type: string
-      - description: "`none` publishes even if the namespace requires a canary, as\
-          \ does `bake=0s`. The audit log records it"
+      - description: "`none` publishes even if the namespace requires a canary, and\
+          \ aborts a rollout of the item. The audit log records it"
         name: steps
         in: query
         schema:
@@ -21597,6 +21748,13 @@ paths:
         required: true
         schema:
           type: string
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
       - description: "The author of the change, recorded in the history"
         name: author
         in: query
@@ -21705,7 +21863,7 @@ paths:
           type: string
       - description: "Opens a change request whose changes start as one canary, with\
           \ steps such as `5:10m,25:1h,100`. `none` declines the namespace's default\
-          \ rollout"
+          \ rollout, and aborts the rollouts of the items"
         name: steps
         in: query
         schema:
@@ -21799,6 +21957,13 @@ paths:
       - name: namespace
         in: path
         required: true
+        schema:
+          type: string
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
         schema:
           type: string
       - description: "Limits `to` to the items of this application, including shared\
@@ -21904,7 +22069,7 @@ paths:
           type: boolean
       - description: "Opens a change request whose changes start as one canary, with\
           \ steps such as `5:10m,25:1h,100`. `none` declines the namespace's default\
-          \ rollout"
+          \ rollout, and aborts the rollouts of the items"
         name: steps
         in: query
         schema:
@@ -21998,6 +22163,13 @@ paths:
         schema:
           type: string
           pattern: .+
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
       - description: "The author of the change, recorded in the history"
         name: author
         in: query
@@ -22090,7 +22262,7 @@ paths:
           type: string
       - description: "Opens a change request whose changes start as one canary, with\
           \ steps such as `5:10m,25:1h,100`. `none` declines the namespace's default\
-          \ rollout"
+          \ rollout, and aborts the rollouts of the items"
         name: steps
         in: query
         schema:
@@ -22247,6 +22419,13 @@ paths:
           pattern: .+
       - description: "Comma-separated addresses or ranges, for example `10.1.0.0/16`"
         name: addresses
+        in: query
+        schema:
+          type: string
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
         in: query
         schema:
           type: string
@@ -23634,7 +23813,7 @@ paths:
         "507":
           $ref: "#/components/responses/Status507"
     put:
-      summary: Replace a service's settings; omitted fields get their defaults
+      summary: Update a service's settings; omitted fields keep their values
       operationId: putService
       tags:
       - Services
@@ -25012,8 +25191,9 @@ paths:
   /api/v1/namespaces/{namespace}/source:
     put:
       summary: Make a namespace follow a Git branch
-      description: The first sync runs in the background. It deletes items that have
-        no file.
+      description: "Responds with 409, and stores nothing, if the first sync would\
+        \ do harm, such as deleting items that have no file. That sync runs in the\
+        \ background."
       operationId: putSource
       tags:
       - Configuration
@@ -25021,6 +25201,13 @@ paths:
       - name: namespace
         in: path
         required: true
+        schema:
+          type: string
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
         schema:
           type: string
       requestBody:
@@ -25174,7 +25361,7 @@ paths:
     post:
       summary: "Show what connecting a Git source would create, replace and delete"
       description: Fetches the commit and stores nothing. Responds with 409 if the
-        sync would fail.
+        sync would fail or do harm.
       operationId: previewSource
       tags:
       - Configuration
@@ -25182,6 +25369,13 @@ paths:
       - name: namespace
         in: path
         required: true
+        schema:
+          type: string
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
         schema:
           type: string
       requestBody:
@@ -25231,7 +25425,8 @@ paths:
       summary: Sync a Git source now
       description: "Responds with 200 if the newest commit is published, and with\
         \ 409 if the sync failed or is blocked. 202 means that the commit waits for\
-        \ a review or a rollout, or that the sync has not ended after 8 seconds."
+        \ a review or a rollout, or that the sync has not ended after 8 seconds. `allow`\
+        \ covers the commits that wait already, or the one that `commit` names."
       operationId: syncSource
       tags:
       - Configuration
@@ -25239,6 +25434,13 @@ paths:
       - name: namespace
         in: path
         required: true
+        schema:
+          type: string
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
         schema:
           type: string
       - description: "A commit id, or `newest`. Reports only on that commit and those\

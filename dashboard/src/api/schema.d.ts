@@ -8974,6 +8974,8 @@ export interface components {
             item?: string;
         };
         TransferStep: {
+            /** @description True if `steps=none` aborts a running rollout of the item; otherwise absent */
+            abortsRollout?: boolean;
             /** @description The planned action: `create`, `replace`, `delete` or `unchanged` */
             action: string;
             /**

@@ -134,3 +134,12 @@ test("a preview whose check did not finish can be checked again", async () => {
   await expect.poll(() => action().disabled).toBe(false);
   expect(screen.queryByRole("region", { name: "Harms" })).toBeNull();
 });
+
+test("a change aborts a running rollout only once the user has confirmed that", async () => {
+  const steps = [{ name: "cart.yml", action: "delete", abortsRollout: true }];
+  preview(200, { ...DELETION, steps });
+  const abort = await checkbox(/Abort the running rollout of cart.yml/);
+  expect(action().disabled).toBe(true);
+  await userEvent.click(abort);
+  await expect.poll(() => action().disabled).toBe(false);
+});

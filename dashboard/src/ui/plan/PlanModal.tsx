@@ -104,7 +104,12 @@ export function PlanModal(props: Props) {
   // A change request has steps, so it cannot hold a canary that is selected in another way.
   const isTargeted = canary !== undefined && canary.by !== "steps";
   const onlySteps = canaries !== "any" || review;
+  // Declining the canary also aborts one that is running, which may be a colleague's.
+  const aborted = transfer?.steps.flatMap((step) => (step.abortsRollout ? step.name : [])) ?? [];
+  const [confirmedAborts, confirmAborts] = useState<readonly string[]>([]);
+  const mayAbort = aborted.every((item) => confirmedAborts.includes(item));
   const canApply =
+    mayAbort &&
     transfer?.blockers.length === 0 &&
     changes > 0 &&
     !isDefaultUnknown &&
@@ -223,6 +228,14 @@ export function PlanModal(props: Props) {
         {mutation.error && !canaryError && <PlanError problem={mutation.error} />}
         {preview.isError && !canaryError && <PlanError problem={preview.error} />}
         {preview.isLoading && <Skeleton height="6rem" screenreaderText="Comparing" />}
+        {aborted.length > 0 && (
+          <Checkbox
+            id="plan-abort"
+            label={`Abort the running rollout of ${aborted.join(", ")}`}
+            isChecked={mayAbort}
+            onChange={(_, checked) => confirmAborts(checked ? aborted : [])}
+          />
+        )}
         <HarmAlert check={mutation} remedies={props.remedies} />
         {transfer && props.notes?.(transfer)}
         {transfer && <TransferView transfer={transfer} />}

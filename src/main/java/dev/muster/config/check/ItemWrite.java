@@ -49,9 +49,10 @@ record ItemWrite(String item, @Nullable Node before, @Nullable Node after) {
   /** An item's node is also replaced when an item below it changes. */
   @SuppressWarnings("ReferenceEquality")
   private boolean isChange() {
-    return before == null || after == null
-        ? before != after
-        : before.data() != after.data() || before.attributes() != after.attributes();
+    if (before == null || after == null) {
+      return before != after;
+    }
+    return before.data() != after.data() || before.attributes() != after.attributes();
   }
 
   /**

@@ -6,7 +6,11 @@ import java.util.List;
 
 /** The history that a full cluster gives up for a publication. */
 public final class EvictableHistory {
-  /** The share of the capacity that {@link HistoryEviction} leaves to superseded releases. */
+  /**
+   * Eviction stops when the superseded releases take no more of the capacity than this. They are
+   * then the smallest histories, which would free almost nothing in a cluster that is full of live
+   * data.
+   */
   static final int SPARED_PERCENT = 5;
 
   private EvictableHistory() {}

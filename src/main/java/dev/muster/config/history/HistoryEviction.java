@@ -33,12 +33,6 @@ final class HistoryEviction {
    */
   private static final int FUTILE_PERCENT = 110;
 
-  /**
-   * Eviction stops when the superseded releases take no more than this. They are then the smallest
-   * histories, which would free almost nothing in a cluster that is full of live data.
-   */
-  private static final int SPARED_PERCENT = 5;
-
   /** The time after which a scan is repeated if any history has changed, whatever the estimate. */
   private static final long SCAN_AGE_MILLIS_MAX = TimeUnit.SECONDS.toMillis(10);
 
@@ -128,7 +122,7 @@ final class HistoryEviction {
   }
 
   private long evictableBytes(long supersededBytes) {
-    return Math.max(0, supersededBytes - percentOfCapacity(SPARED_PERCENT));
+    return Math.max(0, supersededBytes - percentOfCapacity(EvictableHistory.SPARED_PERCENT));
   }
 
   private boolean isFutile(State state, long evictableBytes) {

@@ -167,7 +167,7 @@ class RandomChangesTest {
               isSecret);
       String key = isSecret ? "port" : "which";
       String value = pick(List.of("a", "b", "c"));
-      long release = 1 + random.nextInt(4);
+      long release = 1L + random.nextInt(4);
       List<ItemChange> several =
           List.of(
               new ItemChange(item, ItemEdits.put(text, metadata, ItemVersion.Validation.STRICT)),

@@ -287,7 +287,8 @@ class ChangeRequestResourceTest extends ReviewFixture {
         .body("changes[0].unified", containsString("-max: 7\n"))
         .body("blocked", equalTo("base-moved"));
     postAction(ann, request, "publish").statusCode(409).body("code", equalTo("base-moved"));
-    postAction(ann, request, "rebase").statusCode(200);
+    postAction(ann, request, "rebase").statusCode(409).body("allow", equalTo("overwrite"));
+    postAction(ann, request, "rebase&allow=overwrite").statusCode(200);
     as(bob)
         .get(request)
         .then()
