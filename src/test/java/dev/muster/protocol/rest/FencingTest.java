@@ -103,7 +103,7 @@ class FencingTest {
 
   private void prepare() {
     Http.put(requests.namespace, "app.properties", "a=1");
-    Http.put(requests.namespace, "app.properties", "a=2");
+    Http.put(requests.namespace, "app.properties", "a=2\nb=1");
     given()
         .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/json")

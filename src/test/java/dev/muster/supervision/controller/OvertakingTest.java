@@ -29,6 +29,7 @@ import dev.muster.supervision.controller.Pod.Style;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -103,12 +104,14 @@ class OvertakingTest {
   }
 
   private void rollBack(String item) {
+    assertInstanceOf(WriteResult.Written.class, rollBack(item, Set.of()));
+  }
+
+  private WriteResult rollBack(String item, Set<Harm> allowed) {
     long previous = Releases.latest(fleet.store.local(), Fleet.NS, item).number() - 1;
-    assertInstanceOf(
-        WriteResult.Written.class,
-        new DirectChanges(fleet.store)
-            .rollback(Fleet.NS, item, previous, Publication.ANONYMOUS, Fleet.NONE)
-            .join());
+    return new DirectChanges(fleet.store)
+        .rollback(Fleet.NS, item, previous, Publication.ANONYMOUS.allowing(allowed), Fleet.NONE)
+        .join();
   }
 
   @ParameterizedTest
@@ -428,7 +431,9 @@ class OvertakingTest {
     commit(SHARED, Effect.GOOD, "a: ${b}");
     commit(GATE, Effect.GOOD, "b: ${a}");
     assertPending("[application.yml] rolling-out", "[gate.yml] failed");
-    rollBack(TILL);
+    // The rollback would close a cycle for the shared file's canaries.
+    assertInstanceOf(WriteResult.Rejected.class, rollBack(TILL, Set.of()));
+    assertInstanceOf(WriteResult.Written.class, rollBack(TILL, Set.of(Harm.BREAK)));
     run(1);
     assertTrue(rollout(SHARED).first().isHalted());
   }

@@ -11,6 +11,7 @@ import dev.muster.config.ConfigLimits;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.SchemaWriter;
+import dev.muster.config.harm.Harm;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
 import dev.muster.config.item.Publication;
@@ -84,7 +85,7 @@ class ChangeRequestsTest extends ChangeRequestFixture {
     approve(number, "bob");
     put(configs, "x", "2").join();
     assertRejected(ErrorCode.BASE_MOVED, publish(number));
-    requests.rebase("n", number, actor("eve")).join();
+    requests.withInitiator(allowing(Harm.OVERWRITE)).rebase("n", number, actor("eve")).join();
     assertEquals(2, find(number).version());
     assertTrue(find(number).approvals().isEmpty());
     assertInstanceOf(WriteResult.RequestUpdated.class, publish(number));
