@@ -22708,6 +22708,13 @@ paths:
         in: query
         schema:
           type: string
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
       - description: "The author of the change, recorded in the history"
         name: author
         in: query

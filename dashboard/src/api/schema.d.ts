@@ -16879,6 +16879,8 @@ export interface operations {
             query?: {
                 /** @description Comma-separated addresses or ranges, for example `10.1.0.0/16` */
                 addresses?: string;
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */

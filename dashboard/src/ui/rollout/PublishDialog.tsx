@@ -1,8 +1,9 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { ApiProblem, call } from "../../api/http";
 import { getRollouts, rolloutsKey, type RolloutSummary } from "../../api/rollouts";
 import { FormDialog } from "../FormDialog";
+import { useCheckedWrite } from "../harms/useCheckedWrite";
 import { notify } from "../notices";
 import { AUTHOR } from "../stored";
 import { RelativeTime } from "../time";
@@ -14,7 +15,12 @@ const ATTEMPTS_MAX = 3;
  * Publishes a rollout if it still has the content and the state that the user saw. A step changes
  * the rollout's ETag too, so the request carries the latest one that has that content and state.
  */
-async function publish(namespace: string, seen: RolloutSummary, attempt = 1): Promise<unknown> {
+async function publish(
+  namespace: string,
+  seen: RolloutSummary,
+  allow: string | undefined,
+  attempt = 1,
+): Promise<unknown> {
   const now = (await getRollouts(namespace)).get(seen.name);
   if (now?.revision !== seen.revision || now.state !== seen.state) {
     throw new ApiProblem(
@@ -26,14 +32,14 @@ async function publish(namespace: string, seen: RolloutSummary, attempt = 1): Pr
   try {
     const { data } = await call("POST", "namespaces/{namespace}/rollouts/{item}", {
       path: { namespace, item: seen.name },
-      query: { author: AUTHOR.get(), promote: true },
+      query: { author: AUTHOR.get(), promote: true, allow },
       ifRevision: now.version,
     });
     return data;
   } catch (problem) {
     const hasMoved = problem instanceof ApiProblem && problem.status === 412;
     if (!hasMoved || attempt === ATTEMPTS_MAX) throw problem;
-    return publish(namespace, seen, attempt + 1);
+    return publish(namespace, seen, allow, attempt + 1);
   }
 }
 
@@ -51,13 +57,16 @@ export function PublishDialog({
 }) {
   const [seen] = useState(rollout);
   const client = useQueryClient();
-  const publishing = useMutation({
-    mutationFn: async () => {
-      showWarnings(await publish(namespace, seen));
+  const reload = () => client.invalidateQueries({ queryKey: rolloutsKey(namespace) });
+  const publishing = useCheckedWrite({
+    subject: seen.revision,
+    write: async (allow) => {
+      showWarnings(await publish(namespace, seen, allow));
       notify(`Published ${subject}`);
       onClose();
+      await reload();
     },
-    onSettled: () => client.invalidateQueries({ queryKey: rolloutsKey(namespace) }),
+    onError: () => void reload(),
   });
   const isHalted = seen.state === "halted";
   return (
@@ -67,7 +76,8 @@ export function PublishDialog({
       action="Publish to all"
       isDanger={isHalted}
       mutation={publishing}
-      onSubmit={publishing.mutate}
+      check={publishing}
+      onSubmit={publishing.submit}
       onClose={onClose}
     >
       <p>

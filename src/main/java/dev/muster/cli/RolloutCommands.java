@@ -158,10 +158,11 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
       @Parameters(paramLabel = "ITEM") String item,
       @Option(names = "--if-revision", description = "Require the revision that 'status' printed.")
           @Nullable Long revision,
+      @Mixin AllowOption allow,
       @Mixin AttributionOptions attribution)
       throws IOException {
     send(
-        request("POST", item, attribution).param("promote", true).ifMatch(revision),
+        allow.applyTo(request("POST", item, attribution)).param("promote", true).ifMatch(revision),
         "Published",
         item);
   }

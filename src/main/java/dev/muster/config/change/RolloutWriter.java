@@ -212,14 +212,17 @@ public class RolloutWriter {
 
   private PlannedWrite planManualPromotion(
       State state, ChangeRollout rollout, String item, Publication publication, boolean wasTried) {
-    PlannedWrite write = planPromotion(state, rollout, item, publication, wasTried, Reason.NONE);
+    // The files around a canary may have changed since its start, above all while it was halted.
+    ChangeSet promotion = promotion(state, rollout, publication).withInitiator(initiator);
     // The approved steps of such a rollout are over, and only an operator can end it.
     if (!wasTried && rollout.plan().isPausedForLackOfClients()) {
-      return write.withReviewStatus(
-          ChangeRule.reviewStatus(state, rollout.namespace(), rollout.plan()));
+      promotion =
+          promotion.withReviewStatus(
+              ChangeRule.reviewStatus(state, rollout.namespace(), rollout.plan()));
+    } else {
+      rejectEarlyPromotion(state, rollout);
     }
-    rejectEarlyPromotion(state, rollout);
-    return write;
+    return planPromotion(state, rollout, item, promotion, wasTried, Reason.NONE);
   }
 
   /** Returns a precondition that fails if the content or the status has changed. */
@@ -261,10 +264,28 @@ public class RolloutWriter {
             ParseExecutor.run(
                 rollout.items().size() > 1 || planner.isSlowToPublish(state, namespace, item),
                 () ->
-                    planPromotion(state, rollout, item, Publication.ANONYMOUS, wasTried, basis)
+                    planPromotion(
+                            state,
+                            rollout,
+                            item,
+                            promotion(state, rollout, Publication.ANONYMOUS).unchecked(),
+                            wasTried,
+                            basis)
                         .with(List.of(fence, rollout.unchanged()), changes)
                         .withReviewStatus(
                             ChangeRule.reviewStatus(state, namespace, rollout.plan()))));
+  }
+
+  private static ChangeSet promotion(State state, ChangeRollout rollout, Publication publication) {
+    List<ItemChange> changes =
+        rollout.items().stream()
+            .map(each -> new ItemChange(each.item(), ItemEdits.promote(each)).replacingRollout())
+            .toList();
+    return new ChangeSet(
+            rollout.namespace(),
+            changes,
+            publication.withDefaultsFrom(rollout.first().publication()))
+        .withOrigin(RolloutEnd.origin(state, rollout));
   }
 
   /** Plans a promotion whose result is the release of one of the items. */
@@ -272,21 +293,9 @@ public class RolloutWriter {
       State state,
       ChangeRollout rollout,
       String item,
-      Publication publication,
+      ChangeSet changeSet,
       boolean wasTried,
       Reason basis) {
-    List<ItemChange> changes =
-        rollout.items().stream()
-            .map(each -> new ItemChange(each.item(), ItemEdits.promote(each)).replacingRollout())
-            .toList();
-    var changeSet =
-        new ChangeSet(
-                rollout.namespace(),
-                changes,
-                publication.withDefaultsFrom(rollout.first().publication()))
-            .withOrigin(RolloutEnd.origin(state, rollout))
-            .withInitiator(initiator)
-            .unchecked(); // It was checked before its canary started.
     Path history = Releases.path(rollout.namespace(), item);
     return CheckedPlan.forPublication(planner.plan(state, changeSet))
         .toWrite()

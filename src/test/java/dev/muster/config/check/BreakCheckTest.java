@@ -30,6 +30,7 @@ import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -41,6 +42,7 @@ import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -100,6 +102,23 @@ class BreakCheckTest {
     assertEquals(
         Set.of(Harm.BREAK),
         Releases.latest(fixture.store.local(), "n", "cart.yaml").publication().allowed());
+  }
+
+  @Test
+  void aHaltedCanaryIsCheckedAgainWhenSomebodyPublishesIt() {
+    runCartWithInclude();
+    fixture.put("shared/mq.yaml", "host: mq1");
+    fixture.startCanary("cart.yaml", "muster.include: shared/mq.yaml", Publication.ANONYMOUS);
+    fixture
+        .rollouts
+        .updatePlan("n", "cart.yaml", plan -> plan.withStatus(RolloutStatus.HALTED, ""), NONE)
+        .join();
+    assertPasses(fixture.delete("shared/mq.yaml"));
+
+    Function<Publication, WriteResult> publish =
+        by -> fixture.rollouts.promote("n", "cart.yaml", by, NONE, (state, rollout) -> true).join();
+    assertTrue(isRefused(publish.apply(Publication.ANONYMOUS)));
+    assertPasses(publish.apply(Publication.ANONYMOUS.allowing(Set.of(Harm.BREAK))));
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.muster.config.WriteResult;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.source.Overtaking;
+import dev.muster.config.harm.Harm;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;

@@ -2,13 +2,18 @@ package dev.muster.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Await;
+import dev.muster.store.core.Limits;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Publishes items and rollouts on a real node and reads the clients' reports. */
+/**
+ * Publishes items and rollouts on a real node and reads the clients' reports. It allows harmful
+ * changes, because the tests show what clients do with a broken configuration.
+ */
 public record Operator(URI uri, String namespace) {
   public Operator createNamespace() {
     return send("PUT", "", "");
@@ -29,20 +34,20 @@ public record Operator(URI uri, String namespace) {
   }
 
   public Operator put(String item, String content) {
-    return send("PUT", "/configs/" + item, content);
+    return change("PUT", "/configs/" + item, content);
   }
 
   public Operator delete(String item) {
-    return send("DELETE", "/configs/" + item, "");
+    return change("DELETE", "/configs/" + item, "");
   }
 
   /** Starts a rollout to all clients. */
   public Operator canary(String item, String content) {
-    return send("PUT", "/rollouts/" + item + "?percent=100", content);
+    return change("PUT", "/rollouts/" + item + "?percent=100", content);
   }
 
   public Operator promote(String item) {
-    return send("POST", "/rollouts/" + item + "?promote=true", "");
+    return change("POST", "/rollouts/" + item + "?promote=true", "");
   }
 
   public Operator abort(String item) {
@@ -102,7 +107,7 @@ public record Operator(URI uri, String namespace) {
   }
 
   public Operator trial(String item, String content, String steps) {
-    return send("PUT", "/rollouts/" + item + "?steps=" + steps, content);
+    return change("PUT", "/rollouts/" + item + "?steps=" + steps, content);
   }
 
   public Map<?, ?> rollout(String item) {
@@ -111,6 +116,10 @@ public record Operator(URI uri, String namespace) {
 
   public Map<String, Object> get(String path) {
     return new Curl(uri).get("namespaces/" + namespace + path);
+  }
+
+    private Operator change(String method, String path, String body) {
+    return send(method, path + (path.contains("?") ? "&" : "?") + "allow=break,empty", body);
   }
 
   private Operator send(String method, String path, String body) {

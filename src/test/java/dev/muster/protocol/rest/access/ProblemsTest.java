@@ -20,6 +20,7 @@ import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 import jakarta.inject.Inject;
@@ -77,9 +78,9 @@ class ProblemsTest extends AccessFixture {
         "till.yml?secret=true | a: 1 | reveal | till.yml",
         "till-prod.yml | a: 2 | read | till-prod.yml"
       })
-  void aLockoutIsNamedByThePlanTheWriteAndTheList(
+  void aLockoutIsRefusedAndOnceAllowedIsListed(
       String target, String text, String verb, String item) {
-    put(admin, "configs/till.yml", ""); // The write under test then loses no key.
+    put(admin, "configs/till.yml?allow=empty", ""); // The write under test then loses no key.
     String grant = "'%s' lacks %s:/namespaces/%1$s/configs/%s".formatted(namespace, verb, item);
     var change =
         Map.of(
@@ -92,10 +93,13 @@ class ProblemsTest extends AccessFixture {
     json(admin, Map.of("changes", List.of(change)))
         .post(base + "/change-requests?dryRun=true")
         .then()
-        .body("warnings", hasItem(containsString(grant)));
+        .statusCode(409)
+        .body("detail", containsString(grant));
+    refused(admin, "configs/" + target, text).body("detail", containsString(grant));
+    read(till).statusCode(200);
     assertEquals(List.of(), kinds(admin));
 
-    put(admin, "configs/" + target, text).body("warnings", contains(containsString(grant)));
+    put(admin, "configs/" + target + (target.contains("?") ? "&" : "?") + "allow=break", text);
     read(till).statusCode(403);
     as(till).get(PROBLEMS).then().body("problems.summary", contains(containsString(grant)));
     status().body("status", equalTo("denied"));
@@ -107,27 +111,24 @@ class ProblemsTest extends AccessFixture {
   }
 
   @Test
-  void aCanaryAndAPublishedRequestWarnToo() {
-    var named = contains(containsString("configs/db.yml"));
-    put(till, "rollouts/till.yml?percent=1", INCLUDE).body("warnings", named);
-    as(till).delete(base + "/rollouts/till.yml").then().statusCode(200);
-    int number =
-        json(till, Map.of("changes", List.of(Map.of("item", "till.yml", "content", INCLUDE))))
-            .post(base + "/change-requests")
-            .path("number");
-    as(till)
-        .post(base + "/change-requests/" + number + "?action=publish")
+  void aCanaryAndAChangeRequestAreRefusedToo() {
+    var named = containsString("configs/db.yml");
+    refused(till, "rollouts/till.yml?percent=1", INCLUDE).body("detail", named);
+    json(till, Map.of("changes", List.of(Map.of("item", "till.yml", "content", INCLUDE))))
+        .post(base + "/change-requests")
         .then()
-        .body("warnings", named);
+        .statusCode(409)
+        .body("detail", named);
   }
 
   @Test
   void anotherTeamLearnsNoName() {
     String other =
         tokenWithGrant("read,publish", "/namespaces/" + namespace + "/configs/application.yml");
-    put(other, "configs/application.yml", "b: 1")
-        .body("warnings", contains(containsString("not named here")))
+    refused(other, "configs/application.yml", "b: 1")
+        .body("detail", containsString("an application"))
         .body(not(containsString("till")));
+    put(other, "configs/application.yml?allow=break", "b: 1").body(not(containsString("till")));
     assertEquals(List.of("application-denied"), kinds(admin));
     as(other)
         .get(PROBLEMS)
@@ -146,7 +147,7 @@ class ProblemsTest extends AccessFixture {
             .path("token"))
         .statusCode(200);
     Await.until("the token is recorded", () -> kinds(till).contains("token-expiring"));
-    put(admin, "configs/till.yml", INCLUDE);
+    put(admin, "configs/till.yml?allow=break", INCLUDE);
 
     assertEquals(List.of("application-denied"), kinds(consumer));
     as(consumer)
@@ -238,7 +239,7 @@ class ProblemsTest extends AccessFixture {
   }
 
   @Test
-  void editsOnAStandbyWarn() {
+  void aStandbyWarnsOfAnItemsEditAndRefusesARoles() {
     // Without a bridge that follows, the leader deletes the standby's nodes at its next tick.
     var config = Map.of("access", true);
     var bridge = Map.of("type", "muster", "url", "http://127.0.0.1:1", "config", config);
@@ -252,7 +253,10 @@ class ProblemsTest extends AccessFixture {
         new Change.Put(standby.child(StandbyNodes.ACCESS), marks, Change.attributes(Map.of())));
     try {
       put(till, "configs/till.yml", "a: 2").body("warnings", contains(containsString("standby")));
-      grant(REGISTER).body("warnings", contains(containsString("primary")));
+      grant(REGISTER).statusCode(200);
+      grant(REGISTER, "read configs/db.yml")
+          .statusCode(403)
+          .body("detail", containsString("primary"));
     } finally {
       submit(
           new Change.DeleteSubtree(standby),
@@ -333,9 +337,16 @@ class ProblemsTest extends AccessFixture {
   }
 
   private ValidatableResponse put(String token, String target, String text) {
-    var response =
-        as(token).contentType("text/plain; charset=utf-8").body(text).put(base + "/" + target);
+    var response = send(token, target, text);
     assertEquals(2, response.statusCode() / 100, response::asString);
     return response.then();
+  }
+
+  private ValidatableResponse refused(String token, String target, String text) {
+    return send(token, target, text).then().statusCode(409).body("allow", equalTo("break"));
+  }
+
+  private Response send(String token, String target, String text) {
+    return as(token).contentType("text/plain; charset=utf-8").body(text).put(base + "/" + target);
   }
 }

@@ -125,6 +125,7 @@ public class RolloutResource {
       @BeanParam ItemPath path,
       @Parameter(description = "Publishes the content as a release") @RestQuery boolean promote,
       @BeanParam RolloutParams params,
+      @BeanParam AllowParam allow,
       @BeanParam Attribution attribution) {
     RolloutSpec spec = params.toSpec();
     if (promote && !spec.isEmpty()) {
@@ -132,7 +133,7 @@ public class RolloutResource {
           "promote", "publishes to all clients and cannot be combined with targeting parameters");
     }
     return promote
-        ? rollouts.promote(attribution.call(), path.key(), precondition())
+        ? rollouts.promote(allow.applyTo(attribution.call()), path.key(), precondition())
         : rollouts.update(attribution.call(), path.key(), spec, precondition());
   }
 
