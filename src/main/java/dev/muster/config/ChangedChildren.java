@@ -1,11 +1,11 @@
 package dev.muster.config;
 
 import dev.muster.store.core.Node;
-import java.util.ArrayDeque;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Compares two versions of a node's children. */
 public final class ChangedChildren {
@@ -20,19 +20,27 @@ public final class ChangedChildren {
     if (before == after) {
       return names;
     }
-    Queue<Map.Entry<String, Node>> old = new ArrayDeque<>(before.entrySet());
-    after.forEach(
-        (name, node) -> {
-          while (!old.isEmpty() && old.element().getKey().compareTo(name) < 0) {
-            names.add(old.remove().getKey());
-          }
-          if (!old.isEmpty() && old.element().getValue() == node) {
-            old.remove();
-          } else {
-            names.add(name);
-          }
-        });
-    old.forEach(each -> names.add(each.getKey()));
+    Iterator<Map.Entry<String, Node>> rest = before.entrySet().iterator();
+    Map.Entry<String, Node> old = next(rest);
+    for (Map.Entry<String, Node> now : after.entrySet()) {
+      // Most entries are shared, which saves the comparison of their names.
+      while (old != null && old != now && old.getKey().compareTo(now.getKey()) < 0) {
+        names.add(old.getKey());
+        old = next(rest);
+      }
+      if (old != null && old.getValue() == now.getValue() && old.getKey().equals(now.getKey())) {
+        old = next(rest);
+      } else {
+        names.add(now.getKey());
+      }
+    }
+    for (; old != null; old = next(rest)) {
+      names.add(old.getKey());
+    }
     return names;
+  }
+
+  private static <T> @Nullable T next(Iterator<T> iterator) {
+    return iterator.hasNext() ? iterator.next() : null;
   }
 }

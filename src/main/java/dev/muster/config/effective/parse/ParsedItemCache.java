@@ -8,7 +8,6 @@ import dev.muster.config.item.Content;
 import dev.muster.format.Format;
 import dev.muster.format.parse.Document;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.memory.Heap;
 import java.util.List;
@@ -75,17 +74,11 @@ public final class ParsedItemCache {
       EffectiveLimits.PARSED_BYTES_MAX / EffectiveLimits.PARSED_ENTRIES_MAX;
 
   /**
-   * The latest results by their content. The check parses a content before it is written, and the
-   * polls then find the result for the copy that the log delivers.
+   * The results by their content, for as long as a cache holds them. The check parses a content
+   * before it is written, and the polls then find the result for the copy that the log delivers.
    */
-  private static final Cache<EqualContent, ParsedItem> RECENT =
-      Caffeine.newBuilder()
-          .executor(Runnable::run)
-          .weakValues()
-          .maximumWeight(2L * Limits.NODE_DATA_BYTES_MAX)
-          .weigher(
-              (EqualContent key, ParsedItem item) -> (int) WEIGHT_MIN + key.content.data().length())
-          .build();
+  private static final Cache<EqualContent, ParsedItem> BY_CONTENT =
+      Caffeine.newBuilder().executor(Runnable::run).weakValues().build();
 
   /** One cache for the process, because its limit is a share of the heap. */
   public static final ParsedItemCache SHARED = new ParsedItemCache();
@@ -182,10 +175,10 @@ public final class ParsedItemCache {
       return cached;
     }
     var equal = new EqualContent(item, Content.of(node), rules(item));
-    ParsedItem parsed = RECENT.getIfPresent(equal);
+    ParsedItem parsed = BY_CONTENT.getIfPresent(equal);
     if (parsed == null) {
       parsed = parse(item, equal.content);
-      RECENT.put(equal, parsed);
+      BY_CONTENT.put(equal, parsed);
     }
     cache.put(Key.of(item, node, rules(item)), parsed);
     return parsed;
