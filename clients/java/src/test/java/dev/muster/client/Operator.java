@@ -2,8 +2,6 @@ package dev.muster.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.cluster.Await;
-import dev.muster.store.core.Limits;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
