@@ -6,6 +6,7 @@ import dev.muster.config.change.Plan.Step;
 import dev.muster.config.check.BreakCheck;
 import dev.muster.config.check.BreakCheck.Result;
 import dev.muster.config.check.HarmlessWrites;
+import dev.muster.config.check.RunningReaders;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.harm.Harm;
 import dev.muster.config.harm.HarmFinding;
@@ -131,8 +132,9 @@ public final class CheckedPlan {
   private static CheckedPlan refuseHarms(Plan plan, @Nullable Result analysis) {
     ChangeSet changeSet = plan.changeSet();
     if (!plan.changedSteps().isEmpty()) {
-      List<HarmFinding> findings = new ArrayList<>(changeSet.terms().rule().find(plan));
-      findings.addAll(emptied(plan));
+      HarmRule rule = changeSet.terms().rule().and(CheckedPlan::emptied);
+      List<HarmFinding> findings =
+          new ArrayList<>(RunningReaders.addTo(rule.find(plan), plan.state(), plan.namespace()));
       findings.addAll(analysis == null ? List.of() : analysis.findings());
       Refusal.throwUnlessAllowed(
           findings, changeSet.publication().allowed(), changeSet.terms().initiator());

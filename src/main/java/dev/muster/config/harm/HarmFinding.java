@@ -29,6 +29,15 @@ public record HarmFinding(
         harm, summary, new TreeSet<>(items), new TreeSet<>(applications), "", reader -> false);
   }
 
+  /** Returns a copy that names the running applications that read its items, if there are any. */
+  public HarmFinding withReaders(Collection<String> readers) {
+    if (readers.isEmpty()) {
+      return this;
+    }
+    String text = summary + " That concerns running processes of {applications}.";
+    return new HarmFinding(harm, text, items, new TreeSet<>(readers), cause, showsCause);
+  }
+
   /** Returns a copy with a cause for the readers that pass a test. */
   public HarmFinding withCause(String text, Predicate<RefusalReader> isShown) {
     return new HarmFinding(harm, summary, items, applications, text, isShown);

@@ -11,6 +11,7 @@ import dev.muster.config.change.Initiator;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.Planner;
+import dev.muster.config.check.RunningReaders;
 import dev.muster.config.harm.HarmFinding;
 import dev.muster.config.harm.Refusal;
 import dev.muster.config.history.ChangeRecord;
@@ -232,7 +233,8 @@ public class ChangeRequests {
             overwrites.addAll(contents.rebase(state, namespace, path, item, guards, changes));
           }
           // What an earlier rebase has allowed does not cover the values published since.
-          Refusal.throwUnlessAllowed(overwrites, initiator.allowed(), initiator);
+          Refusal.throwUnlessAllowed(
+              RunningReaders.addTo(overwrites, state, namespace), initiator.allowed(), initiator);
           if (changes.isEmpty() && request.resolution() == null) {
             return RequestWrites.planUpdate(
                 namespace, request, request.node().attributes(), null, null);

@@ -121,6 +121,16 @@ class HarmfulChangesTest extends EffectiveConfigTestBase {
   }
 
   @Test
+  void everyHarmNamesTheRunningApplicationsThatReadItsItems() {
+    runCart();
+    put("pay.yaml", "fee: 1");
+    run("pay");
+    assertRefused(send("PUT", "configs/shared/db.yaml", ""), "empty")
+        .body("harms[0].applications", contains("cart"))
+        .body("detail", containsString("running processes of 'cart'"));
+  }
+
+  @Test
   void nullIsNothingButANewEmptyFileIsNoHarm() {
     put("flags.json", "{\"a\": 1}");
     assertRefused(send("PATCH", "configs/flags.json", "null"), "empty");
