@@ -50,6 +50,8 @@ failsafe() {
 # Runs the @QuarkusTest classes that have a @TestProfile ("includes"), or the others ("excludes"). A tag could not
 # select them, because Quarkus builds the server for the profile of every class that JUnit loads.
 application_tests() {
+  # An earlier run leaves its audit log, in which the tests would find the same names.
+  rm -rf target/test-data
   grep -rl '^@TestProfile' src/test/java | cut -d/ -f4- >"$results/profiles"
   ./mvnw -B -ntp quarkus:generate-code-tests surefire:test@application-test "-Dsurefire.${1}File=$results/profiles"
 }
