@@ -116,7 +116,7 @@ public record Operator(URI uri, String namespace) {
     return new Curl(uri).get("namespaces/" + namespace + path);
   }
 
-    private Operator change(String method, String path, String body) {
+  private Operator change(String method, String path, String body) {
     return send(method, path + (path.contains("?") ? "&" : "?") + "allow=break,empty", body);
   }
 
