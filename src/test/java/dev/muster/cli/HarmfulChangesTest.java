@@ -84,7 +84,8 @@ class HarmfulChangesTest extends CliFixture {
       assertEquals(
           """
           Error: Nothing was written, because the change is harmful.
-            empty: The change would replace the content of 'cart.yaml' with nothing.
+            empty: The change would replace the content of 'cart.yaml' with nothing. \
+          That concerns running processes of 'cart'.
           If you intend that, add --allow empty
           """,
           refused("empty", "config put cart.yaml -").err());
