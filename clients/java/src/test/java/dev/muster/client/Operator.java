@@ -32,20 +32,20 @@ public record Operator(URI uri, String namespace) {
   }
 
   public Operator put(String item, String content) {
-    return change("PUT", "/configs/" + item, content);
+    return send("PUT", "/configs/" + item, content);
   }
 
   public Operator delete(String item) {
-    return change("DELETE", "/configs/" + item, "");
+    return send("DELETE", "/configs/" + item, "");
   }
 
   /** Starts a rollout to all clients. */
   public Operator canary(String item, String content) {
-    return change("PUT", "/rollouts/" + item + "?percent=100", content);
+    return send("PUT", "/rollouts/" + item + "?percent=100", content);
   }
 
   public Operator promote(String item) {
-    return change("POST", "/rollouts/" + item + "?promote=true", "");
+    return send("POST", "/rollouts/" + item + "?promote=true", "");
   }
 
   public Operator abort(String item) {
@@ -105,7 +105,7 @@ public record Operator(URI uri, String namespace) {
   }
 
   public Operator trial(String item, String content, String steps) {
-    return change("PUT", "/rollouts/" + item + "?steps=" + steps, content);
+    return send("PUT", "/rollouts/" + item + "?steps=" + steps, content);
   }
 
   public Map<?, ?> rollout(String item) {
@@ -116,12 +116,14 @@ public record Operator(URI uri, String namespace) {
     return new Curl(uri).get("namespaces/" + namespace + path);
   }
 
-  private Operator change(String method, String path, String body) {
-    return send(method, path + (path.contains("?") ? "&" : "?") + "allow=break,empty", body);
-  }
-
   private Operator send(String method, String path, String body) {
-    var response = new Curl(uri).send(method, "namespaces/" + namespace + path, body);
+    String target = "namespaces/" + namespace + path;
+    var response = new Curl(uri).send(method, target, body);
+    if (response.body().contains("harmful-change")) {
+      String allowed = target + (path.contains("?") ? "&" : "?") + "allow=break,empty";
+      response = new Curl(uri).send(method, allowed, body);
+    }
+
     assertEquals(2, response.statusCode() / 100, response.body());
     return this;
   }
