@@ -128,6 +128,8 @@ class ArchitectureTest {
       store.leader store.memory store.namespace store.replicated
       webhook config discovery outbound outbox service store.core store.leader store.namespace \
       store.replicated
+      upgrade access audit bridge config discovery gitsource store.core store.leader store.namespace \
+      store.replicated supervision webhook
       protocol access audit backup bridge compat config coordination discovery format gitsource \
       service subscription supervision webhook store.core store.memory store.namespace \
       store.replicated store.session store.watch
@@ -135,7 +137,7 @@ class ArchitectureTest {
       setup certificate access.token
       cli certificate backup config.effective config.harm discovery format migration setup store.core
       boot certificate access audit backup bridge cli compat config coordination discovery gitsource outbound \
-      outbox protocol service store subscription supervision webhook
+      outbox protocol service store subscription supervision upgrade webhook
       """
           .lines()
           .map(line -> List.of(line.split(" ")))

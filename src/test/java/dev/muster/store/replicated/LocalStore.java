@@ -5,10 +5,13 @@ import dev.muster.store.core.ApplyResult;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Entry;
 import dev.muster.store.core.Event;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
+import dev.muster.store.core.Settings;
 import dev.muster.store.core.State;
+import dev.muster.store.core.Tree;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.EventLog;
 import dev.muster.store.watch.KeyIndex;
@@ -16,13 +19,17 @@ import dev.muster.store.watch.Scope;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
 /**
  * An in-memory store without a log, for tests. Commands are applied immediately and one at a time.
@@ -51,7 +58,7 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
   private final Queue<Runnable> afterLock = new ConcurrentLinkedQueue<>();
 
   // Guarded by the lock.
-  private State committed = State.EMPTY;
+  private State committed;
   private long restoredPosition;
   private boolean stalled;
   private boolean heldBack;
@@ -64,12 +71,25 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
     this(System::currentTimeMillis, Runnable::run);
   }
 
+  /** Creates a store that has every feature, and is at revision 0. */
   public LocalStore(LongSupplier clockMillis, Executor executor) {
+    this(clockMillis, executor, emptyWith(EnumSet.allOf(Feature.class)));
+  }
+
+  public LocalStore(LongSupplier clockMillis, Executor executor, State initial) {
     this.clockMillis = clockMillis;
     this.executor = executor;
     Executor outsideLock = this::runOutsideLock;
     this.events = new EventLog(outsideLock);
     this.live = new LiveState(events, outsideLock);
+    this.committed = initial;
+    live.restore(initial);
+  }
+
+  /** Returns a state without data, in which these features are enabled. */
+  public static State emptyWith(Set<Feature> features) {
+    var settings = new Settings(TreePSet.from(features), State.EMPTY.settings().dataBudgetBytes());
+    return new State(0, 0, 0, Tree.EMPTY, TreePMap.empty(), TreePMap.empty(), settings, 0);
   }
 
   /** Defers completions until the lock is released, because their callbacks may call this store. */

@@ -1,0 +1,18 @@
+package dev.muster.upgrade;
+
+import dev.muster.store.core.Command;
+import dev.muster.store.core.State;
+import java.util.stream.Stream;
+
+/** One step that rewrites records from an earlier form to the current one. */
+interface Migration {
+
+  /**
+   * Returns a transaction for each record that still has the earlier form, and none once they are
+   * all applied. A crash can therefore interrupt the step anywhere.
+   *
+   * <p>The transactions are independent of each other, and each guards what it has read. The
+   * previous release must understand their result, because its members may still lead.
+   */
+  Stream<Command.Transact> pending(State state);
+}

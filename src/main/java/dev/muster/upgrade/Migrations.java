@@ -1,0 +1,11 @@
+package dev.muster.upgrade;
+
+import java.util.List;
+
+/** The steps from the first release's data to the current data. */
+public final class Migrations {
+  /** In the order in which they run. */
+  static final List<Migration> STEPS = List.of();
+
+  private Migrations() {}
+}
