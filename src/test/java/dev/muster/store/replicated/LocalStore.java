@@ -11,7 +11,6 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.Settings;
 import dev.muster.store.core.State;
-import dev.muster.store.core.Tree;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.EventLog;
 import dev.muster.store.watch.KeyIndex;
@@ -89,7 +88,8 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
   /** Returns a state without data, in which these features are enabled. */
   public static State emptyWith(Set<Feature> features) {
     var settings = new Settings(TreePSet.from(features), State.EMPTY.settings().dataBudgetBytes());
-    return new State(0, 0, 0, Tree.EMPTY, TreePMap.empty(), TreePMap.empty(), settings, 0);
+    return new State(
+        0, 0, 0, State.EMPTY.tree(), TreePMap.empty(), TreePMap.empty(), settings, 0);
   }
 
   /** Defers completions until the lock is released, because their callbacks may call this store. */
