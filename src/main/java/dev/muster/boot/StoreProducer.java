@@ -66,6 +66,8 @@ import dev.muster.supervision.restarter.RestartProgress;
 import dev.muster.supervision.run.RejectionMonitor;
 import dev.muster.supervision.traffic.RequestHistory;
 import dev.muster.supervision.traffic.Traffic;
+import dev.muster.upgrade.Upgrade;
+import dev.muster.upgrade.UpgradeGate;
 import dev.muster.webhook.Dispatcher;
 import dev.muster.webhook.Sender;
 import dev.muster.webhook.ServiceMonitor;
@@ -119,6 +121,7 @@ class StoreProducer {
 
     ClusterNode(
         RaftStore raft,
+        Duration requestTimeout,
         MusterConfig.ZooKeeper zookeeper,
         MasterKeys masterKeys,
         Supplier<GitClient> git,
@@ -129,7 +132,8 @@ class StoreProducer {
         Supplier<AuditLog> auditLog,
         RequestHistory requests) {
       this.raftStore = raft;
-      this.store = new EvictingStore(raft, ForkJoinPool.commonPool());
+      this.store =
+          new EvictingStore(new UpgradeGate(raft, requestTimeout), ForkJoinPool.commonPool());
 
       this.taskStore = new ReportingStore(store, System::nanoTime);
       ClusterClock clock = raft.clock();
@@ -149,10 +153,13 @@ class StoreProducer {
           new PrometheusMetrics(
               store, new Credentials(new Secrets(masterKeys)), prometheus, worker);
       var contacts = new Contacts(clock::monotonicMillis);
+      var upgrade = new Upgrade(raft, worker);
       this.leaderTasks =
           new LeaderTasks(
-              taskStore,
+              raft,
+              upgrade::run,
               List.of(
+                  upgrade,
                   leaseMonitor, // Must precede the session expiry.
                   expiry,
                   new HandoverTask(taskStore),
@@ -265,6 +272,7 @@ class StoreProducer {
                   listener,
                   new ProcessHalt(),
                   capacityBytes),
+              config.request().timeout(),
               config.zookeeper(),
               masterKeys,
               git::get,

@@ -27,7 +27,9 @@ public final class Errors {
 
   /** Returns the retryable error of a node that has not caught up since its disk was empty. */
   public static MusterException noState() {
-    return unavailable("This node has not received the cluster's state yet. Try another node.");
+    return unavailable(
+        "This node has not received the cluster's state yet, or the cluster is upgrading its data."
+            + " Try again, or try another node.");
   }
 
   public static ErrorCode code(RejectionReason reason) {

@@ -12,7 +12,8 @@ interface Migration {
    * all applied. A crash can therefore interrupt the step anywhere.
    *
    * <p>The transactions are independent of each other, and each guards what it has read. The
-   * previous release must understand their result, because its members may still lead.
+   * previous release must understand their result, because its members may still lead. A step whose
+   * result it would not understand returns nothing until the newest feature is enabled.
    */
   Stream<Command.Transact> pending(State state);
 }

@@ -2,7 +2,6 @@ package dev.muster.boot.observe;
 
 import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.watch.WaitingCalls;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -15,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The readiness probe. It passes if a leader is known, this node has nearly caught up, and a
- * linearizable read succeeds. The read detects a partition that the node has not noticed yet. A new
- * cluster is not ready until its leader has enabled the baseline features.
+ * linearizable read succeeds. The read detects a partition that the node has not noticed yet.
  *
  * <p>An election or a busy leader delays that read on all nodes at once, so a load balancer would
  * have none left. A node therefore stays ready for a while, unless it knows that it has no quorum.
@@ -60,7 +58,7 @@ public class ReadinessCheck implements AsyncHealthCheck {
   /** Takes the result of a linearizable read, or null if there is none. */
   private boolean isReady(@Nullable State state) {
     long now = store.clock().monotonicMillis();
-    if (state != null && state.settings().has(Feature.BASELINE)) {
+    if (state != null) {
       confirmedUntilMillis = now + CONFIRMATION.toMillis();
     } else if (replica.isInOutage()) {
       confirmedUntilMillis = Long.MIN_VALUE;

@@ -17,7 +17,6 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -168,11 +167,7 @@ public class ClusterService {
               member.name(), member.address(), role, leader, member.reachable(), member.lag()));
     }
     List<String> outdated =
-        Arrays.stream(Feature.values())
-            .filter(feature -> !state.settings().has(feature))
-            .flatMap(feature -> raft.membersWithout(feature).stream())
-            .distinct()
-            .toList();
+        state.settings().has(Feature.NEWEST) ? List.of() : raft.membersWithout(Feature.NEWEST);
     return new ClusterStatus(
         raft.node(),
         version,

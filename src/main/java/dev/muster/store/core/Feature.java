@@ -1,8 +1,15 @@
 package dev.muster.store.core;
 
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
+
 /**
  * Replicated behavior that all members switch on at the same log position. The leader enables a
  * feature once every member has announced that it supports it. The numbers are permanent.
+ *
+ * <p>Old logs must replay to the same state, so the state machine and its codecs ask for every
+ * feature. Other code asks only for the {@link #NEWEST}.
  */
 public enum Feature {
   /** The rules of the first release. The first leader of a cluster enables it. */
@@ -91,6 +98,16 @@ public enum Feature {
 
   /** Allows {@link Change.Drop}, which deletes a namespace of any size in one revision. */
   SAFE_DEFAULTS(25);
+
+  /** The oldest release whose members may run beside this one's. */
+  public static final String PREVIOUS_RELEASE = "0.9.0";
+
+  /** The features of that release. A node serves no request until they are all enabled. */
+  public static final Set<Feature> RELEASED =
+      Collections.unmodifiableSet(EnumSet.range(BASELINE, LARGE_CHECKS));
+
+  /** The one feature that this release adds. */
+  public static final Feature NEWEST = SAFE_DEFAULTS;
 
   private final int number;
 

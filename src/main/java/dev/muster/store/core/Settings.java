@@ -15,6 +15,11 @@ public record Settings(PSortedSet<Feature> features, long dataBudgetBytes, Timel
     return features.contains(feature);
   }
 
+  /** Returns false until a cluster's first leader has started the {@link Timeline}. */
+  public boolean hasTimeline() {
+    return has(Feature.CLUSTER_CLOCK);
+  }
+
   Settings with(Feature feature) {
     return new Settings(features.plus(feature), dataBudgetBytes, timeline);
   }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ public final class LeaderTasks implements AutoCloseable {
 
   private final ReplicatedStore store;
   private final List<LeaderTask> leaderTasks;
-  private final FeatureActivation features;
+  private final Function<LeaderTerm, CompletableFuture<?>> preparation;
   private final Scheduler scheduler = new Scheduler("muster-leader-tasks");
 
   private long term = -1;
@@ -43,9 +44,21 @@ public final class LeaderTasks implements AutoCloseable {
   private long lastTickNanos;
 
   public LeaderTasks(ReplicatedStore store, List<LeaderTask> leaderTasks) {
+    this(store, term -> CompletableFuture.completedFuture(null), leaderTasks);
+  }
+
+  /**
+   * Creates tasks that begin each term only after a preparation.
+   *
+   * @param preparation must not block. If it fails, the tasks are claimed and prepared again
+   */
+  public LeaderTasks(
+      ReplicatedStore store,
+      Function<LeaderTerm, CompletableFuture<?>> preparation,
+      List<LeaderTask> leaderTasks) {
     this.store = store;
     this.leaderTasks = leaderTasks.stream().<LeaderTask>map(BackingOffTask::new).toList();
-    this.features = new FeatureActivation(store);
+    this.preparation = preparation;
   }
 
   public void start() {
@@ -62,7 +75,7 @@ public final class LeaderTasks implements AutoCloseable {
     if (!status.isLeader()) {
       return;
     }
-    features.tick(status);
+
     if (leaderTerm != null && !leaderTerm.isCurrent(store.local())) {
       LOG.warnf(
           "Another node claimed the leader tasks in or before term %d; claiming them again", term);
@@ -86,12 +99,16 @@ public final class LeaderTasks implements AutoCloseable {
       // If the tree has no room for an identity, the tasks must still run, to free space.
       List<Change> identity =
           claimFailureLogged ? List.of() : ClusterIdentity.assignIfMissing(state);
-      claim = store.submit(LeaderTerm.claim(state, status.node(), status.term(), identity));
+      claim =
+          store
+              .submit(LeaderTerm.claim(state, status.node(), status.term(), identity))
+              .thenCompose(this::prepare);
     }
     if (!claim.isDone()) {
       return;
     }
-    // A failure means that no quorum responded in time. The next tick retries.
+    // A failure means that no quorum responded in time, or that the preparation failed. The next
+    // tick retries.
     Reply reply = claim.isCompletedExceptionally() ? null : claim.join();
     claim = null;
     if (reply instanceof Reply.Done done) {
@@ -109,6 +126,12 @@ public final class LeaderTasks implements AutoCloseable {
         LOG.errorf("Failed to claim the leader tasks; retrying: %s", rejected.detail());
       }
     }
+  }
+
+  private CompletableFuture<Reply> prepare(Reply claimed) {
+    return claimed instanceof Reply.Done done
+        ? preparation.apply(new LeaderTerm(done.revision())).thenApply(prepared -> claimed)
+        : CompletableFuture.completedFuture(claimed);
   }
 
   private void resign() {

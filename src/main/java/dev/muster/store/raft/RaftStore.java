@@ -8,9 +8,9 @@ import dev.muster.store.core.Event;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
-import dev.muster.store.raft.admission.FirstReleaseData;
 import dev.muster.store.raft.admission.HeapAdmission;
 import dev.muster.store.raft.admission.MemberCapabilities;
+import dev.muster.store.raft.admission.ReleaseCheck;
 import dev.muster.store.raft.admission.SessionAdmission;
 import dev.muster.store.raft.divergence.DivergedDirectory;
 import dev.muster.store.raft.divergence.DivergenceDetector;
@@ -31,7 +31,6 @@ import dev.muster.store.replicated.DiskUsage;
 import dev.muster.store.replicated.LiveState;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.StoreListener;
-import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.WhenFull;
 import dev.muster.store.replicated.clock.MemberClock;
 import dev.muster.store.replicated.peer.Peers;
@@ -45,7 +44,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -64,7 +62,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   private static final Duration TIMEOUT_CHECK_INTERVAL = Duration.ofMillis(100);
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-  /** Shorter than an election, so that a new cluster's first leader knows its members. */
+  /** Shorter than an election, so that members have admitted each other by then. */
   private static final Duration ANNOUNCE_INTERVAL = Duration.ofMillis(200);
 
   /** Matches the JVM's DNS cache time. */
@@ -86,6 +84,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   private final MemberClock clock;
   private final RaftChannel raftChannel;
   private final MemberCapabilities capabilities;
+  private final ReleaseCheck releases = new ReleaseCheck();
   private final HeapAdmission admission;
   private final SessionAdmission sessionAdmission;
   private final ClusterMembership membership;
@@ -163,7 +162,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
             config.raftId(),
             Incarnation.next(config.directory(), System.currentTimeMillis()),
             new LeaderForwarder(),
-            clock::millis, // Only a leader of an older version keeps this time.
+            clock::millis,
             completions,
             timeout,
             listener,
@@ -200,7 +199,8 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     peers.register(ChannelPeers.CAPABILITIES, this::onAnnouncement);
     peers.register(ChannelPeers.CLOCK, this::onClockReport);
     hashExchange.listen();
-    peers.admitOnly(raftChannel.raft()::admits);
+    raftChannel.raft().peerFilter(releases);
+    peers.admitOnly(process -> raftChannel.raft().admits(process) && releases.isAdmitted(process));
     peers.setChannel(raftChannel.channel());
     raftChannel.connect();
     peers.restrictTo(name -> configuration().contains(name));
@@ -222,22 +222,6 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
 
   @Override
   public CompletableFuture<Applied> propose(Command command, WhenFull whenFull) {
-    State state = local();
-    // Any feature beyond the baseline implies that all members have announced their capabilities.
-    if (state.settings().features().size() <= 1) {
-      List<String> outdated = capabilities.withoutAnnouncement(members(raftChannel.status()));
-      Optional<String> unsupported =
-          outdated.isEmpty()
-              ? Optional.empty()
-              : FirstReleaseData.findUnsupported(command, state.tree());
-      if (unsupported.isPresent()) {
-        return CompletableFuture.failedFuture(
-            new UnavailableException(
-                UnavailableException.Outcome.NOT_DONE,
-                "Members %s have not announced support for %s. Finish the rolling upgrade."
-                    .formatted(outdated, unsupported.get())));
-      }
-    }
     return admission.admit(command, next -> sessionAdmission.admit(next, proposals::submit));
   }
 
@@ -380,8 +364,8 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
 
   private void announce() {
     var reachable = raftChannel.status().reachable().values();
-    peers.sendToOthers(reachable, ChannelPeers.CLOCK, clock.report());
     peers.sendToOthers(reachable, ChannelPeers.CAPABILITIES, capabilities.announcement());
+    peers.sendToOthers(reachable, ChannelPeers.CLOCK, clock.report());
   }
 
   private void onClockReport(Address sender, byte[] report) {
@@ -393,8 +377,8 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
 
   private void onAnnouncement(Address sender, byte[] announcement) {
     String member = Utils.extractRaftId(sender);
-    if (member != null) {
-      capabilities.onAnnouncement(member, announcement);
+    if (member != null && raftChannel.raft().admits(sender)) {
+      releases.onAnnouncement(sender, capabilities.onAnnouncement(member, announcement));
     }
   }
 
@@ -435,9 +419,11 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
 
   /** Appends an entry with the leader's time. Returns false if the proposer must retry. */
   private boolean append(byte[] entry, long term) {
-    return config.raftId().equals(leaderName())
-        && clock.start()
-        && raftChannel.propose(EntryCodec.withTime(entry, clock.stampMillis()), term);
+    if (!config.raftId().equals(leaderName())) {
+      return false;
+    }
+    clock.start();
+    return raftChannel.propose(EntryCodec.withTime(entry, clock.stampMillis()), term);
   }
 
   private void onForwardedEntry(Address sender, byte[] entry) {

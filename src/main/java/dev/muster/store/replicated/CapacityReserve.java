@@ -1,7 +1,6 @@
 package dev.muster.store.replicated;
 
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 
 /**
@@ -41,7 +40,7 @@ public final class CapacityReserve {
 
   /** Wraps a transaction so that it may use the data budget's reserve, if its priority allows. */
   public Command extendBudget(Command.Transact transaction, TransactionCost cost, State state) {
-    if (cost.priority() == WritePriority.DATA || !state.settings().has(Feature.BUDGET_RESERVE)) {
+    if (cost.priority() == WritePriority.DATA) {
       return transaction;
     }
     long budget = state.settings().dataBudgetBytes();

@@ -29,6 +29,19 @@ public record ClusterStatus(
     members = List.copyOf(members);
   }
 
+  public ClusterStatus notReady() {
+    return new ClusterStatus(
+        node,
+        leader,
+        term,
+        commitPosition,
+        appliedPosition,
+        logBytes,
+        snapshotBytes,
+        false,
+        members);
+  }
+
   public List<String> voters() {
     return members.stream().filter(Member::votes).map(Member::name).toList();
   }

@@ -26,8 +26,6 @@ public final class MembershipException extends MusterException {
     CHANGE_IN_PROGRESS,
     /** The only voter cannot be removed or give up leadership. */
     LAST_VOTER,
-    /** A member runs a version without membership changes. */
-    UNSUPPORTED_VERSION,
     /** The single node was started without a cluster port. */
     NO_CLUSTER_PORT
   }

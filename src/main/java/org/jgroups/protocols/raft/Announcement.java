@@ -12,33 +12,28 @@ import org.jspecify.annotations.Nullable;
  * nodes that the log does not: new, emptied and removed members, and those that do not know the
  * current leader as a member.
  *
- * @param generations see {@link Generations}; null from a version without them
- * @param identity see {@link IdentityCheck}; null from a version that announces none
+ * @param generations see {@link Generations}
+ * @param identity see {@link IdentityCheck}
  */
 @NullMarked
 record Announcement(
     Configuration committed,
     Configuration latest,
-    @Nullable Map<String, Long> generations,
-    @Nullable Identity identity) {
-  /** Stands in for the announcement of a version that sends none. */
-  static final Announcement NONE =
-      new Announcement(Configuration.NONE, Configuration.NONE, null, null);
+    Map<String, Long> generations,
+    Identity identity) {
 
-  /** Returns a member's generation, or the maximum if the sender's version has no generations. */
   long generationOf(String member) {
-    return generations == null ? Long.MAX_VALUE : generations.getOrDefault(member, 0L);
+    return generations.getOrDefault(member, 0L);
   }
 
   byte[] encode() {
-    String text = committed.encode() + "\n" + latest.encode();
-    if (generations != null) {
-      text +=
-          "\n"
-              + Generations.encode(generations)
-              + (identity == null ? "" : "\n" + identity.encode());
-    }
-    return text.getBytes(StandardCharsets.UTF_8);
+    return String.join(
+            "\n",
+            committed.encode(),
+            latest.encode(),
+            Generations.encode(generations),
+            identity.encode())
+        .getBytes(StandardCharsets.UTF_8);
   }
 
   /** Returns null unless the message is a signal with a readable announcement. */
@@ -57,13 +52,13 @@ record Announcement(
                 StandardCharsets.UTF_8)
             .split("\n", -1);
     try {
-      return lines.length < 2
+      return lines.length < 4
           ? null
           : new Announcement(
               Configuration.decode(lines[0]),
               Configuration.decode(lines[1]),
-              lines.length == 2 ? null : Generations.decode(lines[2]),
-              lines.length <= 3 ? null : Identity.decode(lines[3]));
+              Generations.decode(lines[2]),
+              Identity.decode(lines[3]));
     } catch (IllegalArgumentException e) {
       return null; // The sender is then treated like one that runs an unsupported version.
     }

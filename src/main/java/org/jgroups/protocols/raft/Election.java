@@ -381,7 +381,7 @@ final class Election {
     // Those that have voted are asked again too, which keeps them from starting a round of their
     // own.
     request(RaftSignal.SignalType.VOTE_REQUEST, live.stream(), now);
-    Address elected = isTooLate(now) ? null : winner(votes, live);
+    Address elected = winner(votes, live);
     if (isNeededVoterStoring(live, elected != null) && now - roundStartNanos < ROUND_NANOS_MAX) {
       roundDeadlineNanos = now + ROUND_NANOS;
     }
@@ -412,13 +412,6 @@ final class Election {
     return live.stream()
         .filter(voter -> !votes.containsKey(voter) && (!hasWinner || voter.equals(preferred)))
         .anyMatch(voter -> !raft.liveMembers.hasReached(voter, roundTerm));
-  }
-
-  /** Versions without {@link Generations} can rule out a vote from a lost disk only by its age. */
-  private boolean isTooLate(long now) {
-    return now - roundStartNanos >= 2 * ROUND_NANOS
-        && raft.members().stream()
-            .anyMatch(voter -> raft.liveMembers.generationOf(voter) == Long.MAX_VALUE);
   }
 
   /** Returns the elected member, or null if there are too few valid votes. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * new generation. If that member voted first, it reported the election's term to the new disk.
  * Otherwise its vote exposes the earlier disk.
  *
- * <p>Founding members have generation 0. Versions without generations are not fenced.
+ * <p>Founding members have generation 0.
  */
 @NullMarked
 final class Generations {
@@ -62,21 +62,20 @@ final class Generations {
 
   /** Stores the newer generations in an announcement, and claims one if this node needs it. */
   void merge(String sender, long term, Announcement theirs) {
-    Map<String, Long> reported = theirs.generations();
-    if (reported == null) {
-      return;
-    }
+
     // A node in an older term may have another cluster's disk, and must not disturb a leader.
     boolean trusted =
         term >= raft.currentTerm() || raft.leader() == null || raft.recovery.isAbstaining();
     String self = raft.raftId();
     Map<String, Long> next = new TreeMap<>(newest);
-    reported.forEach(
-        (member, generation) -> {
-          if (trusted || member.equals(sender)) {
-            next.merge(member, generation, Math::max);
-          }
-        });
+    theirs
+        .generations()
+        .forEach(
+            (member, generation) -> {
+              if (trusted || member.equals(sender)) {
+                next.merge(member, generation, Math::max);
+              }
+            });
     next.keySet().removeIf(name -> !name.equals(self) && !raft.configurations.isMember(name));
     long own = next.getOrDefault(self, 0L);
     boolean clusterExists = !theirs.committed().equals(Configuration.NONE);

@@ -6,6 +6,7 @@ import dev.muster.store.raft.membership.Configuration;
 import dev.muster.store.raft.membership.MembershipChange;
 import dev.muster.store.raft.spi.Halt;
 import dev.muster.store.raft.spi.IndexedStateMachine;
+import dev.muster.store.raft.spi.PeerFilter;
 import dev.muster.store.raft.spi.RaftListener;
 import dev.muster.store.raft.spi.RaftStatus;
 import java.io.IOException;
@@ -58,6 +59,8 @@ public class GuardedRaft extends SingleThreadedRaft {
   private final StatusReporter reporter = new StatusReporter(this);
   private final RaftLoop loop = new RaftLoop(this, inbox, new MessageDispatcher(this), reporter);
 
+  PeerFilter peerFilter = PeerFilter.NONE;
+
   private @Nullable BackgroundExecutors background;
   private @Nullable Snapshotter snapshots;
   private LongSupplier clock = System::nanoTime;
@@ -89,6 +92,11 @@ public class GuardedRaft extends SingleThreadedRaft {
 
   public GuardedRaft listener(RaftListener listener) {
     reporter.listener(listener);
+    return this;
+  }
+
+  public GuardedRaft peerFilter(PeerFilter filter) {
+    peerFilter = filter;
     return this;
   }
 
@@ -397,6 +405,10 @@ public class GuardedRaft extends SingleThreadedRaft {
    * because a newer one may not be durable yet.
    */
   void ping(Address to) {
+    if (peerFilter.isRefused(to)) {
+      return;
+    }
+
     RaftSignal ping =
         new RaftSignal(RaftSignal.SignalType.PING, status().term())
             .flag(recovery.isAbstaining())

@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  * the Raft thread, except for {@link #admits}.
  *
  * <p>A process is admitted once it announces this member's {@link Identity}. Members that have none
- * yet, as at the first start, admit each other. Versions that announce none are always admitted, so
- * that rolling upgrades work.
+ * yet, as at the first start, admit each other.
  *
  * <p>A member takes the identity from its own state or, before it has that state, from the other
  * members. It never changes it.
@@ -46,8 +45,7 @@ final class IdentityCheck {
     long heardNanos;
     long nextReplyNanos;
 
-    /** Null if its version announces no identity. */
-    @Nullable Identity identity;
+    Identity identity = Identity.UNKNOWN;
 
     volatile boolean admitted;
     boolean logged;
@@ -59,15 +57,11 @@ final class IdentityCheck {
     }
 
     boolean announces(Identity cluster) {
-      return identity != null && identity.isSameCluster(cluster);
-    }
-
-    boolean isCompatibleWith(Identity cluster) {
-      return identity == null || announces(cluster);
+      return identity.isSameCluster(cluster);
     }
 
     boolean contradicts(Identity cluster) {
-      return !isCompatibleWith(cluster) && !announces(Identity.UNKNOWN);
+      return !announces(cluster) && !announces(Identity.UNKNOWN);
     }
   }
 
@@ -114,17 +108,17 @@ final class IdentityCheck {
     Identity theirs = announcement.identity();
     peer.identity = theirs;
     peer.heardNanos = now;
-    if (theirs != null && theirs.isKnown() && !theirs.isSameCluster(own)) {
+    if (theirs.isKnown() && !theirs.isSameCluster(own)) {
       if (own.isKnown() || !mayBelongTo(theirs)) {
         refuse(peer, theirs, announcement.committed());
       } else if (isConfirmed(from, theirs, announcement.committed())) {
         // The processes without an identity have to check their own logs against this one.
-        peers.values().forEach(other -> other.admitted = other.isCompatibleWith(theirs));
+        peers.values().forEach(other -> other.admitted = other.announces(theirs));
         store(theirs);
       }
     }
     // Founders stay admitted while one has applied the new identity and the other has not.
-    peer.admitted |= peer.isCompatibleWith(own);
+    peer.admitted |= peer.announces(own);
     if (!peer.admitted && now - peer.nextReplyNanos >= 0) {
       peer.nextReplyNanos = now + LiveMembers.PING_INTERVAL_NANOS / 2;
       raft.ping(from); // Lets it adopt this identity, or find out that it has the wrong data.
@@ -154,8 +148,7 @@ final class IdentityCheck {
     if (!members.contains(raft.raftId()) && !wasRemoved) {
       return false;
     }
-    if (from.equals(raft.leader())
-        || members.isQuorum(heard(peer -> peer.isCompatibleWith(cluster)))) {
+    if (from.equals(raft.leader()) || members.isQuorum(heard(peer -> peer.announces(cluster)))) {
       return true;
     }
     Set<String> present = heard(peer -> true);

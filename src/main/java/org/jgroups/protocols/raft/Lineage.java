@@ -77,11 +77,6 @@ public final class Lineage {
     return raft.currentTerm() - header.currTerm() >= TERMS_PER_SECOND / 2;
   }
 
-  /** Returns whether this member's cluster was restored from a backup. */
-  boolean isRestored() {
-    return raft.currentTerm() >= firstTerm(TERMS_PER_SECOND);
-  }
-
   private boolean hasNoEntries() {
     return raft.durableLog().termAt(raft.last_appended) == firstTerm(raft.last_appended)
         && raft.recovery.isAbstaining();

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -85,7 +84,7 @@ final class LiveMembers {
     boolean left;
     boolean warned;
     boolean abstaining;
-    boolean announced;
+
     long generation;
 
     MemberProcess(Address address, long now) {
@@ -149,13 +148,11 @@ final class LiveMembers {
     return processes.values().stream().filter(process -> process.address.equals(address));
   }
 
-  void onPing(String member, boolean abstaining, @Nullable Announcement announcement) {
+  void onPing(String member, boolean abstaining, Announcement announcement) {
     MemberProcess process = processes.get(member);
     if (process != null) {
       process.abstaining = abstaining;
-      process.announced = announcement != null;
-      process.generation =
-          Objects.requireNonNullElse(announcement, Announcement.NONE).generationOf(member);
+      process.generation = announcement.generationOf(member);
     }
   }
 
@@ -165,26 +162,17 @@ final class LiveMembers {
     return process == null ? 0 : process.generation;
   }
 
-  /** Returns whether this process of the member has sent an {@link Announcement}. */
-  boolean hasAnnounced(Address address, String member) {
-    MemberProcess process = processes.get(member);
-    return process != null && process.announced && process.address.equals(address);
-  }
-
   /** Combines the up-to-date members with the state reported in their pings. */
   MemberHealth health(Set<String> upToDate) {
     Set<String> healthy = new TreeSet<>(upToDate);
-    Set<String> outdated = new TreeSet<>();
+
     processes.forEach(
         (member, process) -> {
           if (process.abstaining) {
             healthy.remove(member);
           }
-          if (!process.announced && reachable.containsKey(member)) {
-            outdated.add(member);
-          }
         });
-    return new MemberHealth(raft.raftId(), reachable.keySet(), healthy, outdated);
+    return new MemberHealth(raft.raftId(), reachable.keySet(), healthy);
   }
 
   Map<String, Address> reachable() {

@@ -2,7 +2,6 @@ package org.jgroups.protocols.raft;
 
 import dev.muster.store.raft.log.NoSpaceException;
 import dev.muster.store.raft.membership.Configuration;
-import java.util.Objects;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.raft.util.Utils;
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 final class MessageDispatcher {
   private final GuardedRaft raft;
   private final Lineage lineage;
-  private @Nullable Address reportedOutdated;
 
   MessageDispatcher(GuardedRaft raft) {
     this.raft = raft;
@@ -32,6 +30,7 @@ final class MessageDispatcher {
     Announcement announcement = Announcement.from(message, header);
     if (from == null
         || member == null
+        || !isSupported(from, header, announcement)
         || !isSameCluster(from, member, header, announcement)
         || !accept(from, member, header, announcement)) {
       return;
@@ -39,10 +38,10 @@ final class MessageDispatcher {
     if (announcement != null) {
       raft.generations.merge(member, header.currTerm(), announcement);
     }
-    if (header instanceof RaftSignal signal && signal.type == RaftSignal.SignalType.PING) {
-      raft.liveMembers.onPing(member, signal.flag, announcement);
-      raft.recovery.onPing(
-          member, signal, Objects.requireNonNullElse(announcement, Announcement.NONE));
+    if (announcement != null && isPing(header)) {
+      RaftSignal ping = (RaftSignal) header;
+      raft.liveMembers.onPing(member, ping.flag, announcement);
+      raft.recovery.onPing(member, ping, announcement);
       return;
     }
     long generation =
@@ -75,6 +74,23 @@ final class MessageDispatcher {
     }
   }
 
+  /** Lets only the pings of a process pass until its release is known. */
+  private boolean isSupported(
+      Address from, RaftHeader header, @Nullable Announcement announcement) {
+    if (!isPing(header)) {
+      return raft.peerFilter.isAdmitted(from);
+    }
+    if (announcement == null) {
+      raft.peerFilter.onOutdatedPing(from);
+      return false;
+    }
+    return !raft.peerFilter.isRefused(from);
+  }
+
+  private static boolean isPing(RaftHeader header) {
+    return header instanceof RaftSignal signal && signal.type == RaftSignal.SignalType.PING;
+  }
+
   /** Checks the sender's cluster, before anything else in its message has an effect. */
   private boolean isSameCluster(
       Address from, String member, RaftHeader header, @Nullable Announcement announcement) {
@@ -82,9 +98,8 @@ final class MessageDispatcher {
       lineage.reportForeign(from, member, header);
       return false;
     }
-    if (header instanceof RaftSignal signal && signal.type == RaftSignal.SignalType.PING) {
-      raft.identity.onPing(
-          from, member, Objects.requireNonNullElse(announcement, Announcement.NONE));
+    if (announcement != null && isPing(header)) {
+      raft.identity.onPing(from, member, announcement);
     }
     if (announcement != null && raft.configurations.isSoleFounder()) {
       yieldToLargerCluster(from, member, announcement.committed());
@@ -112,9 +127,7 @@ final class MessageDispatcher {
     if (raft.leader() == null || from.equals(raft.leader())) {
       configurations.adopt(announcedConfiguration);
     }
-    return configurations.isMember(member)
-        && (announcement != null || isCompatible(from, member, header))
-        && raft.liveMembers.onMessage(from, member, header);
+    return configurations.isMember(member) && raft.liveMembers.onMessage(from, member, header);
   }
 
   /** Gives up a cluster of this node alone, if its name belongs to a larger one. */
@@ -132,27 +145,6 @@ final class MessageDispatcher {
                   + " Move its raft directory aside so that it receives their data.")
               .formatted(member, String.join(", ", announcedConfiguration.members().keySet())));
     }
-  }
-
-  /**
-   * Rejects version 0.1.0 after a membership change or a restore: it would count its quorum among
-   * the founders, or bring back old data.
-   */
-  private boolean isCompatible(Address from, String member, RaftHeader header) {
-    if ((raft.configurations.latest().version() == 0 && !lineage.isRestored())
-        || raft.liveMembers.hasAnnounced(from, member)) {
-      return true;
-    }
-    if (header instanceof RaftSignal signal
-        && signal.type == RaftSignal.SignalType.PING
-        && !from.equals(reportedOutdated)) {
-      reportedOutdated = from;
-      raft.getLog()
-          .error(
-              "%s: ignoring %s until it is upgraded, because the cluster was restored or its members have changed",
-              raft.raftId(), member);
-    }
-    return false;
   }
 
   private boolean handleRegardlessOfTerm(Address from, RaftSignal signal) {

@@ -28,8 +28,8 @@ public final class RaftSignal extends RaftHeader {
     /**
      * A vote for the coordinator. {@code index} and {@code logTerm} identify the voter's last
      * entry. {@code flag} is set if it abstains. {@code size} is 0 if its disk is too full to lead,
-     * else 1. {@code offset} is a hash of its voter list, {@link VoteTally#NO_CANDIDATE}, or 0 from
-     * a version without membership changes. The payload is an {@link Announcement}.
+     * else 1. {@code offset} is a hash of its voter list, or {@link VoteTally#NO_CANDIDATE}. The
+     * payload is an {@link Announcement}.
      */
     VOTE(2),
     /** Names the elected {@code leader}. The payload is an {@link Announcement}. */

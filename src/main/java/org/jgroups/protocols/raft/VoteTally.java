@@ -66,8 +66,6 @@ final class VoteTally {
    */
   private static boolean isEligible(RaftSignal candidate, Configurations configurations) {
     boolean sameVoters = candidate.offset == configurations.votersHash();
-    return configurations.latest().version() == 0
-        ? sameVoters || candidate.offset == 0
-        : sameVoters && candidate.index > 0;
+    return sameVoters && (configurations.latest().version() == 0 || candidate.index > 0);
   }
 }

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -16,14 +15,13 @@ import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterIdentity;
-import dev.muster.store.replicated.ClusterMembership.Role;
-import dev.muster.store.replicated.ClusterStatus.Member;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.UnavailableException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -53,25 +51,35 @@ class LeaderTasksTest {
   void leaderClaimsAndStartsTasks() {
     tick(leaderTasks, 0);
     assertEquals(List.of("begin", "tick 0"), n1Task.calls);
-    assertTrue(log.local().settings().has(Feature.BASELINE));
+
     assertEquals("n1 term 1", claimNode().data().utf8().strip(), "the claim names the leader");
     tick(leaderTasks, 250);
     assertEquals("tick 250", n1Task.last());
   }
 
   @Test
-  void enablesAFeatureOnceEveryMemberSupportsIt() {
-    var old = new Member("n2", null, Role.LEARNER, true, null, Set.of(Feature.BASELINE));
-    n1.members = List.of(new Member("n1", true, null), old);
-    tick(leaderTasks, 0);
-    assertEquals(Set.of(Feature.BASELINE), log.local().settings().features());
+  void tasksBeginOnlyAfterAPreparationHasSucceeded() {
+    List<CompletableFuture<?>> preparations = new ArrayList<>();
+    Function<LeaderTerm, CompletableFuture<?>> prepare =
+        term -> {
+          assertTrue(term.isCurrent(log.local()));
+          var preparation = new CompletableFuture<>();
+          preparations.add(preparation);
+          return preparation;
+        };
+    try (var prepared = new LeaderTasks(n1, prepare, List.of(n1Task))) {
+      tick(prepared, 0);
+      tick(prepared, 250);
+      assertEquals(1, preparations.size());
+      preparations.get(0).completeExceptionally(new IllegalStateException());
+      tick(prepared, 250);
+      tick(prepared, 250);
+      assertEquals(List.of(), n1Task.calls);
 
-    n1.members = List.of(new Member("n1", true, null), new Member("n2", true, null));
-    tick(leaderTasks, 250);
-    assertEquals(Set.of(Feature.values()), log.local().settings().features());
-    int submitted = n1.submitted.size();
-    tick(leaderTasks, 250);
-    assertEquals(submitted, n1.submitted.size());
+      preparations.get(1).complete(null);
+      tick(prepared, 250);
+      assertEquals(List.of("begin", "tick 0"), n1Task.calls);
+    }
   }
 
   @Test

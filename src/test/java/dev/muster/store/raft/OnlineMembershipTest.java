@@ -166,8 +166,7 @@ class OnlineMembershipTest {
             if (failed.getCause() instanceof MembershipException rejected) {
               return switch (rejected.reason()) {
                 case UNKNOWN_MEMBER -> true;
-                case NOT_CAUGHT_UP, QUORUM_AT_RISK, CHANGE_IN_PROGRESS, UNSUPPORTED_VERSION ->
-                    false;
+                case NOT_CAUGHT_UP, QUORUM_AT_RISK, CHANGE_IN_PROGRESS -> false;
                 default -> throw rejected;
               };
             }

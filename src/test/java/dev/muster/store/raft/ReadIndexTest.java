@@ -92,7 +92,7 @@ class ReadIndexTest {
   }
 
   @Test
-  void fallsBackIfTheLeaderIsAnOlderVersion() {
+  void fallsBackIfTheLeaderFailsTheRequest() {
     network.join("a");
     assertEquals(REVISION_AFTER_BARRIER, b.read());
   }

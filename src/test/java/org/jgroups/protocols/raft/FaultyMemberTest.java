@@ -56,14 +56,10 @@ class FaultyMemberTest {
   private RaftHarness leader() throws Exception {
     RaftHarness node = member("a", a, Abstention.inMemory(false));
     node.view(1, b, a, c);
-    signal(node, b, new RaftSignal(SignalType.VOTE_REQUEST, 5));
-    signal(node, b, new RaftSignal(SignalType.LEADER_ELECTED, 5).leader(a));
+    node.signal(b, new RaftSignal(SignalType.VOTE_REQUEST, 5));
+    node.signal(b, new RaftSignal(SignalType.LEADER_ELECTED, 5).leader(a));
     assertTrue(node.raft.isLeader());
     return node;
-  }
-
-  private static void signal(RaftHarness node, Address from, RaftSignal signal) {
-    node.receive(from, new EmptyMessage().putHeader(ID, signal));
   }
 
   private static LogEntry entry(long term, String text) {
@@ -158,7 +154,7 @@ class FaultyMemberTest {
   void ignoresSecondLeaderInTerm() throws Exception {
     RaftHarness leader = leader();
     append(leader, c, 5, 0, 0, 1, entry(5, "another"));
-    signal(leader, c, new RaftSignal(SignalType.LEADER_ELECTED, 5).leader(c));
+    leader.signal(c, new RaftSignal(SignalType.LEADER_ELECTED, 5).leader(c));
     assertTrue(leader.raft.isLeader());
     assertEquals(List.of(), leader.halts);
     assertEquals(0, leader.raft.commitIndex());
@@ -210,9 +206,9 @@ class FaultyMemberTest {
     assertFalse(empty.guarded().status().abstaining());
     advanceClock(empty, 2_100);
     assertNull(empty.raft.leader());
-    signal(empty, c, new RaftSignal(SignalType.VOTE_REQUEST, 7));
+    empty.signal(c, new RaftSignal(SignalType.VOTE_REQUEST, 7));
     assertEquals(List.of(), empty.signals(c, SignalType.VOTE));
-    signal(empty, c, new RaftSignal(SignalType.VOTE_REQUEST, 8));
+    empty.signal(c, new RaftSignal(SignalType.VOTE_REQUEST, 8));
     assertEquals(1, empty.signals(c, SignalType.VOTE).size());
   }
 
@@ -221,12 +217,12 @@ class FaultyMemberTest {
   void emptyMemberRejectsEntriesUntilItKnowsLatestTerm() throws Exception {
     RaftHarness empty = member("a", a, Abstention.inMemory(true));
     empty.view(1, b, a, c);
-    signal(empty, b, new RaftSignal(SignalType.PING, 6));
+    empty.signal(b, new RaftSignal(SignalType.PING, 6));
     empty.sent.clear();
     append(empty, b, 6, 0, 0, 1, entry(6, "1"));
     assertEquals(0, empty.raft.lastAppended());
     assertEquals(List.of(), empty.sent, "a response would complete a majority");
-    signal(empty, c, new RaftSignal(SignalType.PING, 7));
+    empty.signal(c, new RaftSignal(SignalType.PING, 7));
     append(empty, b, 6, 0, 0, 1, entry(6, "1"));
     assertEquals(0, empty.raft.lastAppended());
     append(empty, c, 7, 0, 0, 1, entry(7, "1"));
@@ -238,17 +234,17 @@ class FaultyMemberTest {
   void abstainingMembersDoNotEstablishLatestTerm() throws Exception {
     RaftHarness empty = member("a", a, Abstention.inMemory(true));
     empty.view(1, b, a, c);
-    signal(empty, c, new RaftSignal(SignalType.PING, 0).flag(true));
+    empty.signal(c, new RaftSignal(SignalType.PING, 0).flag(true));
     append(empty, b, 6, 0, 0, 1, entry(6, "1"));
     assertEquals(0, empty.raft.lastAppended());
-    signal(empty, b, new RaftSignal(SignalType.PING, 6));
+    empty.signal(b, new RaftSignal(SignalType.PING, 6));
     append(empty, b, 6, 0, 0, 1, entry(6, "1"));
     assertEquals(1, empty.raft.lastAppended(), "all other voters have reported");
   }
 
   private void reportTerm(RaftHarness empty, long term) {
     for (Address other : List.of(b, c)) {
-      signal(empty, other, new RaftSignal(SignalType.PING, term));
+      empty.signal(other, new RaftSignal(SignalType.PING, term));
     }
   }
 
@@ -265,11 +261,11 @@ class FaultyMemberTest {
     first.view(2, a, b, c);
     assertNull(first.guarded().election.describeBlocker());
     grantPreVote(first, b, true);
-    signal(first, c, new RaftSignal(SignalType.PRE_VOTE, 0).flag(true));
+    first.signal(c, new RaftSignal(SignalType.PRE_VOTE, 0).flag(true));
     assertEquals(1, first.raft.currentTerm());
-    signal(first, b, new RaftSignal(SignalType.VOTE, 1).flag(true));
+    first.signal(b, new RaftSignal(SignalType.VOTE, 1).flag(true));
     assertNull(first.raft.leader());
-    signal(first, c, new RaftSignal(SignalType.VOTE, 1).flag(true));
+    first.signal(c, new RaftSignal(SignalType.VOTE, 1).flag(true));
     assertEquals(a, first.raft.leader());
   }
 
@@ -284,7 +280,7 @@ class FaultyMemberTest {
             + " missing c",
         intact.guarded().election.describeBlocker());
     grantPreVote(intact, b, false);
-    signal(intact, b, new RaftSignal(SignalType.VOTE, 1));
+    intact.signal(b, new RaftSignal(SignalType.VOTE, 1));
     assertEquals(a, intact.raft.leader());
   }
 
@@ -296,7 +292,7 @@ class FaultyMemberTest {
     }
     assertTrue(hasRequestedPreVote(coordinator, voter));
     long term = coordinator.raft.currentTerm();
-    signal(coordinator, voter, new RaftSignal(SignalType.PRE_VOTE, term).flag(abstains));
+    coordinator.signal(voter, new RaftSignal(SignalType.PRE_VOTE, term).flag(abstains));
   }
 
   private static boolean hasRequestedPreVote(RaftHarness coordinator, Address voter) {

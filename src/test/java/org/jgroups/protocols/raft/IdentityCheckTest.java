@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import org.jgroups.BytesMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -134,24 +133,14 @@ class IdentityCheckTest extends ScriptedCluster {
     assertEquals(List.of(OURS, "later"), behind.harness.machine.texts());
   }
 
-  /** The control, and the reason why a rolling upgrade works. */
+  /** The control: only the identities keep the other cluster's data out. */
   @Test
-  void aVersionThatAnnouncesNoIdentityIsAdmitted() throws Exception {
-    wire =
-        message -> {
-          RaftHeader header = message.getHeader(RAFT.RAFT_ID);
-          Announcement sent = Announcement.from(message, header);
-          return sent == null
-              ? message
-              : new BytesMessage(
-                      null,
-                      new Announcement(sent.committed(), sent.latest(), sent.generations(), null)
-                          .encode())
-                  .putHeader(RAFT.RAFT_ID, header);
-        };
+  void aProcessWhoseIdentityIsHiddenIsAdmitted() throws Exception {
     Node leftover = leftovers(THEIRS)[2];
     Node[] all = found(OURS, THREE);
     all[2].stop();
+    Identity ours = all[0].harness.guarded().identity.own();
+    Files.writeString(leftover.disk.resolve("identity"), ours.encode());
     runUntil(
         () -> all[1].harness.machine.texts().contains(THEIRS), all[0], all[1], leftover.start());
   }

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
-import org.jgroups.EmptyMessage;
 import org.jgroups.ObjectMessage;
 import org.jgroups.protocols.raft.RaftSignal.SignalType;
 import org.junit.jupiter.api.AfterEach;
@@ -128,7 +127,7 @@ class InterleavingTest {
   }
 
   private void signal(RaftSignal signal) {
-    node.receive(b, new EmptyMessage().putHeader(RAFT.RAFT_ID, signal));
+    node.signal(b, signal);
   }
 
   /** Sends the snapshot of an empty state. */

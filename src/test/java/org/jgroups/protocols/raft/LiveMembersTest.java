@@ -71,7 +71,7 @@ class LiveMembersTest {
   }
 
   private static void signal(RaftHarness node, Address from, SignalType type, long term) {
-    receive(node, from, new RaftSignal(type, term));
+    node.signal(from, new RaftSignal(type, term));
   }
 
   private static void receive(RaftHarness node, Address from, Header header) {
@@ -172,14 +172,14 @@ class LiveMembersTest {
     node.view(1, a, b, c);
     advanceClock(node, 400);
     signal(node, b, SignalType.PRE_VOTE, 0);
-    receive(node, b, new RaftSignal(SignalType.VOTE, 1).part(0, 1));
+    node.signal(b, new RaftSignal(SignalType.VOTE, 1).part(0, 1));
     assertEquals(a, node.raft.leader(), "the first member wins a tie");
 
     RaftHarness full = memberWithFullDisk("b", b);
     full.view(1, a, b, c);
     advanceClock(full, 1_400);
     signal(full, c, SignalType.PRE_VOTE, 0);
-    receive(full, c, new RaftSignal(SignalType.VOTE, 1).part(0, 1));
+    full.signal(c, new RaftSignal(SignalType.VOTE, 1).part(0, 1));
     assertEquals(c, full.raft.leader());
   }
 

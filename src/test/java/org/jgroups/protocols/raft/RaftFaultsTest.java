@@ -69,18 +69,14 @@ class RaftFaultsTest {
   private RaftHarness guardedLeader(LogEntry... entries) throws Exception {
     RaftHarness node = guarded(entries);
     long term = node.raft.currentTerm() + 1;
-    signal(node, b, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, term));
-    signal(node, b, new RaftSignal(RaftSignal.SignalType.LEADER_ELECTED, term).leader(a));
+    node.signal(b, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, term));
+    node.signal(b, new RaftSignal(RaftSignal.SignalType.LEADER_ELECTED, term).leader(a));
     assertTrue(node.raft.isLeader());
     return node;
   }
 
   private static LogEntry entry(long term, String text) {
     return new LogEntry(term, text.getBytes(UTF_8));
-  }
-
-  private static void signal(RaftHarness node, Address from, RaftSignal signal) {
-    node.receive(from, new EmptyMessage().putHeader(ID, signal));
   }
 
   private static void append(
@@ -420,19 +416,19 @@ class RaftFaultsTest {
   @Test
   void guardedVotesOncePerTermAcrossRestart() throws Exception {
     RaftHarness member = guarded();
-    signal(member, b, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, 5));
+    member.signal(b, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, 5));
     assertEquals(1, votes(member));
-    signal(member, c, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, 5));
-    signal(member, c, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, 4));
+    member.signal(c, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, 5));
+    member.signal(c, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, 4));
     assertEquals(1, votes(member));
     nodes.remove(member);
     member.close();
     RaftHarness again = guarded();
-    signal(again, c, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, 5));
+    again.signal(c, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, 5));
     assertEquals(0, votes(again));
-    signal(again, c, new RaftSignal(RaftSignal.SignalType.LEADER_ELECTED, 4).leader(c));
+    again.signal(c, new RaftSignal(RaftSignal.SignalType.LEADER_ELECTED, 4).leader(c));
     assertNull(again.raft.leader(), "of an old term");
-    signal(again, c, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, 6));
+    again.signal(c, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, 6));
     assertEquals(1, votes(again));
   }
 

@@ -18,6 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jgroups.Address;
+import org.jgroups.BytesMessage;
+import org.jgroups.EmptyMessage;
 import org.jgroups.Event;
 import org.jgroups.Message;
 import org.jgroups.View;
@@ -181,6 +183,22 @@ final class RaftHarness extends Protocol implements AutoCloseable {
 
   void receive(Address from, Message message) {
     raft.up(message.setSrc(from).setDest(local_addr));
+  }
+
+  /** Receives a signal from a process that agrees on the voters, generations and identity. */
+  void signal(Address from, RaftSignal signal) {
+    Message message = new EmptyMessage();
+    if (raft instanceof GuardedRaft own && signal.type == RaftSignal.SignalType.PING) {
+      var none = Configuration.NONE;
+      var announcement = new Announcement(none, none, own.generations.all(), own.identity.own());
+      message = new BytesMessage(null, announcement.encode());
+    } else if (raft instanceof GuardedRaft own
+        && (signal.type == RaftSignal.SignalType.VOTE
+            || signal.type == RaftSignal.SignalType.PRE_VOTE)
+        && signal.offset == 0) {
+      signal.part(own.configurations.votersHash(), signal.size);
+    }
+    receive(from, message.putHeader(raft.getId(), signal));
   }
 
   @Override

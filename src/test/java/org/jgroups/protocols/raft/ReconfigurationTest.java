@@ -179,34 +179,6 @@ class ReconfigurationTest {
   }
 
   @Test
-  void aMemberWithoutMembershipSupportBlocksChanges() throws Exception {
-    lead(INITIAL);
-    signal(c, new RaftSignal(RaftSignal.SignalType.PING, 1));
-    var addition = node.guarded().change(new MembershipChange(ChangeType.ADD_LEARNER, "d", "d:1"));
-    acknowledge(b);
-    passCatchUpTime();
-    assertRejected(Reason.UNSUPPORTED_VERSION, addition);
-  }
-
-  @Test
-  void aMemberWithoutMembershipSupportIsIgnoredAfterAChange() throws Exception {
-    open(WITH_LEARNER, false);
-    signal(c, new RaftSignal(RaftSignal.SignalType.PING, 9));
-    signal(c, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, 9));
-    assertEquals(0, node.raft.currentTerm());
-  }
-
-  @Test
-  void aMemberWithoutRestoreSupportIsIgnoredAfterARestore() throws Exception {
-    long term = Lineage.firstTerm(1_800_000_000L);
-    open(INITIAL, false);
-    node.raft.currentTerm(term);
-    signal(c, new RaftSignal(RaftSignal.SignalType.PING, term + 9));
-    signal(c, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, term + 9));
-    assertEquals(term, node.raft.currentTerm());
-  }
-
-  @Test
   void aCoordinatorDoesNotElectACandidateWithOtherVoters() throws Exception {
     start(WITH_LEARNER);
     long same = node.guarded().configurations.votersHash();
@@ -320,11 +292,17 @@ class ReconfigurationTest {
     }
   }
 
+    /** Pings twice, because the second ping confirms a generation that the first has caused. */
   private void ping(Address from, Configuration committed, Configuration latest) {
-    receive(
-        from,
-        new BytesMessage(null, new Announcement(committed, latest, null, null).encode()),
-        new RaftSignal(RaftSignal.SignalType.PING, 0));
+    for (int i = 0; i < 2; i++) {
+      var announcement =
+          new Announcement(committed, latest, node.guarded().generations.all(), Identity.UNKNOWN);
+      receive(
+          from,
+          new BytesMessage(null, announcement.encode()),
+          new RaftSignal(RaftSignal.SignalType.PING, 0));
+    }
+
   }
 
   private void append(Address leader, long term, long commit, LogEntry first) {

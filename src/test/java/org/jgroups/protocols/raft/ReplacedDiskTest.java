@@ -1,6 +1,5 @@
 package org.jgroups.protocols.raft;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -12,7 +11,6 @@ import dev.muster.store.raft.spi.Halt;
 import java.util.List;
 import java.util.Map;
 import org.jgroups.BytesMessage;
-import org.jgroups.EmptyMessage;
 import org.jgroups.Message;
 import org.junit.jupiter.api.Test;
 
@@ -89,25 +87,6 @@ class ReplacedDiskTest extends ScriptedCluster {
   }
 
   @Test
-  void aDiskIsReplacedAmongMembersThatSendNoGenerations() throws Exception {
-    wire = ReplacedDiskTest::withoutGenerations;
-    Node a = new Node("a", THREE);
-    Node b = new Node("b", THREE);
-    Node c = new Node("c", THREE);
-    awaitVoters(a, b, c);
-    c.stop();
-    Node emptied = new Node("c", THREE);
-    awaitVoters(a, b, emptied);
-    commit("before the upgrade", b, emptied);
-
-    wire = message -> message;
-    commit("after the upgrade", a, b, emptied);
-    run(2_000, a, b, emptied);
-    wire = ReplacedDiskTest::withoutGenerations;
-    commit("after a downgrade", a, emptied.restart());
-  }
-
-  @Test
   void theEmptiedFirstNodeOfAGrownClusterRejoinsInsteadOfFoundingAnother() throws Exception {
     Node[] grown = growFromOneNode();
     Node emptied = new Node("a", founders("a"));
@@ -157,7 +136,9 @@ class ReplacedDiskTest extends ScriptedCluster {
     Node a = new Node("a", THREE);
     Node c = new Node("c", THREE);
     awaitVoters(a, new Node("b", THREE), c);
-    byte[] foreign = new Announcement(THREE, THREE, Map.of("a", 1L << 40), null).encode();
+    byte[] foreign =
+        new Announcement(THREE, THREE, Map.of("a", 1L << 40), c.harness.guarded().identity.own())
+            .encode();
     for (long term : List.of(0L, a.status().term())) {
       assertTrue(a.status().leader());
       a.harness.receive(
@@ -185,19 +166,6 @@ class ReplacedDiskTest extends ScriptedCluster {
     }
     a.stop();
     return all;
-  }
-
-  /** Returns the message as a version without generations would send it. */
-  private static Message withoutGenerations(Message message) {
-    if (!(message instanceof BytesMessage) || is(RaftSignal.SignalType.SNAPSHOT_CHUNK, message)) {
-      return message;
-    }
-    String[] lines = new String(message.getArray(), UTF_8).split("\n", -1);
-    Message older =
-        is(RaftSignal.SignalType.PING, message)
-            ? new BytesMessage(null, (lines[0] + "\n" + lines[1]).getBytes(UTF_8))
-            : new EmptyMessage();
-    return older.putHeader(RAFT.RAFT_ID, message.getHeader(RAFT.RAFT_ID));
   }
 
   private static boolean is(RaftSignal.SignalType type, Message message) {

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jgroups.Message;
 import org.junit.jupiter.api.AfterEach;
@@ -31,7 +30,7 @@ abstract class ScriptedCluster {
   private final List<Node> nodes = new ArrayList<>();
   final List<Message> delayed = new ArrayList<>();
   Predicate<Message> delays = message -> false;
-  UnaryOperator<Message> wire = message -> message;
+
   private int started;
 
   @AfterEach
@@ -90,7 +89,7 @@ abstract class ScriptedCluster {
           } else {
             Arrays.stream(group)
                 .filter(node -> node.harness.getAddress().equals(message.dest()))
-                .forEach(node -> node.harness.receive(message.src(), wire.apply(message)));
+                .forEach(node -> node.harness.receive(message.src(), message));
           }
         }
       }

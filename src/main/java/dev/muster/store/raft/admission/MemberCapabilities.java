@@ -1,11 +1,9 @@
 package dev.muster.store.raft.admission;
 
 import dev.muster.store.core.Feature;
-import dev.muster.store.replicated.ClusterStatus;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * supports. A member that goes down keeps its last announcement. Thread-safe.
  *
  * <p>An announcement is the capacity in eight bytes, then one byte for each feature's number.
- * Version 0.1.0 sends none, and its successor sends only the capacity.
  */
 public final class MemberCapabilities {
   private record Announced(long capacityBytes, Set<Feature> features) {}
@@ -37,16 +34,19 @@ public final class MemberCapabilities {
     return announcement.clone();
   }
 
-  /** Records an announcement. Features that only newer versions know are ignored. */
-  public void onAnnouncement(String member, byte[] message) {
+  /**
+   * Records an announcement and returns its features, except those that only newer releases know.
+   */
+  public Set<Feature> onAnnouncement(String member, byte[] message) {
     ByteBuffer bytes = ByteBuffer.wrap(message);
     long capacityBytes = bytes.getLong();
-    Set<Feature> features = EnumSet.of(Feature.BASELINE);
+    Set<Feature> features = EnumSet.noneOf(Feature.class);
     while (bytes.hasRemaining()) {
       int number = Byte.toUnsignedInt(bytes.get());
       Arrays.stream(Feature.values()).filter(f -> f.number() == number).forEach(features::add);
     }
     byMember.put(member, new Announced(capacityBytes, features));
+    return features;
   }
 
   /** Returns the smallest capacity among this node and the members that have announced one. */
@@ -55,17 +55,9 @@ public final class MemberCapabilities {
     return byMember.values().stream().mapToLong(Announced::capacityBytes).min().orElseThrow();
   }
 
-  /** Returns the member's features. One that is down may come back with an older version. */
+  /** Returns the member's features. One that is down may come back with the previous release. */
   public Set<Feature> featuresOf(String member, boolean reachable) {
     Announced announced = byMember.get(member);
-    return announced != null && reachable ? announced.features : Set.of(Feature.BASELINE);
-  }
-
-  /** Returns the members that are reachable but announce nothing, as version 0.1.0 does. */
-  public List<String> withoutAnnouncement(List<ClusterStatus.Member> members) {
-    return members.stream()
-        .filter(member -> member.reachable() && !byMember.containsKey(member.name()))
-        .map(ClusterStatus.Member::name)
-        .toList();
+    return announced != null && reachable ? announced.features : Feature.RELEASED;
   }
 }

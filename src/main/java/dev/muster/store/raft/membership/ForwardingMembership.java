@@ -9,7 +9,6 @@ import dev.muster.store.replicated.MembershipException.Reason;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.UnavailableException.Outcome;
-import dev.muster.store.replicated.peer.PeerRequestException;
 import dev.muster.store.replicated.peer.Peers;
 import java.time.Duration;
 import java.util.Objects;
@@ -141,12 +140,6 @@ public final class ForwardingMembership implements ClusterMembership {
         .request(leader, Peers.Topic.MEMBERSHIP, request.getBytes(UTF_8), CHANGE_TIMEOUT)
         .exceptionally(
             failure -> {
-              if (unwrap(failure) instanceof PeerRequestException failed
-                  && failed.reason() == PeerRequestException.Reason.UNSUPPORTED) {
-                throw new MembershipException(
-                    Reason.UNSUPPORTED_VERSION,
-                    "Upgrade " + leader + " before changing the membership.");
-              }
               throw ChangeFailures.outcomeUnknown();
             })
         .thenAccept(response -> requireSuccess(new String(response, UTF_8)));

@@ -8,7 +8,5 @@ import java.util.Set;
  * @param reachable the members heard from recently
  * @param healthy those that have stored an entry appended after the request and do not withhold
  *     their vote
- * @param outdated the reachable members that have not announced support for membership changes
  */
-public record MemberHealth(
-    String leader, Set<String> reachable, Set<String> healthy, Set<String> outdated) {}
+public record MemberHealth(String leader, Set<String> reachable, Set<String> healthy) {}

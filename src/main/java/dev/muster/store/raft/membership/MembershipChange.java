@@ -129,11 +129,6 @@ public record MembershipChange(ChangeType kind, String name, String argument) {
       requireHealthy(successor(current, health), health);
     } else if (next.equals(current)) {
       return;
-    } else {
-      require(
-          health.outdated().isEmpty(),
-          Reason.UNSUPPORTED_VERSION,
-          "Upgrade " + String.join(", ", health.outdated()) + " before changing the membership.");
     }
     if (next.isVoter(name)) {
       requireHealthy(name, health);

@@ -47,7 +47,7 @@ public final class ChannelPeers implements Peers, Receiver {
 
   static final int RESPONSE = 6;
 
-  /** The sender's heap capacity and supported features. */
+  /** The sender's heap capacity and supported features. It precedes the sender's admission. */
   public static final int CAPABILITIES = 7;
 
   /** The sender's wall clock and its copy of the cluster's steady clock. */
@@ -192,7 +192,9 @@ public final class ChannelPeers implements Peers, Receiver {
     byte[] array = message.getArray();
     int offset = message.getOffset();
     int length = message.getLength();
-    if (array == null || length < 1 || !isAdmitted.test(message.getSrc())) {
+    if (array == null
+        || length < 1
+        || (array[offset] != CAPABILITIES && !isAdmitted.test(message.getSrc()))) {
       return;
     }
     handle(message.getSrc(), array[offset], Arrays.copyOfRange(array, offset + 1, offset + length));

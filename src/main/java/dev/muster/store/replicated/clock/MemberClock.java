@@ -3,7 +3,6 @@ package dev.muster.store.replicated.clock;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import dev.muster.store.core.Timeline;
 import dev.muster.store.replicated.ClusterClock;
@@ -30,9 +29,6 @@ public final class MemberClock implements ClusterClock {
   /** How long a majority must disagree with a time that it has confirmed before it is stepped. */
   static final long STEP_DELAY_MILLIS = 60_000;
 
-  /** How long a new leader waits for reports, which members of older versions never send. */
-  private static final long REPORT_WAIT_MILLIS = 1_000;
-
   private static final long WARN_SKEW_MILLIS = 30_000;
   private static final long WARN_INTERVAL_MILLIS = 600_000;
   private static final long NOT_STARTED = Long.MIN_VALUE;
@@ -48,7 +44,6 @@ public final class MemberClock implements ClusterClock {
   /** Whether a majority has confirmed the cluster's time since this process started. */
   private volatile boolean isConfirmed;
 
-  private long reportsDueMillis = Long.MAX_VALUE;
   private long lastUndisputedMillis;
   private long nextWarningMillis;
   private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
@@ -77,7 +72,7 @@ public final class MemberClock implements ClusterClock {
       return state.timeMillis();
     }
     long millis = monotonicMillis() + steadyOffsetMillis + offsetMillis(state);
-    return hasTimeline(state) ? Math.max(millis, state.timeMillis()) : millis;
+    return state.settings().hasTimeline() ? Math.max(millis, state.timeMillis()) : millis;
   }
 
   @Override
@@ -97,42 +92,35 @@ public final class MemberClock implements ClusterClock {
     return wallMillis == null ? null : wallMillis - millis();
   }
 
-  /** Returns the time for an entry that this leader appends, once {@link #start} has succeeded. */
+  /** Returns the time for an entry that this leader appends, after {@link #start}. */
   public long stampMillis() {
     return monotonicMillis() + steadyOffsetMillis;
   }
 
-  /**
-   * Starts the steady clock on a leader that has not copied it from a predecessor. Returns false if
-   * the leader must wait for the other members' reports first.
-   */
-  public boolean start() {
-    return isStarted() || resume();
+  /** Starts the steady clock on a leader that has not copied it from a predecessor. */
+  public void start() {
+    if (!isStarted()) {
+      resume();
+    }
   }
 
   /**
-   * Resumes at the last entry. The time since then is unknown, and becomes a step. A state without
-   * a timeline cannot record a step yet, so it needs the median wall clock.
+   * Resumes at the last entry. The time since then is unknown, and becomes a step. A new cluster
+   * starts at the median wall clock.
    */
-  private synchronized boolean resume() {
+  private synchronized void resume() {
     if (isStarted()) {
-      return true;
+      return;
     }
     State state = store.local();
-    List<Member> members = store.status().members();
-    long steadyMillis = wallClocks.medianMillis();
-    if (hasTimeline(state)) {
-      steadyMillis = state.steadyMillis();
-    } else if (canStep(state, members)) {
-      steadyMillis = Math.min(steadyMillis, state.timeMillis()); // The state's may be ahead.
-    } else if (state.settings().has(Feature.BASELINE) && !wallClocks.knowsReachable(members)) {
-      reportsDueMillis = Math.min(reportsDueMillis, monotonicMillis() + REPORT_WAIT_MILLIS);
-      if (monotonicMillis() < reportsDueMillis) {
-        return false;
-      }
+    if (state.settings().hasTimeline()) {
+      setSteady(state.steadyMillis());
+    } else if (state.timeMillis() == 0) {
+      setSteady(wallClocks.medianMillis());
+    } else {
+      // Without a timeline, any member's wall clock may have moved the state's time ahead.
+      setSteady(Math.min(wallClocks.medianMillis(), state.timeMillis()));
     }
-    setSteady(steadyMillis);
-    return true;
   }
 
   private void setSteady(long steadyMillis) {
@@ -141,13 +129,8 @@ public final class MemberClock implements ClusterClock {
 
   /** Returns false after a start, until the cluster's time has been set to the majority's. */
   public boolean isSet(List<Member> members) {
-    State state = store.local();
-    if (!hasTimeline(state)) {
-      return !canStep(state, members)
-          || (isConfirmed && state.timeMillis() <= millis(state) + Timeline.TOLERANCE_MILLIS);
-    }
     return isConfirmed
-        || (isStarted() && wallClocks.judge(millis(state), members).correctionMillis() == 0);
+        || (isStarted() && wallClocks.judge(millis(), members).correctionMillis() == 0);
   }
 
   /** Returns the message for the other members: the wall clock, then the steady clock. */
@@ -171,8 +154,10 @@ public final class MemberClock implements ClusterClock {
   public synchronized void tick() {
     ClusterStatus status = store.status();
     wallClocks.retainReachable(status.members());
-    boolean isRunning = status.isLeader() ? start() : isStarted();
-    if (!isRunning) {
+    if (status.isLeader()) {
+      start();
+    }
+    if (!isStarted()) {
       return;
     }
     State state = store.local();
@@ -185,21 +170,15 @@ public final class MemberClock implements ClusterClock {
     boolean isStepDue =
         verdict.correctionMillis() != 0
             && (!isConfirmed || monotonicMillis() - lastUndisputedMillis >= STEP_DELAY_MILLIS);
-    if (status.isLeader() && inFlight.isDone()) {
-      lead(state, status, nowMillis, isStepDue ? verdict.correctionMillis() : 0);
+    if (status.isLeader() && state.settings().hasTimeline() && inFlight.isDone()) {
+      lead(state, nowMillis, isStepDue ? verdict.correctionMillis() : 0);
     }
     if (isConfirmed) {
       warnOfSkew(status.node(), wallClocks.ownMillis() - nowMillis);
     }
   }
 
-  private void lead(State state, ClusterStatus status, long nowMillis, long stepMillis) {
-    if (!hasTimeline(state)) {
-      if (stepMillis != 0 && !canStep(state, status.members())) {
-        setSteady(nowMillis + stepMillis); // An older member takes a stamp for the time itself.
-      }
-      return;
-    }
+  private void lead(State state, long nowMillis, long stepMillis) {
     long steadyMillis = nowMillis - offsetMillis(state);
     if (steadyMillis > stampMillis()) { // The previous leader's last report arrived late.
       setSteady(steadyMillis);
@@ -224,18 +203,6 @@ public final class MemberClock implements ClusterClock {
 
   private boolean isStarted() {
     return steadyOffsetMillis != NOT_STARTED;
-  }
-
-  /** Returns whether the cluster has run before, and has a timeline or is about to enable it. */
-  private static boolean canStep(State state, List<Member> members) {
-    return hasTimeline(state)
-        || (state.settings().has(Feature.BASELINE)
-            && members.stream()
-                .allMatch(member -> member.features().contains(Feature.CLUSTER_CLOCK)));
-  }
-
-  private static boolean hasTimeline(State state) {
-    return state.settings().has(Feature.CLUSTER_CLOCK);
   }
 
   private static long offsetMillis(State state) {

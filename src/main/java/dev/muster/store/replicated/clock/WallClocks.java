@@ -38,10 +38,6 @@ final class WallClocks {
         .retainAll(members.stream().filter(Member::reachable).map(Member::name).toList());
   }
 
-  boolean knowsReachable(List<Member> members) {
-    return members.stream().filter(Member::reachable).allMatch(m -> millis(m.name()) != null);
-  }
-
   long ownMillis() {
     return wallMillis.getAsLong();
   }

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
@@ -96,8 +95,7 @@ public final class LargeTransactions {
       checkLimits(transaction);
       return null;
     } catch (LimitExceededException exceeded) {
-      if (!exceeded.limit().equals("transaction.bytes")
-          || !state.settings().has(Feature.CHANGE_PIPELINE)) {
+      if (!exceeded.limit().equals("transaction.bytes")) {
         throw exceeded;
       }
       return stage(transaction);

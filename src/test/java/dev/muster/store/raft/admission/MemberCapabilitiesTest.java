@@ -3,30 +3,28 @@ package dev.muster.store.raft.admission;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.store.core.Feature;
-import dev.muster.store.replicated.ClusterStatus.Member;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class MemberCapabilitiesTest {
   private static final Set<Feature> ALL = EnumSet.allOf(Feature.class);
-  private static final Set<Feature> BASELINE = Set.of(Feature.BASELINE);
+
   private static final byte[] CAPACITY_ONLY = ByteBuffer.allocate(8).putLong(50).array();
 
   private final MemberCapabilities a = new MemberCapabilities("a", 100);
 
   @Test
   void theLatestAnnouncementOfAReachableMemberCounts() {
-    assertEquals(BASELINE, a.featuresOf("b", true));
+    assertEquals(Feature.RELEASED, a.featuresOf("b", true));
     a.onAnnouncement("b", new MemberCapabilities("b", 70).announcement());
     assertEquals(ALL, a.featuresOf("b", true));
-    assertEquals(BASELINE, a.featuresOf("b", false));
+    assertEquals(Feature.RELEASED, a.featuresOf("b", false));
     assertEquals(70, a.smallestBytes(Set.of("a", "b")));
 
     a.onAnnouncement("b", CAPACITY_ONLY);
-    assertEquals(BASELINE, a.featuresOf("b", true));
+    assertEquals(Set.of(), a.featuresOf("b", true));
     assertEquals(50, a.smallestBytes(Set.of("a", "b")));
     assertEquals(100, a.smallestBytes(Set.of("a")));
   }
@@ -35,19 +33,6 @@ class MemberCapabilitiesTest {
   void ignoresTheFeaturesOfNewerVersions() {
     a.onAnnouncement(
         "b", ByteBuffer.allocate(10).putLong(50).put((byte) 200).put((byte) 2).array());
-    assertEquals(Set.of(Feature.BASELINE, Feature.BUDGET_RESERVE), a.featuresOf("b", true));
-  }
-
-  @Test
-  void treatsOnlyReachableSilentMembersAsFirstRelease() {
-    a.onAnnouncement("b", CAPACITY_ONLY);
-    assertEquals(
-        List.of("c"),
-        a.withoutAnnouncement(
-            List.of(
-                new Member("a", true, null),
-                new Member("b", true, null),
-                new Member("c", true, null),
-                new Member("d", false, null))));
+    assertEquals(Set.of(Feature.BUDGET_RESERVE), a.featuresOf("b", true));
   }
 }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.pcollections.TreePMap;
@@ -61,9 +59,7 @@ class ReserveTest {
     }
   }
 
-  private void enableReserve() {
-    store.submit(new Command.EnableFeature(Feature.BUDGET_RESERVE)).join();
-  }
+  private void enableReserve() {}
 
   @ParameterizedTest
   @EnumSource
@@ -93,13 +89,6 @@ class ReserveTest {
     assertFalse(accepts(put("/muster/access/x", 0), put("/more", 0)));
     assertFalse(accepts(new Change.Delete(Path.of("/services/n/s/0")), put("/more", 100)));
     assertFalse(acceptsFromLeaderTask(put("/config/n/scheduled", 0)));
-  }
-
-  @Test
-  void proposesNoUseReserveCommandWithoutTheFeature() {
-    overfill(Limit.BUDGET);
-    assertFalse(accepts(put("/muster/access/x", 0)));
-    assertTrue(proposed.stream().allMatch(Command.Transact.class::isInstance));
   }
 
   private void writeUntilRejected(IntFunction<Change> change) {

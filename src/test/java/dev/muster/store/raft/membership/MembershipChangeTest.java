@@ -41,7 +41,7 @@ class MembershipChangeTest {
     "TRANSFER, c, '', ab, NOT_CAUGHT_UP"
   })
   void rejects(ChangeType kind, String name, String argument, String healthy, Reason reason) {
-    MemberHealth health = new MemberHealth("a", names(healthy), names(healthy), Set.of());
+    MemberHealth health = new MemberHealth("a", names(healthy), names(healthy));
     assertEquals(
         reason,
         assertThrows(
@@ -65,7 +65,7 @@ class MembershipChangeTest {
       long version,
       String voters,
       String leader) {
-    MemberHealth health = new MemberHealth("a", names(healthy), names(healthy), Set.of());
+    MemberHealth health = new MemberHealth("a", names(healthy), names(healthy));
     MembershipChange change = new MembershipChange(kind, name, argument);
     change.checkHealth(CLUSTER, health);
     assertEquals(version, change.applyTo(CLUSTER).version());

@@ -9,8 +9,6 @@ import dev.muster.store.core.Entry;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
-import dev.muster.store.core.Timeline;
-import dev.muster.store.replicated.ClusterMembership.Role;
 import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.ClusterStatus.Member;
 import dev.muster.store.replicated.ForwardingStore;
@@ -18,10 +16,7 @@ import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.WhenFull;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -39,7 +34,7 @@ class MemberClockTest {
   private final List<MemberClock> clocks = new ArrayList<>();
   private long trueMillis = START;
   private int leader;
-  private Set<Feature> supported = EnumSet.allOf(Feature.class);
+
   private State state = State.EMPTY;
 
   @ParameterizedTest
@@ -87,7 +82,7 @@ class MemberClockTest {
     trueMillis += HOUR;
     startProcesses();
     report();
-    assertTrue(clocks.get(leader).start());
+    clocks.get(leader).start();
     assertFalse(clocks.get(leader).isSet(members()));
     exchange();
     assertTrue(clocks.get(leader).isSet(members()));
@@ -103,36 +98,6 @@ class MemberClockTest {
     run(5);
     assertTime(trueMillis, 15);
     assertEquals(5_000, clocks.get(0).ageMillis(START + DAYS_40));
-  }
-
-  @Test
-  void stampsTheMajoritysTimeWhileAnOlderMemberRemains() {
-    supported = Set.of(Feature.BASELINE);
-    apply(START, List.of(new Command.EnableFeature(Feature.BASELINE)));
-    errorsMillis[leader] = DAYS_40;
-    restart(HOUR);
-    assertEquals(trueMillis, clocks.get(leader).stampMillis());
-    Arrays.fill(errorsMillis, HOUR);
-    run(61);
-    assertEquals(trueMillis + HOUR, clocks.get(leader).stampMillis());
-    assertEquals(Timeline.EMPTY, state.settings().timeline());
-  }
-
-  @Test
-  void firstLeaderAfterAnUpgradeWaitsBrieflyForTheOtherClocks() {
-    supported = Set.of(Feature.BASELINE);
-    apply(START, List.of(new Command.EnableFeature(Feature.BASELINE)));
-    errorsMillis[0] = DAYS_40;
-    startProcesses();
-    assertFalse(clocks.get(0).start());
-    report();
-    assertTrue(clocks.get(0).start());
-    assertEquals(START, clocks.get(0).stampMillis());
-
-    startProcesses();
-    assertFalse(clocks.get(1).start());
-    trueMillis += 1_000;
-    assertTrue(clocks.get(1).start(), "older members never report");
   }
 
   @Test
@@ -209,9 +174,7 @@ class MemberClockTest {
   }
 
   private List<Member> members() {
-    return Stream.of("n0", "n1", "n2")
-        .map(name -> new Member(name, null, Role.VOTER, true, null, supported))
-        .toList();
+    return Stream.of("n0", "n1", "n2").map(name -> new Member(name, true, null)).toList();
   }
 
   private ReplicatedStore storeOf(String name) {
