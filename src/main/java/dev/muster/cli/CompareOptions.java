@@ -3,6 +3,7 @@ package dev.muster.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.file.TextFiles;
+import dev.muster.format.Wildcards;
 import dev.muster.migration.compare.ComparedServer;
 import dev.muster.migration.compare.ComparisonPlan;
 import dev.muster.migration.compare.ComparisonReport;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -131,10 +131,7 @@ final class CompareOptions {
   }
 
   private static Predicate<String> anyOf(List<String> patterns) {
-    return patterns.stream()
-        .map(glob -> Pattern.quote(glob).replace("*", "\\E.*\\Q"))
-        .map(regex -> Pattern.compile(regex, Pattern.DOTALL).asMatchPredicate())
-        .reduce(name -> false, Predicate::or);
+    return name -> patterns.stream().anyMatch(pattern -> Wildcards.matches(pattern, name));
   }
 
   private Duration timeout() {

@@ -4,6 +4,10 @@ package dev.muster.format;
 public final class Wildcards {
   private Wildcards() {}
 
+  /**
+   * Returns whether the whole text matches. The part between two asterisks is matched at its first
+   * occurrence. That needs no backtracking, so no pattern can make the match slow.
+   */
   public static boolean matches(String pattern, String text) {
     String[] parts = pattern.split("\\*", -1);
     if (parts.length == 1 || !text.startsWith(parts[0])) {

@@ -3,6 +3,7 @@ package dev.muster.bridge.engine;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.muster.config.secret.CredentialScope;
 import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.format.Wildcards;
 import dev.muster.outbound.HttpUrl;
 import java.util.Collections;
 import java.util.List;
@@ -200,7 +201,8 @@ public record BridgeSettings(
   /** Also accepts a pattern, which matches only if all the names that it stands for do. */
   private boolean matchesServices(String service) {
     String name = service.toLowerCase(Locale.ROOT);
-    return services.stream().anyMatch(glob -> Globs.matches(glob.toLowerCase(Locale.ROOT), name));
+    return services.stream()
+        .anyMatch(glob -> Wildcards.matches(glob.toLowerCase(Locale.ROOT), name));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.muster.bridge.engine;
 
+import dev.muster.format.Wildcards;
 import java.util.List;
 import java.util.Objects;
 
@@ -24,7 +25,7 @@ public record KubernetesSettings(
 
   /** Also accepts a pattern, which matches only if all the names that it stands for do. */
   public boolean fills(String application) {
-    return applications.stream().anyMatch(glob -> Globs.matches(glob, application));
+    return applications.stream().anyMatch(glob -> Wildcards.matches(glob, application));
   }
 
   public boolean restrictsApplications() {

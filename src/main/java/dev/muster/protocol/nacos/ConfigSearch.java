@@ -7,6 +7,7 @@ import dev.muster.config.item.Content;
 import dev.muster.config.transfer.archive.NacosItems;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.format.Wildcards;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.RequestLimits;
@@ -152,18 +153,7 @@ class ConfigSearch {
 
   /** An empty pattern matches everything. */
   private static Predicate<String> matcher(String pattern, boolean wildcards) {
-    if (!wildcards || !pattern.contains("*")) {
-      return text -> pattern.isEmpty() || pattern.equals(text);
-    }
-    String[] parts = pattern.split("\\*", -1);
-    String last = parts[parts.length - 1];
-    return text -> {
-      int end = text.startsWith(parts[0]) ? parts[0].length() : -1;
-      for (int i = 1; i < parts.length - 1 && end >= 0; i++) {
-        int start = text.indexOf(parts[i], end);
-        end = start < 0 ? -1 : start + parts[i].length();
-      }
-      return end >= 0 && text.substring(end).endsWith(last);
-    };
+    return text ->
+        pattern.isEmpty() || (wildcards ? Wildcards.matches(pattern, text) : pattern.equals(text));
   }
 }
