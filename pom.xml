@@ -282,6 +282,10 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
     </dependency>
+    <dependency>
+      <groupId>commons-codec</groupId>
+      <artifactId>commons-codec</artifactId>
+    </dependency>
     <!-- @Min and @Max on query parameters. -->
     <dependency>
       <groupId>jakarta.validation</groupId>

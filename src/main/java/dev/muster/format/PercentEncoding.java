@@ -1,10 +1,14 @@
 package dev.muster.format;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import org.apache.commons.codec.DecoderException;
+import org.apache.commons.codec.net.URLCodec;
 
 /** Decodes the percent-encoding of URLs and forms, and rejects malformed input. */
 public final class PercentEncoding {
@@ -16,41 +20,18 @@ public final class PercentEncoding {
    * @param part the part of the request to name in the error
    */
   public static String decode(String raw, String part) {
-    if (isPlain(raw)) {
+    if (raw.chars().allMatch(c -> c != '%' && c != '+' && c < 0x80)) {
       return raw;
     }
-    ByteBuffer bytes = ByteBuffer.allocate(raw.length());
-    for (int i = 0; i < raw.length(); i++) {
-      char c = raw.charAt(i);
-      if (c == '%') {
-        int high = i + 2 < raw.length() ? Character.digit(raw.charAt(i + 1), 16) : -1;
-        int low = i + 2 < raw.length() ? Character.digit(raw.charAt(i + 2), 16) : -1;
-        if (high < 0 || low < 0) {
-          throw malformed(part);
-        }
-        bytes.put((byte) (high * 16 + low));
-        i += 2;
-
-      } else {
-        bytes.put((byte) (c == '+' ? ' ' : c));
-      }
-    }
-    try {
-      return StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString();
-
-    } catch (CharacterCodingException e) {
+    if (!ISO_8859_1.newEncoder().canEncode(raw)) {
       throw malformed(part);
     }
-  }
-
-  private static boolean isPlain(String raw) {
-    for (int i = 0; i < raw.length(); i++) {
-      char c = raw.charAt(i);
-      if (c == '%' || c == '+' || c >= 0x80) {
-        return false;
-      }
+    try {
+      byte[] bytes = URLCodec.decodeUrl(raw.getBytes(ISO_8859_1));
+      return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    } catch (DecoderException | CharacterCodingException e) {
+      throw malformed(part);
     }
-    return true;
   }
 
   /** Returns the error for a part of a request that is not percent-encoded UTF-8. */

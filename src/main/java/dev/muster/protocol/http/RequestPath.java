@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.apache.commons.codec.DecoderException;
+import org.apache.commons.codec.net.PercentCodec;
 
 /**
  * The segments of a request's path, from the raw request line: split at slashes and percent-decoded
@@ -78,7 +80,7 @@ public record RequestPath(List<String> segments) {
       }
       plain &= c != '%' && c < 0x80;
     }
-    String decoded = plain ? raw.substring(start, end) : decode(raw, start, end);
+    String decoded = plain ? raw.substring(start, end) : decode(raw.substring(start, end));
     if (decoded.equals(".") || decoded.equals("..")) {
       throw new MusterException(
           ErrorCode.DOT_SEGMENT, "'.' and '..' are not allowed in a path, however encoded");
@@ -86,41 +88,31 @@ public record RequestPath(List<String> segments) {
     return decoded;
   }
 
-  private static String decode(String raw, int start, int end) {
-    ByteBuffer bytes = ByteBuffer.allocate(3 * (end - start));
-    for (int i = start; i < end; i++) {
-      char c = raw.charAt(i);
-      if (c != '%') {
-        if (c >= 0x80) { // The request line was read as Latin-1, so this is a raw non-ASCII byte.
-          throw new MusterException(
-              ErrorCode.INVALID_CHARACTER,
-              "the path has a byte above 0x7F; percent-encode characters outside ASCII");
-        }
-        bytes.put((byte) c);
-        continue;
-      }
-      int high = i + 2 < end ? Character.digit(raw.charAt(i + 1), 16) : -1;
-      int low = i + 2 < end ? Character.digit(raw.charAt(i + 2), 16) : -1;
-      if (high < 0 || low < 0) {
-        throw new MusterException(
-            ErrorCode.INVALID_PERCENT_ENCODING,
-            "the path has a '%' without two hexadecimal digits; encode a literal '%' as %25");
-      }
-      int value = high * 16 + low;
-      if (value == '/') {
-        throw new MusterException(
-            ErrorCode.ENCODED_SLASH,
-            "the path has an encoded slash (%2F); use a plain '/' between segments");
-      }
-      if (value < ' ' || value == 0x7F) {
-        throw invalidCharacter(value);
-      }
-      bytes.put((byte) value);
-      i += 2;
+  private static String decode(String raw) {
+    // The request line was read as Latin-1, so such a character is a raw non-ASCII byte.
+    if (raw.chars().anyMatch(c -> c >= 0x80)) {
+      throw new MusterException(
+          ErrorCode.INVALID_CHARACTER,
+          "the path has a byte above 0x7F; percent-encode characters outside ASCII");
     }
     try {
-      return requireVisible(StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString());
-
+      byte[] bytes = new PercentCodec().decode(raw.getBytes(StandardCharsets.US_ASCII));
+      for (byte value : bytes) {
+        if (value == '/') {
+          throw new MusterException(
+              ErrorCode.ENCODED_SLASH,
+              "the path has an encoded slash (%2F); use a plain '/' between segments");
+        }
+        if ((value >= 0 && value < ' ') || value == 0x7F) {
+          throw invalidCharacter(value);
+        }
+      }
+      return requireVisible(
+          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
+    } catch (DecoderException e) {
+      throw new MusterException(
+          ErrorCode.INVALID_PERCENT_ENCODING,
+          "the path has a '%' without two hexadecimal digits; encode a literal '%' as %25");
     } catch (CharacterCodingException e) {
       throw new MusterException(ErrorCode.INVALID_UTF8, "the decoded path is not valid UTF-8");
     }
