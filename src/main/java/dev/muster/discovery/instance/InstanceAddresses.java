@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.xbill.DNS.Address;
 
 /** Validates instance addresses: IPv4, IPv6 or a host name. Never does a DNS lookup. */
 public final class InstanceAddresses {
@@ -17,7 +18,6 @@ public final class InstanceAddresses {
       Pattern.compile(
           "([A-Za-z0-9]([A-Za-z0-9_-]{0,61}[A-Za-z0-9])?\\.)*"
               + "(?![0-9]+$)[A-Za-z0-9]([A-Za-z0-9_-]{0,61}[A-Za-z0-9])?");
-  private static final int OCTET_MAX = 255;
 
   private InstanceAddresses() {}
 
@@ -54,17 +54,7 @@ public final class InstanceAddresses {
   }
 
   private static String checkIpv4(String address) {
-    String[] octets = address.split("\\.", -1);
-    boolean valid = octets.length == 4;
-    for (String octet : octets) {
-      valid &=
-          octet.length() == 1
-              || (octet.length() > 1
-                  && octet.length() <= 3
-                  && octet.charAt(0) != '0'
-                  && Integer.parseInt(octet) <= OCTET_MAX);
-    }
-    if (!valid) {
+    if (!Address.isDottedQuad(address)) {
       throw invalid(
           "is not an IPv4 address: expected four numbers from 0 to 255 without leading zeros");
     }

@@ -1,15 +1,13 @@
 package dev.muster.format.selector;
 
+import io.netty.util.NetUtil;
+import io.smallrye.common.net.CidrAddress;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 
-/**
- * An IP address range in CIDR notation, such as {@code 10.0.0.0/8}.
- *
- * @param network the network address, with all host bits zero
- */
-public record AddressRange(InetAddress network, int prefixLength) {
+/** An IP address range in CIDR notation, such as {@code 10.0.0.0/8}. */
+public record AddressRange(CidrAddress block) {
   // Excludes host names, which InetAddress would resolve, and IPv6 zones, which are local to a
   // node.
   private static final Pattern LITERAL =
@@ -35,11 +33,10 @@ public record AddressRange(InetAddress network, int prefixLength) {
         throw new IllegalArgumentException(
             "'" + text + "': the prefix length must be 0 to " + bits + " bits");
       }
-      AddressRange range = new AddressRange(network, prefixLength);
-      if (!range.masked().equals(network)) {
+      var range = new AddressRange(CidrAddress.create(network.getAddress(), prefixLength));
+      if (!range.block.getNetworkAddress().equals(network)) {
         throw new IllegalArgumentException(
-            "'%s' has host bits set; did you mean %s/%s?"
-                .formatted(text, range.masked().getHostAddress(), prefixLength));
+            "'%s' has host bits set; did you mean %s?".formatted(text, range));
       }
       return range;
     } catch (NumberFormatException | UnknownHostException malformed) {
@@ -50,7 +47,8 @@ public record AddressRange(InetAddress network, int prefixLength) {
 
   /** Parses an IP literal without a DNS lookup. */
   public static InetAddress parseLiteral(String text) throws UnknownHostException {
-    if (!isLiteral(text)) {
+    // InetAddress would look up 256.0.0.1 as a name. It never looks up a text with a colon.
+    if (!isLiteral(text) || !(text.contains(":") || NetUtil.isValidIpV4Address(text))) {
       throw new UnknownHostException(text);
     }
     return InetAddress.getByName(text);
@@ -62,35 +60,13 @@ public record AddressRange(InetAddress network, int prefixLength) {
   }
 
   public boolean contains(InetAddress address) {
-    byte[] networkBytes = network.getAddress();
-    byte[] addressBytes = address.getAddress();
-    if (networkBytes.length != addressBytes.length) {
-      return false;
-    }
-    for (int bit = 0; bit < prefixLength; bit += 8) {
-      int mask = mask(prefixLength - bit);
-      if ((networkBytes[bit / 8] & mask) != (addressBytes[bit / 8] & mask)) {
-        return false;
-      }
-    }
-    return true;
+    return block.matches(address);
   }
 
-  private InetAddress masked() throws UnknownHostException {
-    byte[] bytes = network.getAddress();
-    for (int i = 0; i < bytes.length; i++) {
-      bytes[i] &= (byte) mask(prefixLength - i * 8);
-    }
-    return InetAddress.getByAddress(bytes);
-  }
-
-  /** Returns a byte mask with the given number of leading one bits. */
-  private static int mask(int bits) {
-    return bits >= 8 ? 0xff : bits <= 0 ? 0 : 0xff << (8 - bits) & 0xff;
-  }
-
+  /** Returns the stored form, in which an IPv6 address has all its groups and no zone. */
   @Override
   public String toString() {
-    return network.getHostAddress() + "/" + prefixLength;
+    String network = block.getNetworkAddress().getHostAddress();
+    return network.replace("%0", "") + "/" + block.getNetmaskBits();
   }
 }
