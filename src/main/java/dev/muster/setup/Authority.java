@@ -1,5 +1,6 @@
 package dev.muster.setup;
 
+import dev.muster.certificate.Pem;
 import dev.muster.certificate.Validity;
 import java.io.IOException;
 import java.math.BigInteger;

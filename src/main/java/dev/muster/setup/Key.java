@@ -1,5 +1,6 @@
 package dev.muster.setup;
 
+import dev.muster.certificate.Pem;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.certificate.Certificates;
+import dev.muster.certificate.Pem;
 import dev.muster.certificate.Validity;
 import dev.muster.config.secret.KeyRing;
 import dev.muster.store.raft.tls.TestAuthority;

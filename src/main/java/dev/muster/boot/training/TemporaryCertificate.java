@@ -1,15 +1,15 @@
 package dev.muster.boot.training;
 
+import dev.muster.certificate.Certificates;
+import dev.muster.certificate.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /** A self-signed certificate for the loopback address. */
 final class TemporaryCertificate {
@@ -35,30 +35,14 @@ final class TemporaryCertificate {
     }
     try {
       KeyStore store = KeyStore.getInstance(directory.resolve(NAME).toFile(), NAME.toCharArray());
-      writePem(
-          directory.resolve(CERTIFICATE_FILE),
-          "CERTIFICATE",
-          store.getCertificate(NAME).getEncoded());
-      writePem(
-          directory.resolve(KEY_FILE),
-          "PRIVATE KEY",
-          store.getKey(NAME, NAME.toCharArray()).getEncoded());
-      var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(store);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, trust.getTrustManagers(), null);
-      return context;
+      byte[] certificate = store.getCertificate(NAME).getEncoded();
+      byte[] key = store.getKey(NAME, NAME.toCharArray()).getEncoded();
+      Files.writeString(
+          directory.resolve(CERTIFICATE_FILE), Pem.encode("CERTIFICATE", certificate));
+      Files.writeString(directory.resolve(KEY_FILE), Pem.encode("PRIVATE KEY", key));
+      return Certificates.clientContext(directory.resolve(CERTIFICATE_FILE));
     } catch (GeneralSecurityException e) {
       throw new IOException("Cannot read the certificate that keytool created", e);
     }
-  }
-
-  private static void writePem(Path file, String label, byte[] der) throws IOException {
-    Files.write(
-        file,
-        List.of(
-            "-----BEGIN " + label + "-----",
-            Base64.getMimeEncoder().encodeToString(der),
-            "-----END " + label + "-----"));
   }
 }
