@@ -3,11 +3,10 @@ package dev.muster.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quarkus.runtime.configuration.DurationConverter;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +21,7 @@ final class ChangesCommand implements Callable<Integer> {
   static final String POINT =
       "A revision, a time such as 2027-01-31T14:00:00Z, or an age such as 30m.";
 
-  private static final Pattern AGE = Pattern.compile("(\\d{1,6})([smhd])");
+  private static final Pattern AGE = Pattern.compile("\\d{1,6}[smhd]");
 
   @Option(names = "--app", description = "Only this application's items, including shared ones.")
   @Nullable String app;
@@ -49,12 +48,9 @@ final class ChangesCommand implements Callable<Integer> {
 
   /** Converts an age into a time, and leaves other points to the server. */
   static @Nullable String point(@Nullable String text) {
-    Matcher age = AGE.matcher(String.valueOf(text));
-    if (!age.matches()) {
-      return text;
-    }
-    String prefix = age.group(2).equals("d") ? "P" : "PT";
-    return Instant.now().minus(Duration.parse(prefix + text)).toString();
+    return text != null && AGE.matcher(text).matches()
+        ? Instant.now().minus(DurationConverter.parseDuration(text)).toString()
+        : text;
   }
 
   @Override

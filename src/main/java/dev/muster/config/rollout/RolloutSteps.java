@@ -2,9 +2,9 @@ package dev.muster.config.rollout;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.store.core.Limits;
+import io.quarkus.runtime.configuration.DurationConverter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,11 +17,8 @@ public record RolloutSteps(List<Step> steps) {
   /** The percentage at which the rollout is promoted. */
   public static final int PROMOTION_PERCENT = 100;
 
-  private static final Pattern DURATION = Pattern.compile("(\\d{1,9})([smhd])");
+  private static final Pattern DURATION = Pattern.compile("\\d{1,9}[smhd]");
   private static final Pattern STEP = Pattern.compile("(\\d{1,3})(?::(\\d{1,9}[smhd]))?");
-
-  private static final Map<String, Long> UNITS =
-      Map.of("s", 1_000L, "m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
 
   public RolloutSteps {
     steps = List.copyOf(steps);
@@ -39,11 +36,13 @@ public record RolloutSteps(List<Step> steps) {
   }
 
   static String formatDuration(long millis) {
-    String unit = "s";
-    for (String larger : List.of("m", "h", "d")) {
-      unit = millis % unitMillis(larger) == 0 ? larger : unit;
+    for (String unit : List.of("d", "h", "m")) {
+      long unitMillis = parseDuration("1" + unit);
+      if (millis % unitMillis == 0) {
+        return millis / unitMillis + unit;
+      }
     }
-    return millis / unitMillis(unit) + unit;
+    return millis / 1_000 + "s";
   }
 
   /**
@@ -52,15 +51,10 @@ public record RolloutSteps(List<Step> steps) {
    * @throws IllegalArgumentException if it is malformed
    */
   public static long parseDuration(String text) {
-    Matcher parts = DURATION.matcher(text);
-    if (!parts.matches()) {
+    if (!DURATION.matcher(text).matches()) {
       throw new IllegalArgumentException("Use a number with the unit s, m, h or d, such as `10m`.");
     }
-    return Long.parseLong(parts.group(1)) * unitMillis(parts.group(2));
-  }
-
-  private static long unitMillis(String name) {
-    return UNITS.getOrDefault(name, 1L);
+    return DurationConverter.parseDuration(text).toMillis();
   }
 
   /**
