@@ -3,12 +3,8 @@ package dev.muster.backup;
 import dev.muster.file.StagedFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /** Saves and reads backup files. */
 public final class BackupFiles {
@@ -17,22 +13,15 @@ public final class BackupFiles {
 
   private BackupFiles() {}
 
-  /** Produces an encoded backup, for example {@code download::transferTo}. */
-  public interface Source {
-    void writeTo(OutputStream out) throws IOException;
-  }
-
   /**
    * Writes a file that only its owner can read. The file appears, or replaces an existing one, only
    * after it has been fsynced and its checksum verified.
    */
-  public static void save(Path file, Source source) throws IOException {
+  public static void save(Path file, StagedFile.Content source) throws IOException {
     try (var partial = new StagedFile(file, PARTIAL)) {
-      try (FileChannel channel =
-          FileChannel.open(partial.path(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-        source.writeTo(Channels.newOutputStream(channel));
-        channel.force(true);
-        BackupFormat.verifyChecksum(Channels.newInputStream(channel.position(0)), channel.size());
+      partial.write(source);
+      try (InputStream in = Files.newInputStream(partial.path())) {
+        BackupFormat.verifyChecksum(in, Files.size(partial.path()));
       }
       partial.replace();
     }

@@ -6,8 +6,8 @@ import dev.muster.access.token.Tokens;
 import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditLog;
 import dev.muster.error.MusterException;
+import dev.muster.file.StagedFile;
 import dev.muster.file.TextFiles;
-import dev.muster.store.raft.log.AtomicFile;
 import dev.muster.store.replicated.UnavailableException;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -170,7 +170,7 @@ class FirstToken {
         return;
       }
       if (saved.equals(pending)) {
-        AtomicFile.rename(pending, file);
+        StagedFile.rename(pending, file);
         LOG.infof("The initial admin token is in %s. Move it to a safe place.", file);
       }
       if (config.printFirstToken()) {
@@ -195,7 +195,7 @@ class FirstToken {
     try {
       if (!Files.exists(saved)) {
         Files.createDirectories(saved.getParent());
-        AtomicFile.writePrivate(saved, token);
+        StagedFile.writePrivateLine(saved, token);
       }
     } catch (IOException failure) {
       throw new UncheckedIOException("Cannot write the initial admin token to " + saved, failure);

@@ -2,13 +2,12 @@ package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.file.Platform;
+import dev.muster.file.StagedFile;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.text.Normalizer;
@@ -131,22 +130,21 @@ final class SyncDirectory {
       if (!permissionsChecked
           && !changed.contains(name)
           && !Platform.hasPermissions(path, permissionsOf(name, mayWiden))) {
-        replace(
-            stage(name, file.getValue(), mayWiden),
-            path); // Unlike chmod, this works for another's file.
+        // Unlike chmod, this works for another's file.
+        put(path, name, file.getValue(), mayWiden);
       }
     }
     permissionsChecked = true;
     if (changed.isEmpty() && managed.equals(files.keySet())) {
       return changed;
     }
-    Map<String, Path> staged = new TreeMap<>();
+    Map<String, StagedFile> staged = new TreeMap<>();
     try {
       for (String name : changed) {
         byte[] content = files.get(name);
         if (content != null) {
           requireNoFolderConflict(name, files.keySet());
-          staged.put(name, stage(name, content, mayWiden));
+          staged.put(name, stage(resolve(name), name, content, mayWiden));
         }
       }
       for (var file : current.entrySet()) {
@@ -162,11 +160,12 @@ final class SyncDirectory {
         }
       }
       for (var file : staged.entrySet()) {
-        replace(file.getValue(), resolve(file.getKey()));
+        Files.createDirectories(parent(resolve(file.getKey())));
+        file.getValue().replace();
       }
     } finally {
-      for (Path temporary : staged.values()) {
-        Files.deleteIfExists(temporary);
+      for (StagedFile file : staged.values()) {
+        file.close();
       }
     }
     managed.retainAll(files.keySet());
@@ -185,7 +184,7 @@ final class SyncDirectory {
     for (int number = 2; Files.exists(copy, LinkOption.NOFOLLOW_LINKS); number++) {
       copy = file.resolveSibling(first + number);
     }
-    replace(stage(name, content, false), copy);
+    put(copy, name, content, false);
     notes.accept("%s was not written by muster sync. It is kept as %s.".formatted(file, copy));
   }
 
@@ -241,19 +240,29 @@ final class SyncDirectory {
   private void writeManifest(boolean pending) throws IOException {
     byte[] manifest =
         ApiClient.JSON.writeValueAsBytes(Map.of("files", managed, "reloadPending", pending));
-    replace(stage(MANIFEST, manifest, mayWiden), root.resolve(MANIFEST));
+    put(root.resolve(MANIFEST), MANIFEST, manifest, mayWiden);
     reloadPending = pending;
   }
 
-  private Path stage(String name, byte[] content, boolean widens) throws IOException {
-    Path temporary = Files.createTempFile(root, MANIFEST, ".tmp");
-    try (var out =
-        Files.newOutputStream(temporary, StandardOpenOption.DSYNC, StandardOpenOption.WRITE)) {
-      protect(temporary, name, widens);
-      out.write(content);
-      return temporary;
+  private void put(Path file, String name, byte[] content, boolean widens) throws IOException {
+    try (StagedFile staged = stage(file, name, content, widens)) {
+      staged.replace();
+    }
+  }
+
+  /** Stages a file with the permissions for a name. They may forbid opening it for writing. */
+  private StagedFile stage(Path file, String name, byte[] content, boolean widens)
+      throws IOException {
+    var staged = new StagedFile(file, Files.createTempFile(root, MANIFEST, ".tmp"));
+    try {
+      staged.write(
+          out -> {
+            protect(staged.path(), name, widens);
+            out.write(content);
+          });
+      return staged;
     } catch (IOException e) {
-      Files.delete(temporary);
+      staged.close();
       throw e;
     }
   }
@@ -281,11 +290,6 @@ final class SyncDirectory {
       allowed.retainAll(previous.permissions());
     }
     return allowed;
-  }
-
-  private static void replace(Path temporary, Path file) throws IOException {
-    Files.createDirectories(parent(file));
-    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** Deletes a file, and the folders that this leaves empty. */

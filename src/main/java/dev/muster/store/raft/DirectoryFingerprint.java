@@ -1,7 +1,7 @@
 package dev.muster.store.raft;
 
 import dev.muster.file.Platform;
-import dev.muster.store.raft.log.AtomicFile;
+import dev.muster.file.StagedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,9 +48,9 @@ record DirectoryFingerprint(String inodes, String permissions, String changeTime
   static void renew(Path directory) throws IOException {
     if (Platform.hasInodes(directory)) {
       Files.deleteIfExists(directory.resolve(FILE)); // A crash below must not look like a copy.
-      AtomicFile.writePrivate(directory.resolve(ANCHOR), "");
+      StagedFile.writePrivateLine(directory.resolve(ANCHOR), "");
       DirectoryFingerprint now = of(directory);
-      AtomicFile.write(
+      StagedFile.writeLine(
           directory.resolve(FILE), String.join("\n", now.inodes, now.permissions, now.changeTime));
     }
   }

@@ -1,6 +1,6 @@
 package dev.muster.store.raft;
 
-import dev.muster.store.raft.log.AtomicFile;
+import dev.muster.file.StagedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ final class Incarnation {
       }
     }
     long next = Math.max(clockMillis, previous + 1);
-    AtomicFile.write(file, Long.toString(next));
+    StagedFile.writeLine(file, Long.toString(next));
     return next;
   }
 }

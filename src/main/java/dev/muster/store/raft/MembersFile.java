@@ -1,6 +1,6 @@
 package dev.muster.store.raft;
 
-import dev.muster.store.raft.log.AtomicFile;
+import dev.muster.file.StagedFile;
 import dev.muster.store.raft.membership.Configuration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,7 +37,7 @@ final class MembersFile {
                     + " start this node once with muster.cluster.join=false.")
                 .formatted(directory, String.join(",", config.members())));
       }
-      AtomicFile.write(
+      StagedFile.writeLine(
           file, config.join() ? Configuration.NONE.encode() : String.join(",", config.members()));
     }
     String text = Files.readString(file).trim();
@@ -85,7 +85,7 @@ final class MembersFile {
 
   static void store(Path directory, Configuration committed) {
     try {
-      AtomicFile.write(directory.resolve(FILE), committed.encode());
+      StagedFile.writeLine(directory.resolve(FILE), committed.encode());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

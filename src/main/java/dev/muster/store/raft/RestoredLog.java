@@ -1,8 +1,8 @@
 package dev.muster.store.raft;
 
+import dev.muster.file.StagedFile;
 import dev.muster.store.codec.SnapshotCodec;
 import dev.muster.store.core.State;
-import dev.muster.store.raft.log.AtomicFile;
 import dev.muster.store.raft.log.DurableLog;
 import dev.muster.store.raft.log.LogOptions;
 import dev.muster.store.raft.log.NoSpaceException;
@@ -35,7 +35,7 @@ public final class RestoredLog {
     try {
       writeLog(staged.resolve(RaftChannel.LOG_DIRECTORY), state);
       Abstention.begin(staged);
-      AtomicFile.rename(staged, directory); // Fails if a node has started there in the meantime.
+      StagedFile.rename(staged, directory); // Fails if a node has started there in the meantime.
     } finally {
       if (Files.exists(staged)) {
         deleteRecursively(staged);

@@ -1,6 +1,6 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.store.raft.log.AtomicFile;
+import dev.muster.file.StagedFile;
 import dev.muster.store.raft.membership.Configuration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -101,7 +101,7 @@ final class Generations {
   private void store(Map<String, Long> next) {
     if (file != null) {
       try {
-        AtomicFile.write(file, encode(next));
+        StagedFile.writeLine(file, encode(next));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -1,6 +1,6 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.store.raft.log.AtomicFile;
+import dev.muster.file.StagedFile;
 import dev.muster.store.raft.membership.Configuration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -198,7 +198,7 @@ final class IdentityCheck {
   private void store(Identity identity) {
     if (file != null) {
       try {
-        AtomicFile.write(file, identity.encode());
+        StagedFile.writeLine(file, identity.encode());
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -1,6 +1,6 @@
 package dev.muster.store.raft.divergence;
 
-import dev.muster.store.raft.log.AtomicFile;
+import dev.muster.file.StagedFile;
 import dev.muster.store.raft.spi.Halt;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ public final class DivergedDirectory {
     return (reason, message, cause) -> {
       if (reason == Halt.Reason.DIVERGED) {
         try {
-          AtomicFile.write(directory.resolve(MARKER), message);
+          StagedFile.writeLine(directory.resolve(MARKER), message);
         } catch (IOException e) {
           cause.addSuppressed(e);
         }
