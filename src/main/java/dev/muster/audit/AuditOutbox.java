@@ -1,5 +1,6 @@
 package dev.muster.audit;
 
+import dev.muster.concurrent.ExponentialBackoff;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -51,7 +52,7 @@ public final class AuditOutbox implements LeaderTask {
 
   private long termMillis;
   private long nextAttemptMillis;
-  private long retryMillis = RETRY_MILLIS;
+  private int failures;
 
   /** The newest event written in this term. It is not written again if only its deletion failed. */
   private String lastWritten = "";
@@ -91,7 +92,7 @@ public final class AuditOutbox implements LeaderTask {
   public synchronized void begin(LeaderTerm term) {
     leaderTerm = term;
     nextAttemptMillis = 0;
-    retryMillis = RETRY_MILLIS;
+    failures = 0;
     lastWritten = "";
   }
 
@@ -179,8 +180,9 @@ public final class AuditOutbox implements LeaderTask {
 
   private synchronized void finishBatch(LeaderTerm term, boolean succeeded) {
     if (term.equals(leaderTerm)) {
-      nextAttemptMillis = succeeded ? 0 : termMillis + retryMillis;
-      retryMillis = succeeded ? RETRY_MILLIS : Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
+      failures = succeeded ? 0 : failures + 1;
+      long pauseMillis = ExponentialBackoff.pauseMillis(failures, RETRY_MILLIS, RETRY_MILLIS_MAX);
+      nextAttemptMillis = succeeded ? 0 : termMillis + pauseMillis;
     }
   }
 }

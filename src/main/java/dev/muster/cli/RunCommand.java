@@ -1,5 +1,6 @@
 package dev.muster.cli;
 
+import dev.muster.concurrent.ExponentialBackoff;
 import dev.muster.config.effective.layer.LayerName;
 import java.io.IOException;
 import java.util.HashMap;
@@ -8,7 +9,6 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -108,7 +108,7 @@ final class RunCommand implements Callable<Integer> {
           throw e;
         }
         client.note("Waiting for the configuration: " + e.getMessage());
-        TimeUnit.SECONDS.sleep(1L << Math.min(attempt, 4));
+        Thread.sleep(ExponentialBackoff.pauseMillis(attempt + 1, 1_000, 16_000));
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.muster.cli;
 
+import dev.muster.concurrent.ExponentialBackoff;
 import dev.muster.format.edit.EnvText;
 import dev.muster.format.edit.PropertyForm;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -167,7 +167,7 @@ final class SyncCommand implements Callable<Integer> {
           throw failure;
         }
         terminal.note("Keeping the files and retrying: " + failure.getMessage());
-        TimeUnit.SECONDS.sleep(1L << Math.min(failures++, 4));
+        Thread.sleep(ExponentialBackoff.pauseMillis(++failures, 1_000, 16_000));
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.muster.webhook;
 
+import dev.muster.concurrent.ExponentialBackoff;
 import dev.muster.outbox.Delivery;
 import dev.muster.outbox.Delivery.Attempt;
 import dev.muster.outbox.Delivery.Status;
@@ -49,7 +50,7 @@ public final class Dispatcher implements LeaderTask {
   private static final Logger LOG = Logger.getLogger(Dispatcher.class);
 
   /** A webhook's consecutive failures with the settings of one revision. */
-  private record Backoff(long revision, long delayMillis, long untilMillis) {}
+  private record Backoff(long revision, int failures, long untilMillis) {}
 
   private final ReplicatedStore store;
   private final Sender sender;
@@ -186,10 +187,11 @@ public final class Dispatcher implements LeaderTask {
       sendNext(term, new Outbox(state, current));
     } else {
       Backoff last = backoff(webhook);
-      long delay = last == null ? RETRY_MILLIS : Math.min(2 * last.delayMillis, RETRY_MILLIS_MAX);
+      int failures = last == null ? 1 : last.failures + 1;
+      long delay = ExponentialBackoff.pauseMillis(failures, RETRY_MILLIS, RETRY_MILLIS_MAX);
       // The term's time is that of the last tick, so a margin keeps the wait from ending early.
       long wait = Math.max(delay, retryAfterMillis + RETRY_MILLIS);
-      backoffs.put(webhook.id(), new Backoff(webhook.revision(), delay, termMillis + wait));
+      backoffs.put(webhook.id(), new Backoff(webhook.revision(), failures, termMillis + wait));
     }
   }
 

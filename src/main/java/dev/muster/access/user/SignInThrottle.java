@@ -1,6 +1,7 @@
 package dev.muster.access.user;
 
 import dev.muster.access.AccessLimits;
+import dev.muster.concurrent.ExponentialBackoff;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -53,12 +54,10 @@ final class SignInThrottle {
   }
 
   private long delayMillis(int count) {
-    int doublings = count - unthrottledFailures;
-    return doublings < 0
-        ? 0
-        : Math.min(
-            AccessLimits.FAILURE_WAIT_MILLIS << Math.min(doublings, 20),
-            AccessLimits.FAILURE_WAIT_MILLIS_MAX);
+    return ExponentialBackoff.pauseMillis(
+        count - unthrottledFailures + 1,
+        AccessLimits.FAILURE_WAIT_MILLIS,
+        AccessLimits.FAILURE_WAIT_MILLIS_MAX);
   }
 
   /** Takes back one attempt. Earlier failures still count. */

@@ -1,5 +1,6 @@
 package dev.muster.discovery.health;
 
+import dev.muster.concurrent.ExponentialBackoff;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.TrafficStatus;
 import dev.muster.discovery.instance.Copies;
@@ -53,9 +54,7 @@ public final class FlapDamping {
    */
   public static long holdMillis(List<HealthChange> history, long nowMillis) {
     int extraChanges = countChanges(history, nowMillis) - CHANGES_MIN;
-    return extraChanges < 0
-        ? 0
-        : Math.min(HOLD_MILLIS_MAX, HOLD_MILLIS_MIN << Math.min(extraChanges, 10));
+    return ExponentialBackoff.pauseMillis(extraChanges + 1, HOLD_MILLIS_MIN, HOLD_MILLIS_MAX);
   }
 
   /** Returns the remaining hold time, counted from the last health change. 0 means no delay. */

@@ -1,5 +1,6 @@
 package dev.muster.store.leader;
 
+import dev.muster.concurrent.ExponentialBackoff;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -70,7 +71,7 @@ public final class JobSupervisor {
     }
     int crashes = hasSurvived ? 0 : unfinishedRuns();
     long crashPauseMillis =
-        Backoff.pauseMillis(crashes, CRASH_PAUSE_MILLIS, CRASH_PAUSE_MILLIS_MAX);
+        ExponentialBackoff.pauseMillis(crashes, CRASH_PAUSE_MILLIS, CRASH_PAUSE_MILLIS_MAX);
     if (crashes > 0 && !hasWarned) {
       hasWarned = true;
       LOG.warnf(

@@ -1,5 +1,6 @@
 package dev.muster.store.raft;
 
+import dev.muster.concurrent.ExponentialBackoff;
 import dev.muster.concurrent.Scheduler;
 import dev.muster.store.raft.log.DurableLog;
 import dev.muster.store.raft.log.LogOptions;
@@ -215,8 +216,7 @@ public final class RaftChannel implements AutoCloseable {
    */
   public void connect() throws Exception {
     long deadlineNanos = System.nanoTime() + REJOIN_NANOS_MAX;
-    long pauseMillis = REJOIN_PAUSE_MILLIS;
-    while (true) {
+    for (int attempt = 1; ; attempt++) {
       try {
         channel.connect(config.cluster());
         return;
@@ -225,8 +225,8 @@ public final class RaftChannel implements AutoCloseable {
           throw e;
         }
         LOG.infof("%s: retrying to join the cluster: %s", config.raftId(), e.getMessage());
-        Thread.sleep(pauseMillis);
-        pauseMillis = Math.min(2 * pauseMillis, REJOIN_PAUSE_MILLIS_MAX);
+        Thread.sleep(
+            ExponentialBackoff.pauseMillis(attempt, REJOIN_PAUSE_MILLIS, REJOIN_PAUSE_MILLIS_MAX));
       }
     }
   }
