@@ -2,7 +2,6 @@ package dev.muster.gitsource;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,14 +11,14 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.codec.digest.HmacAlgorithms;
+import org.apache.commons.codec.digest.HmacUtils;
 
 /**
  * Checks a push notification's signature while its body arrives, without keeping the body. Each
  * instance checks one request.
  */
 public final class PushVerifier {
-  private static final String ALGORITHM = "HmacSHA256";
 
   private final List<Consumer<byte[]>> digests = new ArrayList<>();
 
@@ -91,13 +90,7 @@ public final class PushVerifier {
   }
 
   private static Mac hmac(byte[] key) {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(new SecretKeySpec(key, ALGORITHM));
-      return mac;
-    } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    return HmacUtils.getInitializedMac(HmacAlgorithms.HMAC_SHA_256, key);
   }
 
   /**

@@ -1,22 +1,19 @@
 package dev.muster.webhook;
 
 import dev.muster.error.MusterException;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.Base64;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.codec.digest.HmacAlgorithms;
+import org.apache.commons.codec.digest.HmacUtils;
 
 /** A symmetric key of the Standard Webhooks specification. */
 public final class SigningSecret {
   private static final int BYTES_MIN = 24;
   private static final int BYTES_MAX = 64;
-  private static final String ALGORITHM = "HmacSHA256";
 
-  private final SecretKeySpec key;
+  private final byte[] key;
 
   private SigningSecret(byte[] key) {
-    this.key = new SecretKeySpec(key, ALGORITHM);
+    this.key = key;
   }
 
   /**
@@ -42,13 +39,8 @@ public final class SigningSecret {
 
   /** Returns the value of the {@code webhook-signature} header. */
   public String sign(String id, long timestampSeconds, String body) {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(key);
-      byte[] signed = (id + '.' + timestampSeconds + '.' + body).getBytes(StandardCharsets.UTF_8);
-      return "v1," + Base64.getEncoder().encodeToString(mac.doFinal(signed));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(e); // Every Java platform supports HMAC-SHA256.
-    }
+    String signed = id + '.' + timestampSeconds + '.' + body;
+    byte[] hmac = new HmacUtils(HmacAlgorithms.HMAC_SHA_256, key).hmac(signed);
+    return "v1," + Base64.getEncoder().encodeToString(hmac);
   }
 }

@@ -1,11 +1,8 @@
 package dev.muster.migration.compare;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.muster.migration.compare.ComparisonPlan.Query;
 import dev.muster.migration.compare.MusterNamespace.Item;
 import java.net.URI;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -15,8 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.codec.digest.HmacAlgorithms;
+import org.apache.commons.codec.digest.HmacUtils;
 
 /** Reads Apollo namespaces as each application and cluster gets them. */
 public final class ApolloReader {
@@ -118,12 +115,7 @@ public final class ApolloReader {
   }
 
   private static String hmac(String key, String text) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA1");
-      mac.init(new SecretKeySpec(key.getBytes(UTF_8), mac.getAlgorithm()));
-      return Base64.getEncoder().encodeToString(mac.doFinal(text.getBytes(UTF_8)));
-    } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    byte[] hmac = new HmacUtils(HmacAlgorithms.HMAC_SHA_1, key).hmac(text);
+    return Base64.getEncoder().encodeToString(hmac);
   }
 }

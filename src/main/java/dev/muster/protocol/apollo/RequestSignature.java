@@ -6,14 +6,13 @@ import dev.muster.protocol.http.HttpCalls;
 import dev.muster.protocol.http.Numbers;
 import dev.muster.protocol.http.adapter.Exchange;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.codec.digest.HmacAlgorithms;
+import org.apache.commons.codec.digest.HmacUtils;
 
 /**
  * The access key signature of a request: an HMAC-SHA1 of its timestamp, path and query. The Java
@@ -23,7 +22,6 @@ record RequestSignature(String app, List<String> signedTexts, String signature) 
   static final String SCHEME = "Apollo ";
 
   private static final Pattern BASE_PATH = Pattern.compile("^(/ns/[^/]+)?/apollo");
-  private static final String ALGORITHM = "HmacSHA1";
   private static final long CLOCK_SKEW_MILLIS_MAX = 60_000;
 
   /** Parses the headers, and rejects a timestamp that is too far from the current time. */
@@ -55,14 +53,8 @@ record RequestSignature(String app, List<String> signedTexts, String signature) 
   }
 
   private boolean signs(byte[] key, String signedText) {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(new SecretKeySpec(key, ALGORITHM));
-      byte[] expected =
-          Base64.getEncoder().encode(mac.doFinal(signedText.getBytes(StandardCharsets.UTF_8)));
-      return MessageDigest.isEqual(expected, signature.getBytes(StandardCharsets.UTF_8));
-    } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    byte[] hmac = new HmacUtils(HmacAlgorithms.HMAC_SHA_1, key).hmac(signedText);
+    return MessageDigest.isEqual(
+        Base64.getEncoder().encode(hmac), signature.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -1,8 +1,8 @@
 package dev.muster.store.hash;
 
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** SHA-256 without the checked exception: every Java platform supports it. */
 public final class Sha256 {
@@ -13,11 +13,7 @@ public final class Sha256 {
   private Sha256() {}
 
   public static MessageDigest newDigest() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    return DigestUtils.getSha256Digest();
   }
 
   public static byte[] of(byte[] bytes) {

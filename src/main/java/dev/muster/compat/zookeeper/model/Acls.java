@@ -2,13 +2,12 @@ package dev.muster.compat.zookeeper.model;
 
 import dev.muster.store.core.Acl;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Validates ACLs and derives the identities in them. */
 public final class Acls {
@@ -91,13 +90,7 @@ public final class Acls {
   /** Returns the identity for {@code name:password}. */
   static Acl.Principal digest(byte[] nameAndPassword) {
     String text = new String(nameAndPassword, StandardCharsets.UTF_8);
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.UTF_8));
-      String name = text.split(":", 2)[0];
-      return new Acl.Principal(DIGEST, name + ":" + Base64.getEncoder().encodeToString(hash));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("SHA-1 is not available.", impossible);
-    }
+    String hash = Base64.getEncoder().encodeToString(DigestUtils.sha1(text));
+    return new Acl.Principal(DIGEST, text.split(":", 2)[0] + ":" + hash);
   }
 }
