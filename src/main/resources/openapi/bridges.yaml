@@ -200,7 +200,7 @@ StandbyBridge:
   bridge: The bridge's name
 
 FailoverGap:
-  kind: "`items`, `settings`, `source`, `label`, `webhook`, `prometheus`, `access`, `namespace`, `old-primary` or `version`"
+  kind: "`items`, `settings`, `source`, `label`, `webhook`, `prometheus`, `access`, `namespace` or `old-primary`"
   name: The item, label, webhook, role, token, user, namespace or URL; empty if the gap is general, or the caller may not know the name
   detail: What is missing, and why
 

@@ -27,7 +27,6 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.git.Commit;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -98,10 +97,7 @@ final class CommitPlan {
     }
 
     this.fingerprints = fingerprint(items, fingerprintKey);
-    this.lacksFingerprintKey =
-        fingerprintKey.isEmpty()
-            && !secrets.isEmpty()
-            && state.settings().has(Feature.WHOLE_CHANGES);
+    this.lacksFingerprintKey = fingerprintKey.isEmpty() && !secrets.isEmpty();
     BundleChanges.of(
             state, namespace, source.settings().prefix(), bundle, BundleChanges.Mode.MIRROR)
         .stream()
@@ -143,7 +139,7 @@ final class CommitPlan {
     Commit before = status.latest();
     Commit commit = files.commit();
     boolean isFirst = !source.hasFingerprints(before);
-    boolean revertsDrift = isFirst || source.wantsReapply() || status.deletionsPostponed();
+    boolean revertsDrift = isFirst || source.wantsReapply();
     Set<String> others =
         revertsDrift || !commit.hasFilesOf(before)
             ? otherDifferences(planner, revertsDrift)
@@ -194,7 +190,7 @@ final class CommitPlan {
    * Returns the items that differ from the commit, although no change of their files is known.
    *
    * @param revertsDrift whether to include the edits by hand. Otherwise these are only the files
-   *     that an older version has not fingerprinted completely
+   *     whose fingerprint lacks its second part
    */
   private Set<String> otherDifferences(Planner planner, boolean revertsDrift) {
     Fingerprints before = source.fingerprints(source.status().latest());
@@ -286,7 +282,6 @@ final class CommitPlan {
    * that is unreadable gets another one, so that its commit has a change that can fail.
    */
   private Fingerprints fingerprint(SourceFiles.Items items, String key) {
-    boolean isWhole = state.settings().has(Feature.WHOLE_CHANGES);
     SortedMap<String, String> hashes =
         new TreeMap<>(source.fingerprints(source.status().latest()).hashes());
     hashes.keySet().removeIf(items.isKept().negate());
@@ -297,11 +292,7 @@ final class CommitPlan {
       Bytes content = file.content().data();
       boolean isSecret = secrets.contains(file.name());
       if (bundle.items().containsKey(file.name()) || invalid.containsKey(file.name())) {
-        hashes.put(
-            file.name(),
-            isWhole
-                ? Fingerprints.of(file, content, isSecret, key)
-                : Fingerprints.basic(content, isSecret));
+        hashes.put(file.name(), Fingerprints.of(file, content, isSecret, key));
       }
       if (isSecret && !file.metadata().isSecret()) {
         plainHashes.put(file.name(), Fingerprints.of(file, content, false, key));

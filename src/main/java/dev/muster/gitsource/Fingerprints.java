@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A plain item has the hash of its content, followed by a short hash of its metadata. A secret
  * has {@link #SECRET}, followed by a hash of both under the source's encrypted key: a plain hash
- * would let a reader guess its value. Older members store and read only the first part.
+ * would let a reader guess its value. A stored fingerprint may lack the second part, which only the
+ * repository can supply.
  *
  * @param hashes by item name
  */
@@ -59,11 +60,6 @@ public record Fingerprints(SortedMap<String, String> hashes) {
           List.of(),
           false);
     }
-  }
-
-  /** Returns the first part of a fingerprint. */
-  static String basic(Bytes content, boolean isSecret) {
-    return isSecret ? SECRET : hash(content);
   }
 
   /**
@@ -103,7 +99,7 @@ public record Fingerprints(SortedMap<String, String> hashes) {
   }
 
   /** Returns the items that only one of two commits has, or that are known to differ. */
-  SortedSet<String> differences(Fingerprints other) {
+  public SortedSet<String> differences(Fingerprints other) {
     return Stream.concat(hashes.keySet().stream(), other.hashes.keySet().stream())
         .filter(name -> !agree(hashes.get(name), other.hashes.get(name)))
         .collect(Collectors.toCollection(TreeSet::new));

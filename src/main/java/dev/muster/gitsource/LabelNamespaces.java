@@ -11,7 +11,6 @@ import dev.muster.gitsource.git.Commit;
 import dev.muster.gitsource.git.GitClient;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
@@ -32,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a namespace for each branch and tag that a source serves as a Spring label. Each of them
  * has a source of its own, so a broken branch holds up no other. Only their owner polls: it
- * creates, triggers and deletes them. Their items are stored as {@link SharedLabel}s, once every
- * member can read those. Blocks throughout.
+ * creates, triggers and deletes them. Their items are stored as {@link SharedLabel}s. Blocks
+ * throughout.
  */
 public final class LabelNamespaces {
   private final ReplicatedStore store;
@@ -193,7 +192,7 @@ public final class LabelNamespaces {
     changes.add(new Change.Require(new Guard.Absent(NamespaceNodes.source(name))));
     changes.addAll(define(label));
     State state = store.local();
-    if (state.settings().has(Feature.SHARED_LABELS) && SharedLabel.find(state, name) == null) {
+    if (SharedLabel.find(state, name) == null) {
       // Creating the namespace has checked the budget.
       writer.rewrite(
           state, new LabelContents(label, null, List.of(label), new TreeMap<>()), changes);

@@ -9,8 +9,8 @@ import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.secret.Secrets;
+import dev.muster.gitsource.git.Commit;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
@@ -37,7 +37,7 @@ final class LabelUpkeep {
   private final ReplicatedStore store;
   private final Secrets secrets;
   private final Executor threads;
-  private boolean mayShare;
+
   private volatile boolean running;
   private volatile long checkedRevision;
   private volatile long retryAtMillis;
@@ -59,10 +59,6 @@ final class LabelUpkeep {
   void tick(State state, Map<String, String> owners, long termMillis) {
     if (running || termMillis < retryAtMillis) {
       return;
-    }
-    if (!mayShare && state.settings().has(Feature.SHARED_LABELS)) {
-      mayShare = true;
-      checkedRevision = 0;
     }
     Map<String, String> due = new HashMap<>(owners);
     due.entrySet().removeIf(at -> isChecked(state, at.getKey()) && isChecked(state, at.getValue()));
@@ -123,10 +119,13 @@ final class LabelUpkeep {
       }
     } else if (isConvertible(state, source)) {
       var files = LabelContents.filesOf(state, namespace);
-      var contents = LabelSync.contents(source, SourceProgress.of(state, source).current(), files);
+      Commit current = SourceProgress.of(state, source).current();
+      var contents = LabelSync.contents(source, current, files);
       // Writing the definition stops a running sync, which would publish items again.
       List<Change> changes = new ArrayList<>(source.deleteItemRecords());
       changes.add(Source.putDefinition(namespace, source.definition()));
+      // Without its backlog, a commit that is not published would count as the current one.
+      changes.add(source.putStatusAlone(source.status().servingOnly(current)));
       rewrite(state, source, contents.withSecrets(readable), changes);
     } else {
       for (String item : readable) {
@@ -138,8 +137,7 @@ final class LabelUpkeep {
 
   /** A label keeps its own items while they have reviews or canaries, which shared ones cannot. */
   private static boolean isConvertible(State state, Source source) {
-    return state.settings().has(Feature.SHARED_LABELS)
-        && ChangeRule.of(state, source.namespace()).approvals() == 0
+    return ChangeRule.of(state, source.namespace()).approvals() == 0
         && ChangeRollout.list(state, source.namespace()).isEmpty();
   }
 

@@ -6,10 +6,7 @@ import static dev.muster.config.JsonRecords.encode;
 import dev.muster.config.change.source.Backlog;
 import dev.muster.config.change.source.Backlog.FoundCommit;
 import dev.muster.config.change.source.BacklogUpdate;
-import dev.muster.config.change.source.PendingChange;
-import dev.muster.config.change.source.PendingChange.Stage;
 import dev.muster.config.history.Origin;
-import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.secret.Credentials;
@@ -25,12 +22,9 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -70,8 +64,7 @@ public record Source(String namespace, Node node) {
       String webhookSecret,
       Map<String, String> credentials,
       String owner) {
-    /** Fills in the fields that an older member did not store. */
-    public Definition {
+    public Definition { // Stored JSON may omit these.
       credentials = Objects.requireNonNullElse(credentials, Map.of());
       owner = Objects.requireNonNullElse(owner, "");
     }
@@ -130,42 +123,17 @@ public record Source(String namespace, Node node) {
     return status == null ? SourceStatus.NEW : decode(status.data(), SourceStatus.class);
   }
 
-  /** Returns the recorded backlog, or the one that an older member's status describes. */
+  /** Returns the recorded backlog. A new source and a shared label have no pending changes. */
   Backlog backlog(State state) {
     Backlog stored = Backlog.find(node, STATUS);
     if (stored != null) {
       return stored;
     }
-    SourceStatus status = status();
-    Commit latest = status.latest();
-    List<PendingChange> changes = new ArrayList<>();
-    Set<String> rolledBack = new HashSet<>(status.withheld());
-    for (SourceStatus.Stopped stopped : status.stopped()) {
-      changes.add(
-          PendingChange.of(stopped.items(), List.of())
-              .withStage(Stage.HALTED, stopped.request(), stopped.culprits()));
-      rolledBack.removeAll(Set.copyOf(stopped.items()));
-    }
-    changes.add(PendingChange.rolledBack(rolledBack, 0));
-    SourceStatus.Proposal proposal = status.proposal();
-    if (proposal != null && changes.stream().noneMatch(at -> at.request() == proposal.request())) {
-      ChangeRequest request = ChangeRequest.find(state, namespace, proposal.request());
-      Collection<String> items =
-          request == null // It has expired, so only the commits tell what it changed.
-              ? fingerprints(latest).differences(fingerprints(status.current()))
-              : request.itemNames().toList();
-      changes.add(
-          PendingChange.of(items, List.of(proposal.commit().id()))
-              .withStage(Stage.IN_REVIEW, proposal.request(), List.of()));
-    }
-    Node tree = latest == null ? null : node.child(TREE + latest.tree());
-    long planned = tree == null ? state.revision() : tree.stat().modifiedRevision();
-    return Backlog.migrated(
-        changes,
-        latest == null
-            ? List.of()
-            : List.of(new FoundCommit(NewCommits.describe(latest), planned, 0)),
-        planned);
+    List<FoundCommit> commits =
+        Stream.ofNullable(status().latest())
+            .map(commit -> new FoundCommit(NewCommits.describe(commit), state.revision(), 0))
+            .toList();
+    return new Backlog(List.of(), commits, state.revision(), false);
   }
 
   /** Returns what brings the backlog up to date in a state. */
@@ -225,7 +193,7 @@ public record Source(String namespace, Node node) {
     return commit != null && node.child(TREE + commit.tree()) != null;
   }
 
-  Fingerprints fingerprints(@Nullable Commit commit) {
+  public Fingerprints fingerprints(@Nullable Commit commit) {
     Node tree = commit == null ? null : node.child(TREE + commit.tree());
     return tree == null ? new Fingerprints(new TreeMap<>()) : Fingerprints.decode(tree.data());
   }
@@ -298,6 +266,11 @@ public record Source(String namespace, Node node) {
     return put(path().child(TREE + commit.tree()), fingerprints.encode());
   }
 
+  /** Returns the change that stores a status, and leaves the fingerprints as they are. */
+  Change putStatusAlone(SourceStatus status) {
+    return put(path().child(STATUS), encode(status));
+  }
+
   /** Returns the changes that store a status, and keep the backlog. */
   List<Change> putStatus(SourceStatus status) {
     return putStatus(status, Backlog.find(node, STATUS));
@@ -311,7 +284,7 @@ public record Source(String namespace, Node node) {
             .filter(Objects::nonNull)
             .map(commit -> TREE + commit.tree())
             .toList();
-    List<Change> changes = new ArrayList<>(List.of(put(path().child(STATUS), encode(status))));
+    List<Change> changes = new ArrayList<>(List.of(putStatusAlone(status)));
     if (backlog != null) {
       changes.add(backlog.put(path()));
     }

@@ -178,22 +178,10 @@ public class SourceCopies implements SourceTransfer {
     }
     changes.add(new Change.Ensure(NamespaceNodes.SOURCES, NodeLifetime.persistent()));
     changes.add(Source.putDefinition(namespace, definition(settings, encrypted, before)));
-    var status =
-        new SourceStatus(
-            progress.current,
-            progress.latest,
-            null,
-            List.of(),
-            false,
-            List.of(),
-            List.of(),
-            null,
-            0,
-            false);
     changes.addAll(
         Source.putCopiedProgress(
             namespace,
-            status,
+            SourceStatus.of(progress.current, progress.latest, List.of()),
             backlog(progress, behind, state.revision()),
             Fingerprints.decode(Bytes.utf8(copy.fingerprints())),
             encrypted.getOrDefault(Source.KEY_OWNER, "")));

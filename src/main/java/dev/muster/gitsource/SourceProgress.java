@@ -62,7 +62,7 @@ public record SourceProgress(State state, Source source, SourceStatus status, Ba
 
   public static SourceProgress of(State state, Source source) {
     Backlog backlog = source.backlogUpdate(state).applyTo(source.backlog(state));
-    return new SourceProgress(state, source, source.status().following(backlog, state), backlog);
+    return new SourceProgress(state, source, source.status().following(backlog), backlog);
   }
 
   /**
@@ -161,12 +161,11 @@ public record SourceProgress(State state, Source source, SourceStatus status, Ba
 
   /** Returns the warnings about stopped changes, followed by the recorded ones. */
   public List<String> warnings() {
-    // Version 0.3.0 recorded the former too.
     return Stream.concat(
             backlog.stopped().stream()
                 .limit(CommitPlan.LISTED_MAX)
                 .map(change -> change.reason() + REMEDY),
-            status.warnings().stream().filter(at -> !at.endsWith(REMEDY)))
+            status.warnings().stream())
         .toList();
   }
 
@@ -180,7 +179,7 @@ public record SourceProgress(State state, Source source, SourceStatus status, Ba
     }
     PendingChange leading = leadingChange();
     if (leading == null || backlog.at(Stage.NEW).stream().anyMatch(at -> at.obstacle() == null)) {
-      return leading != null || status.deletionsPostponed() ? Phase.SYNCING : Phase.SYNCED;
+      return leading != null ? Phase.SYNCING : Phase.SYNCED;
     }
     return switch (leading.stage()) {
       // A sync publishes a request that needs no approval.

@@ -68,8 +68,7 @@ public record SourceSettings(
   /** The length of a credential, of the host keys and of the CA certificates. */
   public static final int KEY_CHARS_MAX = 16_384;
 
-  /** Fills in the fields that an older member did not store. */
-  public SourceSettings {
+  public SourceSettings { // Stored JSON may omit these.
     pin = Objects.requireNonNullElse(pin, "");
     exclude = Objects.requireNonNullElse(exclude, List.of());
     repositories = Objects.requireNonNullElse(repositories, List.of());
@@ -80,8 +79,7 @@ public record SourceSettings(
   /** The rollout that a commit's change request starts for each item that it changes. */
   public record Canary(
       String steps, String where, int failures, String service, RolloutChecks checks) {
-    /** Fills in the field that an older member did not store. */
-    public Canary {
+    public Canary { // Stored JSON may omit the checks.
       checks = Objects.requireNonNullElse(checks, RolloutChecks.NONE);
     }
 
@@ -131,11 +129,6 @@ public record SourceSettings(
     return allRepositories().stream()
         .map(at -> List.of(at.name(), at.url(), at.ref(), at.folder()))
         .collect(Collectors.toSet());
-  }
-
-  /** Returns whether a member without {@code Feature.WHOLE_CHANGES} would sync this correctly. */
-  boolean suitsOlderMembers() {
-    return pin.isEmpty() && exclude.isEmpty() && repositories.isEmpty() && labels.isEmpty();
   }
 
   /** Returns whether a branch or tag is a label. The last pattern that matches decides. */

@@ -5,10 +5,7 @@ import dev.muster.config.change.source.Backlog;
 import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.change.source.PendingChange.Stage;
 import dev.muster.gitsource.git.Commit;
-import dev.muster.store.core.Feature;
-import dev.muster.store.core.State;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,13 +13,9 @@ import org.jspecify.annotations.Nullable;
  * a sync has a new result.
  *
  * @param current the last commit that was published to all clients
- * @param fetched the newest commit that a sync has accepted; null if an older member wrote this
+ * @param fetched the newest commit that a sync has accepted; see {@link #latest}
  * @param proposal a later commit than the current one, and the newest of its change requests
  * @param warnings about the files of the last commit that was applied
- * @param deletionsPostponed whether an older version needs that commit applied again after its
- *     rollout
- * @param stopped the backlog's halted and aborted changes, for older members
- * @param withheld the items of those and of its rollbacks, for older members
  * @param failure why the last sync did not succeed
  * @param handledTrigger the revision of the last trigger that a sync has responded to
  * @param reconnected whether a URL, ref or folder has changed since a sync last accepted a commit
@@ -32,26 +25,16 @@ public record SourceStatus(
     @Nullable Commit fetched,
     @Nullable Proposal proposal,
     List<String> warnings,
-    boolean deletionsPostponed,
-    List<Stopped> stopped,
-    List<String> withheld,
     @Nullable Failure failure,
     long handledTrigger,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean reconnected) {
-  static final SourceStatus NEW =
-      new SourceStatus(null, null, null, List.of(), false, List.of(), List.of(), null, 0, false);
+  static final SourceStatus NEW = of(null, null, List.of());
 
-  public SourceStatus { // Older versions store neither list.
-    stopped = Objects.requireNonNullElse(stopped, List.of());
-    withheld = Objects.requireNonNullElse(withheld, List.of());
+  /** Returns a status without a request, a failure or a handled trigger. */
+  static SourceStatus of(
+      @Nullable Commit current, @Nullable Commit fetched, List<String> warnings) {
+    return new SourceStatus(current, fetched, null, warnings, null, 0, false);
   }
-
-  /**
-   * The change of a request whose rollout has halted or was aborted.
-   *
-   * @param culprits the items that clients have reported as the cause
-   */
-  public record Stopped(long request, List<String> items, List<String> culprits) {}
 
   /** A commit and the number of its change request. */
   public record Proposal(Commit commit, long request) {}
@@ -88,17 +71,7 @@ public record SourceStatus(
 
   /** Returns the status after a sync has accepted a commit. */
   SourceStatus withFetched(Commit commit, List<String> newWarnings) {
-    return new SourceStatus(
-        current,
-        commit,
-        proposal,
-        newWarnings,
-        false,
-        stopped,
-        withheld,
-        failure,
-        handledTrigger,
-        false);
+    return new SourceStatus(current, commit, proposal, newWarnings, failure, handledTrigger, false);
   }
 
   /** Forgets which files were applied, so that the next commit that is fetched counts as new. */
@@ -108,44 +81,26 @@ public record SourceStatus(
         null,
         proposal == null ? null : new Proposal(proposal.commit.withoutTree(), proposal.request),
         warnings,
-        deletionsPostponed,
-        stopped,
-        withheld,
         failure,
         handledTrigger,
         reconnected);
+  }
+
+  /** Forgets the commits after the one that clients get, so that the next sync finds them again. */
+  SourceStatus servingOnly(@Nullable Commit served) {
+    return of(served, served, warnings).withResult(failure, handledTrigger);
   }
 
   SourceStatus asReconnected() {
-    return new SourceStatus(
-        current,
-        fetched,
-        proposal,
-        warnings,
-        deletionsPostponed,
-        stopped,
-        withheld,
-        failure,
-        handledTrigger,
-        true);
+    return new SourceStatus(current, fetched, proposal, warnings, failure, handledTrigger, true);
   }
 
   SourceStatus withResult(@Nullable Failure newFailure, long trigger) {
-    return new SourceStatus(
-        current,
-        fetched,
-        proposal,
-        warnings,
-        deletionsPostponed,
-        stopped,
-        withheld,
-        newFailure,
-        trigger,
-        reconnected);
+    return new SourceStatus(current, fetched, proposal, warnings, newFailure, trigger, reconnected);
   }
 
   /** Returns the status whose commits and request agree with a backlog. */
-  SourceStatus following(Backlog backlog, State state) {
+  SourceStatus following(Backlog backlog) {
     Commit head = latest();
     if (head == null) {
       return this;
@@ -165,11 +120,6 @@ public record SourceStatus(
     long request =
         (underWay.isEmpty() && !isCurrent ? unpublished : underWay)
             .stream().mapToLong(PendingChange::request).max().orElse(0);
-    List<PendingChange> earlier =
-        backlog.stopped().stream()
-            .filter(change -> request == 0 || change.request() != request)
-            .filter(change -> !state.settings().has(Feature.CHANGE_RECORDS))
-            .toList();
     return new SourceStatus(
         isCurrent ? head : current,
         head,
@@ -177,14 +127,6 @@ public record SourceStatus(
             ? null
             : new Proposal(hasNew && proposal != null ? proposal.commit : head, request),
         warnings,
-        deletionsPostponed,
-        earlier.stream()
-            .filter(change -> change.request() != 0)
-            .map(
-                change ->
-                    new Stopped(change.request(), List.copyOf(change.items()), change.suspects()))
-            .toList(),
-        List.copyOf(PendingChange.merge(earlier).items()),
         failure,
         handledTrigger,
         reconnected);

@@ -137,25 +137,14 @@ final class SourceSync {
             warnings ->
                 statusChanges(
                     progress.source(),
-                    new SourceStatus(
-                        files.commit(),
-                        files.commit(),
-                        null,
-                        warnings,
-                        false,
-                        List.of(),
-                        List.of(),
-                        null,
-                        atStart.trigger(),
-                        false),
+                    SourceStatus.of(files.commit(), files.commit(), warnings)
+                        .withResult(null, atStart.trigger()),
                     null));
   }
 
   /** Returns whether the commit must be planned even if its files have been seen before. */
   private boolean needsFiles(SourceProgress progress) {
-    return atStart.wantsReapply()
-        || (progress.status().deletionsPostponed() && progress.status().proposal() == null)
-        || progress.backlog().mayAdvance();
+    return atStart.wantsReapply() || progress.backlog().mayAdvance();
   }
 
   /** Delivers fetched files, and records the result. */
@@ -309,10 +298,9 @@ final class SourceSync {
 
     @Override
     public List<Change> store(Backlog backlog) {
-      State state = store.local();
-      Source source = Source.require(state, namespace);
+      Source source = Source.require(store.local(), namespace);
       List<Change> changes = new ArrayList<>(fingerprints(source));
-      changes.addAll(source.putStatus(status().following(backlog, state), backlog));
+      changes.addAll(source.putStatus(status().following(backlog), backlog));
       return changes;
     }
 
@@ -352,7 +340,7 @@ final class SourceSync {
   /** Writes a status and a backlog, unless they are the ones that are stored. */
   private void record(Source source, SourceStatus recorded, Backlog backlog, List<Change> more) {
     State state = store.local();
-    SourceStatus status = recorded.following(backlog, state);
+    SourceStatus status = recorded.following(backlog);
     if (more.isEmpty() && status.equals(source.status()) && backlog.equals(source.backlog(state))) {
       return;
     }

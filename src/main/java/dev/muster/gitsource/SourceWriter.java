@@ -6,7 +6,6 @@ import static dev.muster.gitsource.SourceSettings.requireOnlyFor;
 import dev.muster.config.DisplayText;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.label.SharedLabel;
-import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.secret.Credentials;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -15,7 +14,6 @@ import dev.muster.gitsource.git.SshKeys;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
@@ -144,20 +142,7 @@ public class SourceWriter {
       SourceSettings settings,
       CredentialUpdate update,
       Allowance allowance) {
-    if (!state.settings().has(Feature.CHANGE_PIPELINE)) {
-      throw new MusterException(
-          ErrorCode.INAPPLICABLE_CHANGE,
-          "Git sources need all members of the cluster to be upgraded.");
-    }
-    if (!settings.suitsOlderMembers() && !state.settings().has(Feature.WHOLE_CHANGES)) {
-      throw new MusterException(
-          ErrorCode.INAPPLICABLE_CHANGE,
-          "'exclude', 'pin', 'labels' and 'repositories' need all members of the cluster to be upgraded.");
-    }
     SharedLabel.requireNone(state, namespace);
-    if (settings.canary() != null) {
-      DefaultRollout.requireOverrideSupported(state, settings.canary().toPlan());
-    }
     Path path = NamespaceNodes.source(namespace);
     Source before = Source.find(state, namespace);
     List<Guard> guards = new ArrayList<>();

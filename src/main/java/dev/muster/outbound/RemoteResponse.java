@@ -50,7 +50,7 @@ public final class RemoteResponse {
   private static final Pattern KNOWN_CAUSE =
       Pattern.compile(
           "No path to datacenter|No cluster leader|Invalid Service Meta|unable to parse requirement"
-              + "|Regions need all members of the cluster to be upgraded|region\\.listing"
+              + "|region\\.listing"
               + "|Param '[A-Za-z/]{1,30}' is illegal, "
               + "(illegal characters|the param length should not exceed [0-9]{1,9})");
 

@@ -5,7 +5,9 @@ import java.util.List;
 /** The steps from the first release's data to the current data. */
 public final class Migrations {
   /** In the order in which they run. */
-  static final List<Migration> STEPS = List.of();
+  static final List<Migration> STEPS =
+      List.of(
+          new DeriveSourceBacklogs(), new QueuePostponedDeletions(), new DeriveRegionBacklogs());
 
   private Migrations() {}
 }

@@ -41,7 +41,6 @@ import dev.muster.gitsource.git.Commit;
 import dev.muster.gitsource.git.GitClient.BranchStep;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Path;
 import dev.muster.store.hash.Sha256;
@@ -131,12 +130,6 @@ final class ChangeSimulation implements AutoCloseable {
   }
 
   private void start() {
-    for (Feature feature : Feature.values()) {
-      // Without this feature, a source behaves as in the release before it.
-      if (feature != Feature.CHANGE_RECORDS || fault != Fault.RUNS_ONE_CANARY_AT_A_TIME) {
-        store.submitFromOtherNode(new Command.EnableFeature(feature));
-      }
-    }
     SourceFixture.done(new Namespaces(store).put(NS, "", NONE));
     var canary = hasCanary ? SourceFixture.canary("") : null;
     sources
@@ -283,8 +276,10 @@ final class ChangeSimulation implements AutoCloseable {
         };
     Source source = Source.require(store.local(), NS);
     try {
-      new SourceSync(leader, secrets, null, () -> nowMillis, source)
-          .apply(this::stepsTo, files(source));
+      if (fault != Fault.RUNS_ONE_CANARY_AT_A_TIME || running().isEmpty()) {
+        new SourceSync(leader, secrets, null, () -> nowMillis, source)
+            .apply(this::stepsTo, files(source));
+      }
     } catch (RuntimeException failure) {
       if (!GuardedStore.isInterruption(failure) || writesMax == Integer.MAX_VALUE) {
         throw failure;

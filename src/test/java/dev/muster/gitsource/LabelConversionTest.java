@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.change.DirectChanges;
-import dev.muster.config.change.NamespaceQuota;
-import dev.muster.config.history.Retention;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
 import dev.muster.config.label.SharedLabel;
@@ -16,47 +14,23 @@ import dev.muster.config.label.write.LabelWriter;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.gitsource.SourceProgress.Phase;
+import dev.muster.gitsource.git.GitClient;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
-import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.WhenFull;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * A cluster in which a member cannot share labels. The inherited tests show that its labels work
- * meanwhile, and the others that they are converted afterwards.
- */
-class LabelConversionTest extends LabelNamespacesTest {
-  @BeforeEach
-  @Override
-  void createNamespace() {
-    EnumSet.complementOf(EnumSet.of(Feature.SHARED_LABELS))
-        .forEach(feature -> store.submitFromOtherNode(new Command.EnableFeature(feature)));
-    done(new Namespaces(store).put(NS, "", NONE));
-    leader = elect(Runnable::run);
-  }
-
-  @Test
-  void labelsHaveItemsOfTheirOwnUntilEveryMemberCanShareThem() {
-    commitTo("next", "on: next");
-    followWith(ALL);
-    sync();
-
-    assertNotNull(store.local().tree().find(Configs.path(namespace("next"), "cart.yml")));
-    assertNull(store.local().tree().find(NamespaceNodes.LABELS));
-  }
+/** Labels that have items of their own, as those that 0.3.0 has created. */
+class LabelConversionTest extends LabelFixture {
 
   @Test
   void everyStateOfAConversionServesTheLabelEvenWithoutGitOrSpace() throws IOException {
@@ -73,8 +47,7 @@ class LabelConversionTest extends LabelNamespacesTest {
         "items: {db.yml: {secret: true}}");
     commitTo("next", "on: next");
     repository.git("tag", "v1", "next");
-    followWith(ALL);
-    tick();
+    followWithOwnItems("next", "v1");
     String commit = progress("next").current().id();
     Files.move(repository.directory(), root.resolve(repository.name() + "-away"));
     long before = dataBytes();
@@ -100,8 +73,7 @@ class LabelConversionTest extends LabelNamespacesTest {
   @Test
   void aConvertedLabelKeepsAManualEditUntilItsNextCommit() {
     commitTo("next", "on: next");
-    followWith(ALL);
-    tick();
+    followWithOwnItems("next");
     Bytes fix = Bytes.utf8("on: fixed");
     done(
         new DirectChanges(store)
@@ -121,13 +93,8 @@ class LabelConversionTest extends LabelNamespacesTest {
   @Test
   void aLabelThatNeedsApprovalsKeepsItsOwnItems() {
     commitTo("next", "on: next");
-    followWith(ALL);
-    tick();
-    var rule = new ChangeRule.Update(1, List.of());
-    var update =
-        new Namespaces.NamespaceUpdate(
-            null, Retention.Update.NONE, null, NamespaceQuota.Update.NONE, rule, null);
-    done(new Namespaces(store).put(namespace("next"), update, NONE));
+    followWithOwnItems("next");
+    requireApprovals(1);
 
     upgrade();
     commitTo("next", "on: later");
@@ -137,14 +104,62 @@ class LabelConversionTest extends LabelNamespacesTest {
     assertEquals("on: next", cart("next"));
   }
 
+  @Test
+  void aLaterSecretIsEncryptedInALabelWithItemsOfItsOwn() {
+    commitTo("next", "on: next");
+    followWithOwnItems("next");
+    requireApprovals(1);
+    makeSecret("cart.yml");
+    tick();
+    assertNull(SharedLabel.find(store.local(), namespace("next")));
+    assertEquals("on: next", reveal("next", "cart.yml"));
+  }
+
+  @Test
+  void aConversionDoesNotTakeAnUnpublishedCommitForTheCurrentOne() {
+    commitTo("next", "on: next");
+    followWithOwnItems("next");
+    requireApprovals(1);
+    commitTo("next", "on: later");
+    sync();
+    assertEquals(Phase.IN_REVIEW, progress("next").phase());
+    requireApprovals(0);
+    upgrade();
+    assertNotNull(SharedLabel.find(store.local(), namespace("next")));
+    assertEquals("on: later", cart("next"));
+    assertIdle();
+  }
+
+  /** Syncs the owner and its labels without a scheduler, which would convert them. */
+  private void followWithOwnItems(String... labels) {
+    SourceSettings settings = settings(ALL);
+    sources.put(NS, settings, SourceWriter.CredentialUpdate.NONE).join();
+    for (String label : labels) {
+      new LabelWriter(store, secrets, NS).createNamespace(label);
+      var definition = new Source.Definition(settings.forLabel(label), "", "", Map.of(), NS);
+      write(
+          Source.putDefinition(namespace(label), definition),
+          Source.putTrigger(namespace(label), false));
+    }
+    var git = new GitClient(vertx, LOOPBACK);
+    for (Source source : Source.list(store.local())) {
+      Source latest = Source.require(store.local(), source.namespace());
+      new SourceSync(store, secrets, git, this::clock, latest).run(commit -> {});
+    }
+    assertTrue(LabelWriter.hasOwnItems(store.local(), namespace(labels[0])));
+  }
+
+  private void requireApprovals(int count) {
+    var update = ruleUpdate(new ChangeRule.Update(count, List.of()));
+    done(new Namespaces(store).put(namespace("next"), update, NONE));
+  }
+
   private void upgrade() {
-    store.submitFromOtherNode(new Command.EnableFeature(Feature.SHARED_LABELS));
     tick();
     sync();
   }
 
   private List<State> convertAndRecordStates() {
-    store.submitFromOtherNode(new Command.EnableFeature(Feature.SHARED_LABELS));
     List<State> states = new ArrayList<>();
     var recording =
         new ForwardingStore(store) {

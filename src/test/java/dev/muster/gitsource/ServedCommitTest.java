@@ -34,7 +34,7 @@ class ServedCommitTest extends SourceFixture {
   }
 
   @Test
-  void aPollAddsTheNamesThatAnOlderMemberDidNotStore() {
+  void aPollAddsTheNamesThatWereNotStored() {
     String id = follow("a.txt", "1");
     String stored = progress().source().node().child("status").data().utf8();
     String older = stored.replace(",\"refNames\":[\"main\"]", "");

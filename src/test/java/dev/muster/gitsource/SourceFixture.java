@@ -31,7 +31,6 @@ import dev.muster.outbox.Webhook;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
@@ -89,9 +88,6 @@ abstract class SourceFixture {
 
   @BeforeEach
   void createNamespace() {
-    for (Feature feature : Feature.values()) {
-      store.submitFromOtherNode(new Command.EnableFeature(feature));
-    }
     done(new Namespaces(store).put(NS, "", NONE));
     leader = elect(Runnable::run);
   }

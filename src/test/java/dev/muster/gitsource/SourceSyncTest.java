@@ -25,6 +25,7 @@ import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.gitsource.git.TestRepository;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
+import dev.muster.store.hash.Sha256;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -216,7 +217,7 @@ class SourceSyncTest extends SourceFixture {
     assertTrue(Content.of(Configs.find(store.local(), NS, "manual.yaml")).isEncrypted());
     assertEquals(Map.of(), progress().drift(store.local()));
     var hashes = progress().source().fingerprints(progress().current()).hashes();
-    String plainHash = Fingerprints.basic(Bytes.utf8("password: hunter2"), false);
+    String plainHash = Sha256.hex(Bytes.utf8("password: hunter2").array()).substring(0, 16);
     assertFalse(hashes.get("db.yaml").contains(plainHash), hashes.get("db.yaml"));
     String key = progress().source().fingerprintKey(store.local(), new Credentials(secrets));
     assertFalse(progress().source().node().child("key").data().utf8().contains(key));

@@ -12,12 +12,10 @@ import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.MasterKeyRotation;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
-import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceWriter.CredentialUpdate;
 import dev.muster.gitsource.git.GitHttpServer;
 import dev.muster.store.core.Path;
-import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.watch.Scope;
 import io.vertx.core.http.HttpServerOptions;
 import java.util.HashMap;
@@ -104,16 +102,6 @@ class SourceWriterTest extends SourceFixture {
     assertEquals(field, error.member("field"), error::getMessage);
     assertFalse(error.getMessage().contains("hunter2"));
     assertNull(Source.find(store.local(), NS));
-  }
-
-  @Test
-  void waitsForAllMembersToBeUpgraded() {
-    try (var old = new LocalStore()) {
-      done(new Namespaces(old).put(NS, "", NONE));
-      var writer = new SourceWriter(old, new Credentials(secrets), LOOPBACK);
-      var put = writer.put(NS, settings(daemon.url("a"), "", "", null), CredentialUpdate.NONE);
-      assertEquals(ErrorCode.INAPPLICABLE_CHANGE, failure(put).code());
-    }
   }
 
   @Test

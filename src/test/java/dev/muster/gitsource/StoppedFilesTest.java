@@ -188,7 +188,7 @@ class StoppedFilesTest extends CanaryFixture {
   }
 
   @Test
-  void aSecretsFingerprintDependsOnTheKeyAndMatchesThatOfAnOlderMember() {
+  void aSecretsFingerprintDependsOnTheKeyAndMatchesOneWithoutItsSecondPart() {
     Bytes content = Bytes.utf8("hunter2");
     var file = new Bundle.Item("db", new Content("text/plain", content), ItemMetadata.NONE);
     Function<String, Fingerprints> commit =
@@ -197,9 +197,10 @@ class StoppedFilesTest extends CanaryFixture {
     assertEquals(
         Set.of("db"), keyed.differences(commit.apply(Fingerprints.of(file, content, true, "b"))));
     for (boolean isSecret : List.of(true, false)) {
-      Fingerprints older = commit.apply(Fingerprints.basic(content, isSecret));
+      Fingerprints partial = commit.apply(isSecret ? "-" : "f52fbd32b2b3b86f");
       assertEquals(
-          Set.of(), older.differences(commit.apply(Fingerprints.of(file, content, isSecret, "a"))));
+          Set.of(),
+          partial.differences(commit.apply(Fingerprints.of(file, content, isSecret, "a"))));
     }
   }
 

@@ -2,7 +2,6 @@ package dev.muster.bridge.engine;
 
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -27,9 +26,6 @@ final class AbandonedBridges {
 
   /** Returns the changes that remember a bridge, and forget the oldest one if the list is full. */
   static List<Change> add(State state, Bridge bridge) {
-    if (!state.settings().has(Feature.WHOLE_CHANGES)) {
-      return List.of();
-    }
     String ids =
         Stream.concat(Stream.of(bridge.definition().id()), stored(state))
             .distinct()

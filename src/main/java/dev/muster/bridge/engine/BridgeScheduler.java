@@ -5,7 +5,6 @@ import dev.muster.bridge.engine.RegionMonitor.Contact;
 import dev.muster.bridge.engine.RegionMonitor.Link;
 import dev.muster.concurrent.Threads;
 import dev.muster.discovery.instance.InstanceLimits;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.JobSupervisor;
@@ -106,21 +105,17 @@ public final class BridgeScheduler implements LeaderTask {
       schedules.put(bridge.path(), schedule);
       schedule.tick(bridge, termMillis);
     }
-    regions.tick(contacts(state));
+    regions.tick(contacts());
   }
 
-  private Map<Link, Contact> contacts(State state) {
+  private Map<Link, Contact> contacts() {
     Map<Link, Contact> contacts = new HashMap<>();
     for (Bridge bridge : bridges) {
       Schedule schedule = schedules.get(bridge.path());
       Contact contact = schedule == null ? null : schedule.bridgeSync.contact();
       BridgeSettings.Type type = bridge.settings().type();
-      boolean isRegion = type == BridgeSettings.Type.MUSTER;
-      // A leader of an earlier version would never remove the mark from a pod.
-      boolean isMarked =
-          isRegion || (type.isPermanent() && state.settings().has(Feature.KUBERNETES_BRIDGE));
-      if (contact != null && isMarked) {
-        String name = isRegion ? null : bridge.name();
+      if (contact != null && type.isPermanent()) {
+        String name = type == BridgeSettings.Type.MUSTER ? null : bridge.name();
         contacts.put(new Link(bridge.namespace(), bridge.definition().id(), name), contact);
       }
     }

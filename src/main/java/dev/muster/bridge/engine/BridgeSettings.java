@@ -109,7 +109,7 @@ public record BridgeSettings(
   public BridgeSettings {
     url = String.join(",", HttpUrl.split(url));
     services = List.copyOf(services);
-    // Earlier versions omit these.
+    // Stored JSON may omit these.
     caCertificate = Objects.requireNonNullElse(caCertificate, "");
     kubernetes = Objects.requireNonNullElse(kubernetes, KubernetesSettings.NONE);
   }

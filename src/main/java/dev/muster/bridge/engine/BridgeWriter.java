@@ -3,14 +3,10 @@ package dev.muster.bridge.engine;
 import dev.muster.bridge.engine.Bridge.Definition;
 import dev.muster.bridge.engine.Bridge.Retired;
 import dev.muster.bridge.engine.Bridge.Target;
-import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.secret.Credentials;
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.NodeLifetime;
@@ -63,8 +59,8 @@ public class BridgeWriter {
    * settings address another registry, the current one is retired, and the leader removes the
    * copies from it.
    *
-   * <p>Fails if the namespace does not exist, a member of the cluster does not support bridges, a
-   * limit is reached, or the credential cannot be kept or encrypted.
+   * <p>Fails if the namespace does not exist, a limit is reached, or the credential cannot be kept
+   * or encrypted.
    *
    * @param credential null to keep the stored credential, or empty for none
    */
@@ -94,41 +90,6 @@ public class BridgeWriter {
       @Nullable String credential,
       BiFunction<State, Bridge, List<Change>> alongside) {
     NamespaceChecks.requireExists(state, key.namespace());
-    if (!state.settings().has(Feature.BRIDGES)) {
-      throw new MusterException(
-          ErrorCode.INAPPLICABLE_CHANGE, "Bridges need all members of the cluster to be upgraded.");
-    }
-    if (!state.settings().has(Feature.WHOLE_CHANGES)
-        && (settings.urls().size() > 1 || !settings.caCertificate().isEmpty())) {
-      throw new MusterException(
-          ErrorCode.INAPPLICABLE_CHANGE,
-          "Several URLs and 'caCertificate' need all members of the cluster to be upgraded.");
-    }
-    if (!state.settings().has(Feature.REGIONS)
-        && List.of(BridgeSettings.Type.MUSTER, BridgeSettings.Type.KUBERNETES)
-            .contains(settings.type())) {
-      throw new MusterException(
-          ErrorCode.INAPPLICABLE_CHANGE,
-          "Bridges of type %s need all members of the cluster to be upgraded."
-              .formatted(settings.type().text()));
-    }
-    if (!state.settings().has(Feature.KUBERNETES_BRIDGE)
-        && settings.kubernetes().restrictsApplications()) {
-      throw new MusterException(
-          ErrorCode.INAPPLICABLE_CHANGE,
-          "'applications' needs all members of the cluster to be upgraded.");
-    }
-    if (!state.settings().has(Feature.STANDBY)
-        && settings.config() != null
-        && (settings.config().followsLabels() || settings.followsAccess())) {
-      throw new MusterException(
-          ErrorCode.INAPPLICABLE_CHANGE,
-          "'config.labels' and 'config.access' need all members of the cluster to be upgraded.");
-    }
-    if (settings.config() != null && settings.config().rollout() != null) {
-      DefaultRollout.requireOverrideSupported(
-          state, settings.config().rollout().toPlan("config.rollout"));
-    }
     Bridge before = key.find(state);
     Bridge active = key.findActive(state);
     List<Guard> guards = new ArrayList<>();

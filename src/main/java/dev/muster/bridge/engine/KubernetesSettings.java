@@ -19,7 +19,7 @@ public record KubernetesSettings(
       new KubernetesSettings("", false, false, ALL_APPLICATIONS);
 
   public KubernetesSettings {
-    // Earlier versions omit it.
+    // Stored JSON may omit it.
     applications = List.copyOf(Objects.requireNonNullElse(applications, ALL_APPLICATIONS));
   }
 

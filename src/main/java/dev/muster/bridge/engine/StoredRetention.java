@@ -7,10 +7,9 @@ import java.util.Locale;
 /**
  * Translates {@code retainSeconds} between a bridge's settings and their stored JSON.
  *
- * <p>Version 0.3.0 has no unlimited retention, and would remove the copies at once if it read 0. So
- * a flag stands for it, beside that version's default. A definition without the flag comes from
- * 0.3.0, which did not record whether its default was chosen. It gets today's default, because
- * keeping a copy by mistake does less harm than removing it.
+ * <p>A flag says whether the retention is unlimited, and overrides the seconds beside it. Without
+ * the flag, a permanent bridge's 300 seconds may not have been chosen. They count as unlimited,
+ * because keeping a copy by mistake does less harm than removing it.
  */
 final class StoredRetention {
   private static final String SETTINGS = "/target/settings";
@@ -24,9 +23,6 @@ final class StoredRetention {
     if (json.at(SETTINGS) instanceof ObjectNode settings) {
       boolean isUnlimited = settings.path(SECONDS).asInt() == BridgeSettings.RETAIN_UNLIMITED;
       settings.put(UNLIMITED, isUnlimited);
-      if (isUnlimited) {
-        settings.put(SECONDS, BridgeSettings.RETAIN_SECONDS_DEFAULT);
-      }
     }
     return json;
   }

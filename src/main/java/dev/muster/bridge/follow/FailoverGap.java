@@ -15,7 +15,6 @@ import java.util.Map;
  */
 public record FailoverGap(String kind, String name, String detail) {
   public static final String ITEMS = "items";
-  public static final String VERSION = "version";
   public static final String SETTINGS = "settings";
   public static final String SOURCE = "source";
   public static final String LABEL = "label";

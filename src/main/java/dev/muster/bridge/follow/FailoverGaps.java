@@ -9,7 +9,6 @@ import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.MetricServer;
 import dev.muster.outbound.HttpUrl;
 import dev.muster.outbound.OutboundPolicy;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.time.Instant;
@@ -61,10 +60,7 @@ public record FailoverGaps(State state, Bridge bridge) {
     FollowPlan.Target follower = record().follower();
     StandbyRecord.Report report = report();
     String rest = "The settings, labels, Git source, webhooks, roles and tokens ";
-    if (!state.settings().has(Feature.STANDBY)) {
-      String detail = rest + "are followed once all members of this cluster are upgraded.";
-      gaps.add(new FailoverGap(FailoverGap.VERSION, "", detail));
-    } else if (follower == null || !follower.bridge().equals(bridge.name())) {
+    if (follower == null || !follower.bridge().equals(bridge.name())) {
       String detail = rest + "are followed only by a namespace's first bridge without 'prefixes'.";
       gaps.add(new FailoverGap(FailoverGap.SETTINGS, "", detail));
     } else if (report == null) {

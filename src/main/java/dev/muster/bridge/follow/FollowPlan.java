@@ -155,7 +155,7 @@ public final class FollowPlan {
     this.pending =
         target.region == null
             ? Set.of()
-            : target.backlogUpdate(state).applyTo(record.backlog(state, target.namespace)).items();
+            : target.backlogUpdate(state).applyTo(record.backlog()).items();
   }
 
   /**

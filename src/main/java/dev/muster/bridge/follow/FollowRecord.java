@@ -82,10 +82,8 @@ public record FollowRecord(String id, @Nullable Node node) {
     return read(PROGRESS, RegionProgress.class, RegionProgress.NEW);
   }
 
-  /** Returns the recorded backlog, or the one that an older member's progress describes. */
-  Backlog backlog(State state, String namespace) {
-    Backlog stored = node == null ? null : Backlog.find(node, PROGRESS);
-    return stored != null ? stored : progress().toBacklog(state, namespace);
+  Backlog backlog() {
+    return read(Backlog.NODE, Backlog.class, new Backlog(List.of(), List.of(), 0, false));
   }
 
   /** Returns the cluster's time of the stored confirmation, or null unless it has this key. */

@@ -8,7 +8,6 @@ import dev.muster.config.review.ChangeRule;
 import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
@@ -45,9 +44,7 @@ final class FollowedSetup {
   /** Returns whether this bridge follows the setup, which at most one in a namespace does. */
   private boolean isResponsible() {
     FollowPlan.Target follower = record().follower();
-    return store.local().settings().has(Feature.STANDBY)
-        && follower != null
-        && follower.recordId().equals(target.recordId());
+    return follower != null && follower.recordId().equals(target.recordId());
   }
 
   /**
@@ -148,30 +145,19 @@ final class FollowedSetup {
    * @param isSynced whether the items are the primary's, and so those of its current commit
    */
   void afterItems(RemoteKeys keys, boolean isSynced) {
-    if (!isResponsible()) {
+    NamespaceSetup setup = snapshot.setup();
+    if (setup == null || !isResponsible()) {
       return;
     }
-    NamespaceSetup setup = snapshot.setup();
-    List<Change> changes = new ArrayList<>();
-    if (setup == null) {
+    followLabels(keys, setup);
+    List<Change> changes = new ArrayList<>(serve(setup.source(), isSynced));
+    if (!setup.succession().maySupersede()) {
       gaps.add(
           new FailoverGap(
-              FailoverGap.VERSION,
+              FailoverGap.OLD_PRIMARY,
               "",
-              "The primary runs an older version. Its settings, labels, Git source, webhooks, roles"
-                  + " and tokens are not followed, its other namespaces are unknown, and it would"
-                  + " keep accepting writes."));
-    } else {
-      followLabels(keys, setup);
-      changes.addAll(serve(setup.source(), isSynced));
-      if (!setup.succession().maySupersede()) {
-        gaps.add(
-            new FailoverGap(
-                FailoverGap.OLD_PRIMARY,
-                "",
-                "It would keep accepting writes. To tell it of the cut-over, the bridge's token"
-                    + " needs 'admin' on /standby."));
-      }
+              "It would keep accepting writes. To tell it of the cut-over, the bridge's token"
+                  + " needs 'admin' on /standby."));
     }
     changes.addAll(
         record()
@@ -180,8 +166,8 @@ final class FollowedSetup {
                 new StandbyRecord.Report(
                     target.recordId(),
                     target.settingsRevision(),
-                    setup == null ? "" : setup.cluster(),
-                    setup == null ? List.of() : List.copyOf(setup.namespaces()),
+                    setup.cluster(),
+                    List.copyOf(setup.namespaces()),
                     FailoverGap.shorten(gaps))));
     Follower.writeIfAny(store, changes);
   }

@@ -22,7 +22,6 @@ import dev.muster.error.MusterException;
 import dev.muster.outbound.RemoteException;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
@@ -172,7 +171,6 @@ public final class Follower {
         state.tree().subtreeRevision(Schemas.path(namespace)),
         state.tree().subtreeRevision(ChangeRequest.path(namespace)),
         Rollouts.lastChanged(state, namespace),
-        state.settings().has(Feature.STANDBY),
         target.followsAccess() ? state.tree().subtreeRevision(Roles.PATH) : 0);
   }
 

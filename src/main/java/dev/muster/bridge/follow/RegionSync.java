@@ -30,7 +30,6 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.outbound.RemoteException;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -100,15 +99,13 @@ final class RegionSync {
               + " one has. Cut over, or force a sync to follow it anyway.");
     }
     // This precedes the refusal, so that every region in a cycle learns of the cycle.
-    save(record.progress().afterReading(snapshot), record.backlog(store.local(), namespace));
+    save(record.progress().afterReading(snapshot), record.backlog());
     if (snapshot.upstream().contains(target.recordId())) {
       throw new RemoteException(
           "The regions follow each other's configuration. Cut over in the one where it is edited.");
     }
-    if (store.local().settings().has(Feature.STANDBY)) {
-      epochs.put(target.bridge(), snapshot.epoch());
-      Follower.writeIfAny(store, standby.putTexts(StandbyRecord.EPOCHS, epochs));
-    }
+    epochs.put(target.bridge(), snapshot.epoch());
+    Follower.writeIfAny(store, standby.putTexts(StandbyRecord.EPOCHS, epochs));
     var setup = new FollowedSetup(store, secrets, target, snapshot);
     setup.beforeItems();
     List<KeyProblem> readable = encryptCopies(snapshot);
@@ -179,9 +176,8 @@ final class RegionSync {
   }
 
   private void save(RegionProgress progress, Backlog backlog) {
-    State state = store.local();
-    FollowRecord record = FollowRecord.find(state, target.recordId());
-    if (!progress.equals(record.progress()) || !backlog.equals(record.backlog(state, namespace))) {
+    FollowRecord record = FollowRecord.find(store.local(), target.recordId());
+    if (!progress.equals(record.progress()) || !backlog.equals(record.backlog())) {
       Follower.write(store, record.putProgress(progress, backlog));
     }
   }
@@ -190,7 +186,7 @@ final class RegionSync {
   private final class Pass implements ChangeSource {
     private final State state = store.local();
     private final FollowRecord record = FollowRecord.find(state, target.recordId());
-    private final Backlog before = update(state).applyTo(record.backlog(state, namespace));
+    private final Backlog before = update(state).applyTo(record.backlog());
     private final ConfigSnapshot snapshot;
     private final boolean isForced;
     private final FollowPlan plan;
@@ -315,7 +311,7 @@ final class RegionSync {
     }
 
     private RegionProgress progress(Backlog backlog) {
-      return record.progress().following(backlog, snapshot.latestRevision(), state);
+      return record.progress().following(backlog, snapshot.latestRevision());
     }
 
     @Override

@@ -22,7 +22,6 @@ import dev.muster.error.MusterException;
 import dev.muster.error.SuggestedCommand;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -88,8 +87,7 @@ public class RoleChanges {
               authorize.accept(before.settings());
               FollowPlan.Target follower = new StandbyRecord(state, key.namespace()).follower();
               boolean promotes =
-                  state.settings().has(Feature.STANDBY)
-                      && follower != null
+                  follower != null
                       && follower.bridge().equals(key.name())
                       && settings.config() == null
                       && before.settings().hasSameRemote(settings.inNamespace(key.namespace()));
@@ -125,8 +123,7 @@ public class RoleChanges {
       long nowMillis = state.plausibleMillis(System.currentTimeMillis());
       changes.addAll(
           settings.put(namespace, settings.promoted(nowMillis).minus(StandbyNodes.SUPERSEDED)));
-      Set<String> behind =
-          target.backlogUpdate(state).applyTo(follow.backlog(state, namespace)).items();
+      Set<String> behind = target.backlogUpdate(state).applyTo(follow.backlog()).items();
       changes.addAll(activateSource(record, target, dormant, behind));
       changes.addAll(new FollowedWebhooks(record).promote(dormant));
     } else if (record.demotion() != null) {
@@ -230,11 +227,6 @@ public class RoleChanges {
         state -> {
           if (!NamespaceNodes.exists(state, namespace)) {
             throw WriteResult.Rejected.unknownNamespace(namespace).toException();
-          }
-          if (!state.settings().has(Feature.STANDBY)) {
-            throw new MusterException(
-                ErrorCode.INAPPLICABLE_CHANGE,
-                "Regions need all members of the cluster to be upgraded.");
           }
           var record = new StandbyRecord(state, namespace);
           List<Change> changes = plan.apply(record);

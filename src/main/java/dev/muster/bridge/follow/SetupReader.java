@@ -17,7 +17,6 @@ import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
 import dev.muster.outbox.Webhook;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.StandbyNodes;
@@ -118,7 +117,7 @@ public record SetupReader(
         ClusterIdentity.of(state),
         Objects.requireNonNull(NamespaceNodes.find(state, namespace)).attributes(),
         source(credentials, gaps),
-        labels(gaps),
+        labels(),
         webhooks(credentials, gaps),
         credentials,
         access(gaps),
@@ -200,11 +199,7 @@ public record SetupReader(
     return followed;
   }
 
-  private List<SetupLabel> labels(List<FailoverGap> gaps) {
-    if (!state.settings().has(Feature.SHARED_LABELS)) {
-      String detail = "Labels are followed once all members of the primary are upgraded.";
-      gaps.add(new FailoverGap(FailoverGap.VERSION, "", detail));
-    }
+  private List<SetupLabel> labels() {
     return SharedLabel.list(state, namespace).stream()
         .map(label -> new SetupLabel(label.label(), version(label)))
         .toList();

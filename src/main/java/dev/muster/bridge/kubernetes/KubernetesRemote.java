@@ -37,7 +37,6 @@ final class KubernetesRemote implements RemotePlatform {
   /** The pause between requests for the Services while the permission is missing. */
   private static final long FORBIDDEN_RETRY_MILLIS = 5_000;
 
-  /** The Role of version 0.3.0 does not cover Services. */
   private static final Problem SERVICES_FORBIDDEN =
       new Problem(
           "*",

@@ -23,9 +23,6 @@ final class MusterKeys implements RemoteKeys {
   private final boolean wantsAccess;
   private String version = "";
 
-  /** Whether the last listing came with a setup, which older versions do not serve. */
-  private boolean hasSetup;
-
   MusterKeys(
       RemoteServer server, String remoteNamespace, List<String> prefixes, boolean wantsAccess) {
     this.server = server;
@@ -36,21 +33,20 @@ final class MusterKeys implements RemoteKeys {
 
   private RemoteResponse snapshot(boolean versionOnly) {
     String query =
-        hasSetup
+        prefixes.isEmpty()
             ? "/standby?access=" + wantsAccess
             : RemoteServer.encode("?prefixes=%s", String.join("\n", prefixes));
     RemoteResponse response =
         server.send("GET", namespacePath + "/snapshot" + query + "&versionOnly=" + versionOnly, "");
-    if (hasSetup && response.isMissing()) {
-      hasSetup = false;
-      return snapshot(versionOnly);
+    if (response.isMissing()) {
+      throw response.failure(
+          "HTTP 404: check the URL and 'remoteNamespace', and that the region runs Muster 0.9.0 or later");
     }
     return response;
   }
 
   @Override
   public Listing list(State state, String namespace) {
-    hasSetup = prefixes.isEmpty();
     RemoteResponse response = snapshot(false);
     if (response.status() == 400) {
       throw response.failure(

@@ -29,7 +29,6 @@ import dev.muster.service.cluster.ClusterService;
 import dev.muster.service.namespace.NamespaceBridges;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -148,7 +147,6 @@ public class BridgeService implements NamespaceBridges {
     return config != null
             && config.labels() == null
             && config.prefixes().isEmpty()
-            && store.local().settings().has(Feature.STANDBY)
             && call.isAllowed(Verb.ADMIN, Addresses.NAMESPACES)
         ? settings.withConfig(
             new ConfigSettings(

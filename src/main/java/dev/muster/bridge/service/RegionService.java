@@ -12,8 +12,6 @@ import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -26,7 +24,6 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StreamEvent;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Event;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -147,10 +144,6 @@ public class RegionService {
 
   private static RegionExport check(State state, String namespace, RegionExport export) {
     NamespaceChecks.requireExists(state, namespace);
-    if (!state.settings().has(Feature.REGIONS)) {
-      throw new MusterException(
-          ErrorCode.INAPPLICABLE_CHANGE, "Regions need all members of the cluster to be upgraded.");
-    }
     if (!export.bridgeId().matches("[0-9a-f]{16}")) {
       throw invalidField("bridgeId", "must be 16 hexadecimal digits in lower case");
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param tree a hash of the source's files, which is the same in commits that do not change them
  * @param author as {@code Name <address>}
  * @param refNames the names of the ref that the commit was fetched from, such as {@code HEAD} and
- *     {@code trunk}. Null if an older member stored the commit.
+ *     {@code trunk}. Null if they were not stored; the next fetch adds them.
  * @param parts the commit of each repository by its name, if a source has several. The other fields
  *     then describe the one that changed last.
  */

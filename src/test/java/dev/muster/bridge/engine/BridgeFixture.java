@@ -28,7 +28,6 @@ import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
@@ -85,9 +84,6 @@ public abstract class BridgeFixture {
 
   @BeforeEach
   protected void createNamespace() {
-    for (Feature feature : Feature.values()) {
-      store.submitFromOtherNode(new Command.EnableFeature(feature));
-    }
     new Namespaces(store).put(NS, "", new Precondition.None()).join();
     elect();
   }

@@ -53,14 +53,21 @@ class RetentionTest extends BridgeFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"kubernetes, 300, 0", "muster, 300, 0", "muster, 60, 60", "consul, 300, 300"})
-  void theDefaultOfVersion030BecomesTodays(String type, int stored, int expected) {
+  @CsvSource({
+    "kubernetes, 300, 0",
+    "muster, 300, 0",
+    "muster, 60, 60",
+    "consul, 300, 300",
+    "consul, '300, \"retainUnlimited\": true', 0",
+    "muster, '300, \"retainUnlimited\": false', 300"
+  })
+  void readsEveryStoredForm(String type, String stored, int expected) {
     put(DEFAULTS);
     String definition =
         """
         {"id": "1", "deleted": false, "target": {"credential": "", "generation": 1, "settings": {
           "type": "%s", "url": "http://old", "direction": "import", "services": ["*"],
-          "retainSeconds": %d, "datacenter": "", "remoteNamespace": "shop", "group": "",
+          "retainSeconds": %s, "datacenter": "", "remoteNamespace": "shop", "group": "",
           "kubernetes": {"labelSelector": "", "configMaps": false, "secrets": false}}}}
         """;
     write(new Change.SetData(BRIDGE.path(), Bytes.utf8(definition.formatted(type, stored))));
@@ -69,9 +76,8 @@ class RetentionTest extends BridgeFixture {
   }
 
   @Test
-  void version030ReadsAnUnlimitedRetentionAsItsDefault() {
+  void storesAnUnlimitedRetention() {
     put(retaining(DEFAULTS, BridgeSettings.RETAIN_UNLIMITED));
     assertEquals(BridgeSettings.RETAIN_UNLIMITED, bridge().settings().retainSeconds());
-    assertTrue(bridge().node().data().utf8().contains("\"retainSeconds\":300"));
   }
 }

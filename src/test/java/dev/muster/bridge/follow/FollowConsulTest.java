@@ -31,7 +31,6 @@ import dev.muster.outbound.RemoteServer;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
@@ -88,9 +87,6 @@ class FollowConsulTest {
   @BeforeEach
   void reset() {
     consul.delete("?recurse");
-    for (Feature feature : Feature.values()) {
-      store.submitFromOtherNode(new Command.EnableFeature(feature));
-    }
     done(new Namespaces(store).put(NS, "", NONE));
     elect(ConsulAgent.TOKEN);
   }

@@ -17,7 +17,6 @@ import dev.muster.outbound.StubServer;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
@@ -103,9 +102,6 @@ class FollowSchedulerTest {
   }
 
   private LeaderTerm elect() {
-    for (Feature feature : Feature.values()) {
-      store.submitFromOtherNode(new Command.EnableFeature(feature));
-    }
     List<Change> changes =
         List.of(
             new Change.Ensure(LeaderTerm.PATH.parent(), NodeLifetime.persistent()),

@@ -32,8 +32,6 @@ import dev.muster.outbound.RemoteException;
 import dev.muster.service.Listing;
 import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.LocalStore;
@@ -74,9 +72,6 @@ abstract class RegionFixture {
       store = new LocalStore(() -> nowMillis + skewMillis, Runnable::run);
       secrets = new Secrets(TestMasterKeys.of(masterKey));
       lag = new RegionLag(store, peers);
-      for (Feature feature : Feature.values()) {
-        store.submitFromOtherNode(new Command.EnableFeature(feature));
-      }
       done(new Namespaces(store).put(NS, "", NONE));
       regions.add(this);
     }

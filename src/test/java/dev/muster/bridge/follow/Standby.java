@@ -16,8 +16,6 @@ import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.gitsource.SourceCopies;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.outbound.RemoteException;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.peer.MemoryPeers;
@@ -61,9 +59,6 @@ public final class Standby {
   /** Creates a cluster with a namespace. The offset of its clock tells it from other clusters. */
   public static Standby create(String masterKey, String namespace, long skewMillis) {
     var store = new LocalStore(() -> System.currentTimeMillis() + skewMillis, Runnable::run);
-    for (Feature feature : Feature.values()) {
-      store.submitFromOtherNode(new Command.EnableFeature(feature));
-    }
     new Namespaces(store).ensure(namespace).join();
     return new Standby(store, new Secrets(TestMasterKeys.of(masterKey)), namespace);
   }

@@ -44,8 +44,8 @@ public record Backlog(
   }
 
   /**
-   * Reads the backlog that was stored together with a source's status. Returns null if an older
-   * member has written that status, which then is all that is known.
+   * Reads the backlog that was stored together with a source's status. Returns null if there is no
+   * status, or it was written without a backlog.
    */
   public static @Nullable Backlog find(Node source, String statusName) {
     Node status = source.child(statusName);
@@ -59,13 +59,6 @@ public record Backlog(
 
   public Change put(Path source) {
     return new Change.Put(source.child(NODE), JsonRecords.encode(this), TreePMap.empty());
-  }
-
-  /** Returns the backlog that an older member's status describes. */
-  public static Backlog migrated(
-      List<PendingChange> changes, List<FoundCommit> commits, long revision) {
-    List<PendingChange> all = changes.stream().filter(change -> !change.items().isEmpty()).toList();
-    return new Backlog(all, commits, revision, false);
   }
 
   /**

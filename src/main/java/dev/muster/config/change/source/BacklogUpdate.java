@@ -124,7 +124,7 @@ public record BacklogUpdate(
     return edited.containsAll(change.causes()) ? List.of(change) : List.of(change, edits);
   }
 
-  /** Older versions store no suspects with a halt, but the reports name them. */
+  /** Prefers the items that clients have reported, which an operator's halt does not store. */
   private List<String> suspects(List<Rollout> parts) {
     List<String> reported =
         parts.stream()
@@ -156,7 +156,7 @@ public record BacklogUpdate(
     SortedMap<Long, Set<String>> undone = new TreeMap<>();
     for (String item :
         Releases.rolledBackAfter(state, namespace, since).filter(isFollowed).toList()) {
-      // Older versions record no origin, so any of their releases may be the source's.
+      // A release of unknown origin may be the source's.
       Releases.newestFirst(state, namespace, item)
           .filter(at -> at.kind() == kind || (at.kind() == Origin.Kind.UNKNOWN && !at.isRollback()))
           .findFirst()

@@ -31,7 +31,6 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
@@ -131,16 +130,11 @@ public final class Reconciler {
   }
 
   private Order order() {
-    if (isSerial() || source.combinesChanges(state)) {
+    if (source.combinesChanges(state)) {
       return Order.COMBINED;
     }
-    boolean hasEvidence = source.canary(state) != null && state.settings().has(Feature.RETESTS);
+    boolean hasEvidence = source.canary(state) != null;
     return hasEvidence && source.allowsOvertaking() ? Order.OVERTAKING : Order.STRICT;
-  }
-
-  /** Older members know of only one change in progress. */
-  private boolean isSerial() {
-    return !state.settings().has(Feature.CHANGE_RECORDS);
   }
 
   /** Takes the next step of a group that may start. */
@@ -153,11 +147,7 @@ public final class Reconciler {
         backlog.at(Stage.ROLLING_OUT).stream()
             .filter(change -> ended.contains(change.request()))
             .toList();
-    if (isSerial() && !concat(replaced, interrupted).containsAll(backlog.at(Stage.ROLLING_OUT))) {
-      throw new MusterException(
-          ErrorCode.SYNC_BLOCKED,
-          "It waits for the previous rollout, because a member has not been upgraded.");
-    } else if (!replaced.isEmpty()) {
+    if (!replaced.isEmpty()) {
       endRollouts(concat(replaced, group.at(Stage.NEW)), plan);
     } else if (!interrupted.isEmpty()) {
       endRollouts(interrupted.subList(0, 1), plan);
