@@ -209,7 +209,8 @@ class ArchitectureTest {
   void onlyTheTopLayerUsesAnAddOn(String addOn) {
     noClasses()
         .that()
-        .resideOutsideOfPackages(in(addOn), in("boot"), in("cli"), in("migration"), in("protocol"))
+        .resideOutsideOfPackages(
+            in(addOn), in("boot"), in("cli"), in("migration"), in("protocol"), in("upgrade"))
         .and(
             addOn.equals("compat")
                 ? not(resideInAPackage(in("bridge")))
