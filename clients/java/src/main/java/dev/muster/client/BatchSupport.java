@@ -6,14 +6,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows whether the servers accept watches in a batch poll, and batches of reports. Version 0.3.0
- * does not, and its clusters have no identity. Thread-safe.
+ * Knows whether watches can share a poll. They cannot before the client knows the cluster that
+ * their ETags belong to, or after a proxy or a server has refused such a poll, for example as too
+ * large. Thread-safe.
  */
 final class BatchSupport {
-  /** How long the client sends separate requests after a refusal, as during a rolling upgrade. */
+  /** How long the client sends separate requests after a refusal. */
   static final long RETRY_MILLIS = 5 * 60_000;
 
-  /** The statuses with which an older server or a proxy refuses the form of a request. */
+  /** The statuses that refuse the form of a request. */
   private static final Set<Integer> REFUSALS = Set.of(400, 404, 405, 413);
 
   private final CurrentCluster cluster;
@@ -35,17 +36,12 @@ final class BatchSupport {
    * suspends batches.
    */
   boolean isRefused(@Nullable ApiResponse response, @Nullable Throwable failure) {
-    boolean isRefused = isRefusal(response, failure);
+    int status = response == null ? Futures.toMusterException(failure).status() : response.status();
+    // A proxy's 403 is a failure. Muster's own is a response, and concerns one item.
+    boolean isRefused = REFUSALS.contains(status) || (response == null && status == 403);
     if (isRefused) {
       retryMillis = timer.nowMillis() + RETRY_MILLIS;
     }
     return isRefused;
-  }
-
-  /** Returns whether an older server or a proxy has refused the form of a request. */
-  static boolean isRefusal(@Nullable ApiResponse response, @Nullable Throwable failure) {
-    int status = response == null ? Futures.toMusterException(failure).status() : response.status();
-    // A proxy's 403 is a failure. Muster's own is a response, and concerns one item.
-    return REFUSALS.contains(status) || (response == null && status == 403);
   }
 }

@@ -44,7 +44,6 @@ final class CallExecutor {
   private final RandomGenerator random;
   private final long requestTimeoutMillis;
   private final CurrentCluster cluster;
-  private final BatchSupport batches;
   private final Turns turns;
   private final Outage outage;
   private final AtomicLong epoch = new AtomicLong();
@@ -67,7 +66,6 @@ final class CallExecutor {
     this.random = random;
     this.requestTimeoutMillis = requestTimeoutMillis;
     this.cluster = new CurrentCluster(timer);
-    this.batches = new BatchSupport(cluster, timer);
     this.turns = new Turns(timer);
     this.outage = new Outage(timer);
     this.pausedUntilMillis = timer.nowMillis();
@@ -75,10 +73,6 @@ final class CallExecutor {
 
   CurrentCluster cluster() {
     return cluster;
-  }
-
-  BatchSupport batches() {
-    return batches;
   }
 
   Connections connections() {

@@ -49,7 +49,7 @@ public final class Config {
 
   /**
    * Returns the identity of the cluster that the revisions belong to. It is empty if the content
-   * comes from a server or cache of version 0.3.0.
+   * comes from a cache that version 0.3.0 or earlier has written.
    */
   public String cluster() {
     return snapshot.cluster();

@@ -1,6 +1,5 @@
 package dev.muster.client;
 
-import dev.muster.client.Verdict.Detail;
 import dev.muster.client.internal.codec.Json;
 import dev.muster.client.internal.codec.Texts;
 import dev.muster.client.internal.transport.ApiPaths;
@@ -11,7 +10,6 @@ import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -38,13 +36,8 @@ final class ConfigReports {
   private static final int BATCH_MAX = 250;
 
   private record Report(String item, String cluster, long revision, Verdict verdict) {
-    String toJson(Detail detail) {
-      return "{\"name\":"
-          + Json.quote(item)
-          + ",\"revision\":"
-          + revision
-          + verdict.toJson(detail)
-          + "}";
+    String toJson() {
+      return "{\"name\":" + Json.quote(item) + ",\"revision\":" + revision + verdict.toJson() + "}";
     }
   }
 
@@ -66,19 +59,11 @@ final class ConfigReports {
   /** The code with which each item's last report was rejected, so that it is logged only once. */
   private final Map<String, String> rejections = new HashMap<>();
 
-  /**
-   * The most detail to send until {@link #fullFromMillis}, after an older server has refused more.
-   */
-  private volatile Detail reduced = Detail.FULL;
-
-  private volatile long fullFromMillis;
-
   private boolean awaitsTurn;
   private CompletableFuture<@Nullable Void> idle = CompletableFuture.completedFuture(null);
 
   ConfigReports(Muster.ClientContext context) {
     this.context = context;
-    this.fullFromMillis = context.timer().nowMillis();
   }
 
   /** Runs the listener and reports the outcome, unless the content came from the cache. */
@@ -161,7 +146,7 @@ final class ConfigReports {
     }
     Report report = unsent.values().iterator().next();
     return report.verdict.equals(Verdict.APPLIED) && report.cluster.equals(cluster)
-        ? take(true).get(0)
+        ? take().get(0)
         : null;
   }
 
@@ -240,22 +225,18 @@ final class ConfigReports {
   }
 
   private CompletableFuture<@Nullable Void> sendQueued() {
-    boolean combines = context.calls().batches().isAvailable();
-    List<Report> reports = take(combines);
     Collection<List<Report>> requests =
-        reports.stream()
-            .collect(Collectors.groupingBy(combines ? Report::cluster : Report::item))
-            .values();
+        take().stream().collect(Collectors.groupingBy(Report::cluster)).values();
     return CompletableFuture.allOf(
         requests.stream().map(this::sendTogether).toArray(CompletableFuture<?>[]::new));
   }
 
-  private synchronized List<Report> take(boolean combines) {
+  private synchronized List<Report> take() {
     awaitsTurn = false;
     List<Report> taken =
         unsent.values().stream()
             .filter(report -> !sending.contains(report.item))
-            .limit(combines ? BATCH_MAX : Math.max(0, Limits.REPORTS_AT_ONCE_MAX - sending.size()))
+            .limit(BATCH_MAX)
             .toList();
     for (Report report : taken) {
       sending.add(report.item);
@@ -266,22 +247,19 @@ final class ConfigReports {
   }
 
   private CompletableFuture<ApiResponse> sendTogether(List<Report> reports) {
-    Detail limit = context.timer().nowMillis() - fullFromMillis >= 0 ? Detail.FULL : reduced;
-    Detail detail =
-        Collections.max(reports.stream().map(report -> report.verdict.detail(limit)).toList());
     Call call =
-        toCall(reports, detail)
+        toCall(reports)
             .inCluster(reports.get(0).cluster)
             .withHeader("Muster-Client", context.clientName());
     return context
         .calls()
         .callWithRetries(call, context.operationTimeoutMillis())
-        .whenComplete((response, error) -> onResponse(reports, detail, response, error));
+        .whenComplete((response, error) -> onResponse(reports, response, error));
   }
 
-  private Call toCall(List<Report> reports, Detail detail) {
+  private Call toCall(List<Report> reports) {
     Report first = reports.get(0);
-    if (reports.size() == 1 && detail == Detail.RESULT) {
+    if (reports.size() == 1 && !first.verdict.hasKeys()) {
       String path =
           ApiPaths.report(
               context.namespace(),
@@ -293,7 +271,7 @@ final class ConfigReports {
     }
     String json =
         reports.stream()
-            .map(report -> report.toJson(detail))
+            .map(Report::toJson)
             .collect(Collectors.joining(",", "{\"reports\":[", "]}"));
     return Call.write(
             "POST", ApiPaths.namespace(context.namespace()) + "/reports", Texts.utf8(json), true)
@@ -307,17 +285,8 @@ final class ConfigReports {
   }
 
   private void onResponse(
-      List<Report> reports,
-      Detail detail,
-      @Nullable ApiResponse response,
-      @Nullable Throwable error) {
-    if (detail != Detail.RESULT && BatchSupport.isRefusal(response, error)) {
-      reduced = detail.less();
-      fullFromMillis = context.timer().nowMillis() + BatchSupport.RETRY_MILLIS;
-      retry(reports);
-    } else if (reports.size() > 1 && context.calls().batches().isRefused(response, error)) {
-      retry(reports);
-    } else if (response != null && response.status() == 200) {
+      List<Report> reports, @Nullable ApiResponse response, @Nullable Throwable error) {
+    if (response != null && response.status() == 200) {
       finish(reports, rejectedIn(response));
     } else {
       MusterException failure =

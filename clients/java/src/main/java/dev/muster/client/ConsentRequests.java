@@ -19,7 +19,7 @@ final class ConsentRequests implements RestartConsent.Server {
   /** Tells this process from an earlier one with the same name. */
   private final String run;
 
-  /** Whether the response to the latest request said so. Servers up to 0.8.0 never do. */
+  /** Whether the response to the latest request said so. */
   private volatile boolean mayBeQuiet;
 
   ConsentRequests(
@@ -78,7 +78,6 @@ final class ConsentRequests implements RestartConsent.Server {
         && watcher.unchangedMillis() >= RestartConsent.QUIET_POLL_MILLIS;
   }
 
-  /** Uses a header, because servers up to 0.7.0 reject a body with an unknown field. */
   private Call withCheckOutput(Call call) {
     return handler
         .lastFailure()

@@ -189,7 +189,7 @@ final class DefaultSession implements Session {
         return;
       }
       if (response != null && response.isSuccess()) {
-        cluster = response.cluster(); // A cluster gets its identity during an upgrade.
+        cluster = response.cluster(); // A new cluster may not have had an identity yet.
         onHeartbeat(sentMillis);
         return;
       }

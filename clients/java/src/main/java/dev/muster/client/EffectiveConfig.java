@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record EffectiveConfig(
     List<Layer> layers, Map<String, Property> properties, boolean isStale, List<Source> sources) {
-  /** How servers without the {@code withheld} field mark a withheld secret. */
+  /**
+   * The only sign by which a server of version 0.1.0 marks a withheld secret. Without it, an
+   * application would start there with a part of its configuration.
+   */
   private static final String LEGACY_WITHHELD_REASON = "it is secret, and you may not reveal it";
 
   /**

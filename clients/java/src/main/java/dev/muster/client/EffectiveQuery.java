@@ -69,7 +69,7 @@ public final class EffectiveQuery {
     return items.stream().anyMatch(item -> !item.endsWith("?"));
   }
 
-  /** Omits unused parameters, because older servers reject the ones they do not know. */
+  /** Returns the request's path. It also names the cache entries, so it must not change. */
   String path(String namespace, String labels) {
     return ApiPaths.namespace(namespace)
         + "/effective/"

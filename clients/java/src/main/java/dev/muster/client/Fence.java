@@ -38,7 +38,6 @@ public final class Fence {
 
   /**
    * Returns the identity of the cluster that granted the lock. A token means nothing in any other.
-   * It is empty if the servers have version 0.3.0.
    */
   public String cluster() {
     return held.cluster();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class InstanceJson {
   private InstanceJson() {}
 
-  /** Encodes a registration. Omits unset fields, which older servers may not know. */
+  /** Encodes a registration. Omits unset fields. */
   static byte[] encode(Instance instance) {
     StringBuilder json = new StringBuilder(256);
     json.append("{\"address\":").append(Json.quote(instance.address()));

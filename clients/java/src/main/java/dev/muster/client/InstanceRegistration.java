@@ -245,15 +245,13 @@ final class InstanceRegistration implements Registration {
   private void onRenewed(@Nullable Health sentHealth, ApiResponse response) {
     String holder = sessionIn(response);
     boolean isOwn = holder.equals(session);
-    // A server up to 0.8.0 has renewed the successor's lease, so the heartbeats must stop. An older
-    // ETag comes from a server that has not applied this registration yet.
+    // Further heartbeats would keep the other process's lease alive, and overwrite its health.
     if (sentHealth != null && response.etag() > modified && !isOwn) {
       LOG.log(
-          Level.WARNING,
+          Level.ERROR,
           this
-              + " was replaced by another process at revision "
-              + response.etag()
-              + ". Heartbeats have stopped; give each process a unique id");
+              + " was replaced, and the server has renewed the other process's lease."
+              + " Heartbeats have stopped. This client needs Muster 0.9.0 or later");
       state = State.REPLACED;
       return;
     }

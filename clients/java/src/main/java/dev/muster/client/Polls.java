@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Polls {
   private final CallExecutor calls;
+  private final BatchSupport batches;
   private final SharedLongPoll longPoll;
   private final WatchRetries retries;
 
@@ -27,6 +28,7 @@ final class Polls {
 
   Polls(CallExecutor calls, Timer timer) {
     this.calls = calls;
+    this.batches = new BatchSupport(calls.cluster(), timer);
     this.longPoll = new SharedLongPoll(timer, calls.connections().usesTls(), this::exchange);
     this.retries = new WatchRetries(calls.connections(), calls.turns(), timer);
   }
@@ -43,7 +45,7 @@ final class Polls {
 
   private CompletableFuture<ApiResponse> send(Part part) {
     if (part.call.waitSeconds() > 0) {
-      if (!calls.batches().isAvailable() || !part.fits(calls.cluster().identity())) {
+      if (!batches.isAvailable() || !part.fits(calls.cluster().identity())) {
         return calls.tryEachServer(part.call);
       }
       longPoll.add(part);
@@ -88,7 +90,7 @@ final class Polls {
     String cluster = calls.cluster().identity();
     boolean combines =
         !parts.isEmpty()
-            && calls.batches().isAvailable()
+            && batches.isAvailable()
             && parts.stream().allMatch(part -> part.fits(cluster));
     List<List<Part>> requests = combines ? List.of(parts) : parts.stream().map(List::of).toList();
     return CompletableFuture.allOf(
@@ -137,7 +139,7 @@ final class Polls {
       // The refusal makes each watch start over in the cluster that the client has moved to.
       return parts.stream().map(part -> new Share(part, response, true)).toList();
     }
-    if (!calls.batches().isRefused(response, failure) && response == null) {
+    if (!batches.isRefused(response, failure) && response == null) {
       throw Futures.toMusterException(failure);
     }
     List<Share> shares = CombinedPoll.split(parts, response);

@@ -14,7 +14,7 @@ public interface Registration extends AutoCloseable {
     REGISTERED,
     /**
      * Another process has since registered the same id. The client registers again once that one
-     * has left, unless the servers run 0.8.0 or earlier.
+     * has left.
      */
     REPLACED,
     /** Ended by {@link #close()}. */

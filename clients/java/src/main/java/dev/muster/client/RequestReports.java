@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the counts of served requests and of failures by source to the heartbeats and polls that the
- * client sends anyway. They travel in headers, which older servers ignore. Thread-safe.
+ * client sends anyway. They travel in headers. Thread-safe.
  */
 final class RequestReports implements Interceptor {
   private static final Logger LOG = System.getLogger(RequestReports.class.getName());

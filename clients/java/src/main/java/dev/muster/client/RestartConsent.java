@@ -32,8 +32,8 @@ final class RestartConsent {
   /** How long a process stays out of traffic without an answer. It outlasts an election. */
   private static final long SILENCE_MILLIS_MAX = 30_000;
 
-  /** The statuses for a missing permission, and those of a server without restarts. */
-  private static final Set<Integer> REFUSALS = Set.of(403, 404, 405);
+  /** The statuses for a missing permission, and for a missing namespace. */
+  private static final Set<Integer> REFUSALS = Set.of(403, 404);
 
   private static final long REFUSED_POLL_MILLIS = 60_000;
 
@@ -169,8 +169,7 @@ final class RestartConsent {
   private void onFailure(MusterException failure) {
     boolean isRefused = REFUSALS.contains(failure.status());
     if (causes.add(failure)) {
-      String hint =
-          isRefused ? ". Restarts need the register permission, and servers newer than 0.6.0" : "";
+      String hint = failure.status() == 403 ? ". Restarts need the register permission" : "";
       LOG.log(
           Level.WARNING, "Cannot ask Muster whether to restart: " + failure.getMessage() + hint);
     }

@@ -5,6 +5,7 @@ import dev.muster.client.internal.codec.Texts;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,20 +33,6 @@ record Verdict(
   /** The size of each list of keys in a request. The servers store a little less. */
   private static final int KEYS_BYTES_MAX = 512;
 
-  /** How much a report says. A server refuses a report with a field that it does not know. */
-  enum Detail {
-    /** All that version 0.4.0 accepts. */
-    RESULT,
-    /** Adds the restart keys and the overridden keys, which is all that version 0.6.0 accepts. */
-    KEYS,
-    /** Adds the build keys and the unread keys. */
-    FULL;
-
-    Detail less() {
-      return this == FULL ? KEYS : RESULT;
-    }
-  }
-
   /** A changed key that nothing has read, with a similar one that is read or an empty string. */
   record UnreadKey(String key, String similar) {
     private String toJson() {
@@ -70,32 +57,24 @@ record Verdict(
     return failure != null ? 2 : needsRestart ? 1 : 0;
   }
 
-  /** Returns the detail that its report has if a server accepts no more than the limit. */
-  Detail detail(Detail limit) {
-    if (limit == Detail.FULL && !(buildKeys.isEmpty() && unreadKeys.isEmpty())) {
-      return Detail.FULL;
-    }
-    boolean hasKeys = isOverridden || !restartKeys.isEmpty() || !overriddenKeys.isEmpty();
-    return hasKeys && limit != Detail.RESULT ? Detail.KEYS : Detail.RESULT;
+  /** Returns whether its report says more than the result, and so needs a JSON body. */
+  boolean hasKeys() {
+    return isOverridden
+        || !Stream.of(restartKeys, overriddenKeys, buildKeys, unreadKeys).allMatch(List::isEmpty);
   }
 
   /** Returns the members of a JSON report, each after a comma. */
-  String toJson(Detail detail) {
+  String toJson() {
     if (failure != null) {
       return ",\"failed\":" + Json.quote(failure);
     }
-    StringBuilder json = new StringBuilder(needsRestart ? ",\"restart\":true" : "");
-    if (detail != Detail.RESULT) {
-      json.append(isOverridden ? ",\"overridden\":true" : "")
-          .append(member("restartKeys", restartKeys, MORE, Json::quote))
-          .append(member("overriddenKeys", overriddenKeys, MORE, Json::quote));
-    }
-    if (detail == Detail.FULL) {
-      json.append(isBuildOnly ? ",\"buildOnly\":true" : "")
-          .append(member("buildKeys", buildKeys, MORE, Json::quote))
-          .append(member("unreadKeys", unreadKeys, new UnreadKey(MORE, ""), UnreadKey::toJson));
-    }
-    return json.toString();
+    return (needsRestart ? ",\"restart\":true" : "")
+        + (isOverridden ? ",\"overridden\":true" : "")
+        + member("restartKeys", restartKeys, MORE, Json::quote)
+        + member("overriddenKeys", overriddenKeys, MORE, Json::quote)
+        + (isBuildOnly ? ",\"buildOnly\":true" : "")
+        + member("buildKeys", buildKeys, MORE, Json::quote)
+        + member("unreadKeys", unreadKeys, new UnreadKey(MORE, ""), UnreadKey::toJson);
   }
 
   private static <T> String member(String name, List<T> keys, T more, Function<T, String> toJson) {

@@ -94,7 +94,7 @@ class DiscoveryTest extends ClientFixture {
   }
 
   @Test
-  void stopsHeartbeatsWhenReplaced() throws Exception {
+  void stopsHeartbeatsThatRenewTheLeaseOfAnotherProcess() throws Exception {
     Registration registration = register();
     server.enqueue(
         FakeServer.json(200, 33, "{\"session\":\"another\"}").with("Muster-Lease-Seconds", "15"));

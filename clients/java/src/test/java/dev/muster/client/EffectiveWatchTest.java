@@ -145,16 +145,23 @@ class EffectiveWatchTest extends ClientFixture {
         {"layers":[{"item":"a.yaml","revision":7},{"item":"b.yaml","revision":8}],"ignored":[],
          "properties":[{"key":"retries","value":"3","item":"b.yaml"}]}""";
     respond(null, FakeServer.json(200, 8, both).with("ETag", "\"v8\""));
-    expectReport("revision=7");
-    server.respondTo(
-        request -> request.path().endsWith("/reports/b.yaml?revision=8"),
-        FakeServer.json(200, 1, "{}"));
+    Response recorded = FakeServer.json(200, 1, "{}");
+    Await.until(
+        "both layers are reported, in one request or two",
+        () -> {
+          server.tryRespondTo(request -> request.path().endsWith("a.yaml?revision=7"), recorded);
+          return server.tryRespondTo(
+              request ->
+                  request.path().endsWith("/reports/b.yaml?revision=8")
+                      || request.body().contains("\"b.yaml\",\"revision\":8}"),
+              recorded);
+        });
     respond("\"v8\"", version(9, 7, "unset"));
     expectReport("revision=7&failed=java.lang.NumberFormatException");
   }
 
   @Test
-  void reportsANeededRestartAndGoesOnIfTheServerLacksThatResult() throws Exception {
+  void reportsANeededRestartAndGoesOnIfTheServerRejectsThatReport() throws Exception {
     client.applyEffective(
         EffectiveQuery.ofApp("cart"),
         config ->
@@ -166,10 +173,7 @@ class EffectiveWatchTest extends ClientFixture {
         request ->
             request.method().equals("POST")
                 && request.body().contains("\"restartKeys\":[\"retries\"]"),
-        FakeServer.problem(400, "unknown-field", ""));
-    server.respondTo(
-        request -> request.path().endsWith("?revision=9&restart=true"),
-        FakeServer.problem(400, "unknown-parameter", ""));
+        FakeServer.problem(400, "invalid-field", ""));
     respond("\"v9\"", version(12, 12, "3"));
     expectReport("revision=12");
   }
@@ -405,24 +409,21 @@ class EffectiveWatchTest extends ClientFixture {
     client.applyEffective(EffectiveQuery.ofApp("cart"), applier);
   }
 
-  private void refuseReport(String members) throws InterruptedException {
+  private void expectRestartReport(String members) throws InterruptedException {
     String body = "{'reports':[{'name':'a.yaml','revision':9,'restart':true," + members + "}]}";
     server.respondTo(
-        request -> request.body().equals(body.replace('\'', '"')),
-        FakeServer.problem(400, "unknown-field", ""));
+        request -> request.body().equals(body.replace('\'', '"')), FakeServer.json(200, 1, "{}"));
   }
 
   @Test
-  void leavesOutOnlyTheFieldsThatAnOlderServerRefuses() throws Exception {
+  void reportsRestartKeysBuildKeysAndUnreadKeys() throws Exception {
     watchWithUnused("retries");
     respond(null, version(7, 7, "3"));
     expectReport("revision=7");
     respond("\"v7\"", version(9, 9, "4"));
-    refuseReport(
+    expectRestartReport(
         "'restartKeys':['retries'],'buildOnly':true,'buildKeys':['retries'],"
             + "'unreadKeys':[{'key':'retries','similar':'retry'}]");
-    refuseReport("'restartKeys':['retries']");
-    expectReport("revision=9&restart=true");
   }
 
   @Test
@@ -431,7 +432,6 @@ class EffectiveWatchTest extends ClientFixture {
     respondWithSecret(null, 7, "password");
     expectReport("revision=7");
     respondWithSecret("\"7\"", 9, "passwordHunter2");
-    refuseReport("'buildOnly':true,'buildKeys':['…']");
-    expectReport("revision=9&restart=true");
+    expectRestartReport("'buildOnly':true,'buildKeys':['…']");
   }
 }

@@ -136,8 +136,8 @@ class RestartConsentTest implements RestartConsent.Server, RestartHandler {
   @Test
   void asksRarelyAfterARefusal() {
     answer(true, 5_000);
-    List.of(403, 404, 405).forEach(status -> fail(status, 60_000));
-    assertEquals(4, sent.size());
+    List.of(403, 404).forEach(status -> fail(status, 60_000));
+    assertEquals(3, sent.size());
     assertEquals(List.of("stop", "resume"), calls);
   }
 

@@ -106,7 +106,7 @@ class ServerChoiceTest {
 
   @Test
   void aRevisionWithoutAnIdentityDoesNotLockTheClientOut() {
-    first.enqueue(FakeServer.item(7, "from version 0.3.0"));
+    first.enqueue(FakeServer.item(7, "without an identity"));
     assertEquals("", client.get("a").cluster());
     Response behind =
         FakeServer.problem(503, "revision-not-reached", "").with("Muster-Cluster", "west");

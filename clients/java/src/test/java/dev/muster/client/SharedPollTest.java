@@ -53,12 +53,12 @@ class SharedPollTest extends ClientFixture {
     assertEquals("9", last().header("Muster-Min-Revision"));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"Muster-Report-Delay-Millis", "Muster-Pause-Millis"})
-  void aBusyServerDoesNotDelayTheNextPoll(String header) throws InterruptedException {
+  @Test
+  void aBusyServerDoesNotDelayTheNextPoll() throws InterruptedException {
     String changed = "{\"status\":200,\"revision\":9,\"etag\":8,\"body\":" + list(8) + "}";
 
-    respond(Request::isBatch, results(UNCHANGED, changed).with(header, "3000"));
+    respond(
+        Request::isBatch, results(UNCHANGED, changed).with("Muster-Report-Delay-Millis", "3000"));
 
     Await.until("the next poll", () -> last().body().contains("\"etag\":8"));
     assertEquals(List.of("pay@8"), seen);
@@ -100,8 +100,8 @@ class SharedPollTest extends ClientFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"400, unknown-field", "403, ''", "413, ''"})
-  void pollsSeparatelyAfterAnOlderServerOrAProxyRefuses(int status, String code)
+  @CsvSource({"400, invalid-field", "403, ''", "413, ''"})
+  void pollsSeparatelyAfterTheSharedPollIsRefused(int status, String code)
       throws InterruptedException {
     respond(Request::isBatch, FakeServer.problem(status, code, ""));
     respond(get("cart", false), FakeServer.json(200, 6, list(6)));

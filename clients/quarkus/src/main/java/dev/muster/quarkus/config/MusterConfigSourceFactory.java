@@ -130,9 +130,6 @@ public final class MusterConfigSourceFactory implements ConfigSourceFactory {
     if (failure.isPresent() && failure.get().status() == UNMERGEABLE) {
       throw new IllegalStateException(message, failure.get());
     }
-    if (failure.isPresent() && failure.get().code().equals("unknown-parameter")) {
-      message += " Upgrade the servers to use muster.items or muster.extensions.";
-    }
     message += " There is no cached copy in " + settings.connection().cacheDirectory() + ".";
     if (!settings.isOptional()) {
       throw new IllegalStateException(

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A server's complete HTTP response.
  *
- * @param cluster the identity of the cluster that responded. A server of version 0.3.0 sends none,
- *     and is taken to belong to the cluster that the request named, if any
+ * @param cluster the identity of the cluster that responded. A response without one, such as a
+ *     proxy's, is taken to belong to the cluster that the request named, if any
  * @param mayAlreadyBeApplied whether an earlier attempt of the same write may have been applied
  */
 @SuppressWarnings("ArrayRecordComponent") // The array is never compared or modified.
@@ -63,13 +63,7 @@ public record ApiResponse(
 
   /** Returns how long a busy server asks the client to delay its reports of success, or 0. */
   public long reportDelayMillis() {
-    // Version 0.4.0 sends the second header.
-    long millis =
-        parseNumber(
-            headers
-                .firstValue("Muster-Report-Delay-Millis")
-                .or(() -> headers.firstValue("Muster-Pause-Millis"))
-                .orElse(""));
+    long millis = parseNumber(headers.firstValue("Muster-Report-Delay-Millis").orElse(""));
     return Math.max(0, Math.min(millis, Backoff.RETRY_AFTER_MILLIS_MAX));
   }
 
