@@ -62,12 +62,6 @@ final class ApiClient {
     return (caFile == null ? builder : builder.sslContext(sslContextTrusting(caFile))).build();
   }
 
-  /** Sends the following requests to the next server. */
-  void useNextServer() {
-    int index = current;
-    current = (index + 1) % servers.size();
-  }
-
   /** Returns the identity of the cluster, or an empty string if no response has had one. */
   String cluster() {
     return cluster;

@@ -33,14 +33,12 @@ record AppEvidence(ConnectionOptions connection, Terminal terminal, String app) 
     return text.toString();
   }
 
-  /** An older server lacks the endpoint. No failure here may change the status's exit code. */
+  /** No failure here may change the status's exit code. */
   private JsonNode read(ApiRequest request) throws IOException {
     try {
       return connection.open().json(request);
     } catch (CliException failure) {
-      if (failure.problem().path("status").asInt() != 404) {
-        terminal.warn("Some evidence is missing: " + failure.getMessage());
-      }
+      terminal.warn("Some evidence is missing: " + failure.getMessage());
       return MissingNode.getInstance();
     }
   }

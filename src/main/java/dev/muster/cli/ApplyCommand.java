@@ -39,14 +39,13 @@ final class ApplyCommand implements Callable<Integer> {
       names = "--invalid",
       paramLabel = "reject|keep",
       description = "With keep, store files that do not parse and skip oversized ones.")
-  @Nullable String invalid;
+  String invalid = "reject";
 
   @Mixin PlanOptions plan = new PlanOptions();
   @Mixin AttributionOptions attribution = new AttributionOptions();
 
   private final ConnectionOptions connection;
   private final Terminal terminal;
-  private boolean hasMetadata;
 
   ApplyCommand(ConnectionOptions connection, Terminal terminal) {
     this.connection = connection;
@@ -76,18 +75,11 @@ final class ApplyCommand implements Callable<Integer> {
             .param("format", "directory")
             .param("mode", prune ? "mirror" : "merge")
             .param("under", under)
+            // Always sent: a server that would ignore the secret flags in the metadata rejects it.
             .param("invalid", invalid)
             .header("Content-Type", "application/zip")
             .body(BodyPublishers.fromPublisher(upload, bytes.length));
-    if (hasMetadata && !plan.mayOpenRequest() && !hasDefaultRollout()) {
-      // An older server would ignore the file's secret flags. It rejects this parameter.
-      request.param("review", "never");
-    }
     return plan.runWithNotice(connection, terminal, request);
-  }
-
-  private boolean hasDefaultRollout() throws IOException {
-    return connection.open().json(connection.request("GET")).hasNonNull("rollout");
   }
 
   /** Adds the files in a folder, of the hidden ones only metadata, and counts the items. */
@@ -100,7 +92,6 @@ final class ApplyCommand implements Callable<Integer> {
         if (name.startsWith(".") && !isMetadata) {
           continue;
         }
-        hasMetadata |= isMetadata;
         if (name.contains("\uFFFD")) {
           throw new CliException("Cannot decode the name of " + entry + ". Use a UTF-8 locale.");
         }

@@ -58,27 +58,9 @@ final class BridgeClient {
     return namespace;
   }
 
-  /** Returns what a promotion would lack. For a server that cannot tell, that is one gap. */
+  /** Returns what a promotion would lack. */
   JsonNode failoverCheck() {
-    try {
-      return api.json(request("GET").appendPath("failover"));
-    } catch (CliException failure) {
-      if (!failure.hasCode("not-found")) {
-        throw failure;
-      }
-      ObjectNode check = ApiClient.JSON.createObjectNode().put("ready", false);
-      check
-          .putArray("gaps")
-          .addObject()
-          .put("kind", "version")
-          .put("name", "")
-          .put(
-              "detail",
-              "This region runs an older version, which follows only items and schemas. The"
-                  + " primary's settings, labels, Git source, webhooks, roles and tokens are missing, and"
-                  + " it would keep accepting writes.");
-      return check;
-    }
+    return api.json(request("GET").appendPath("failover"));
   }
 
   JsonNode get() {
@@ -226,7 +208,6 @@ final class BridgeClient {
 
   /** Returns whether every selected instance and key has been copied. */
   static boolean isSynced(JsonNode bridge) {
-    // A server of version 0.2.0 reports "synced" even if there are problems.
     return state(bridge).equals("synced")
         && bridge.at("/status/problemsTotal").asInt() == 0
         && List.of("", "synced").contains(configState(bridge))

@@ -83,10 +83,6 @@ record CutOver(Terminal terminal, boolean isDryRun, boolean anyway) {
 
   private static List<BridgeClient> standbys(BridgeClient first) {
     JsonNode check = first.failoverCheck();
-    if (!check.has("standbys")) {
-      throw new CliException(
-          "This server is too old for --all. Cut over each namespace by itself.");
-    }
     if (check.path("hiddenStandbys").asInt() > 0) {
       throw new CliException(
           "%s further namespaces follow that region, but you may not read them. Nothing was changed."

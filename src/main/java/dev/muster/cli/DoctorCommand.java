@@ -43,7 +43,7 @@ final class DoctorCommand implements Callable<Integer> {
     ApiClient api = connection.open();
 
     ArrayNode rows = ApiClient.JSON.createArrayNode();
-    JsonNode list = problems(api);
+    JsonNode list = api.json(new ApiRequest("GET", "problems").local());
     list.path("checks").forEach(check -> addCheck(rows, check, list.path("problems")));
     try {
       // Hashing the whole state is too expensive for the list, which the nodes keep computing.
@@ -58,24 +58,6 @@ final class DoctorCommand implements Callable<Integer> {
       terminal.note(omitted + " more problems of the same kinds are not shown.");
     }
     return rows.findValuesAsText("status").contains("fail") ? Cli.EXIT_CHECK_FAILED : 0;
-  }
-
-  /** Gets the list from the first server that has one. During an upgrade from 0.4, some do not. */
-  private JsonNode problems(ApiClient api) {
-    for (int left = connection.servers().size(); left > 0; left--) {
-      try {
-        return api.json(new ApiRequest("GET", "problems").local());
-      } catch (CliException failure) {
-        if (failure.problem().path("status").asInt() != 404) {
-          throw failure;
-        }
-        api.useNextServer();
-      }
-    }
-    throw new CliException(
-        "Nothing was checked, because the server has no list of problems. If it runs 0.4 or older,"
-            + " add an upgraded member to --url, or use the 'muster doctor' of the server's version.",
-        404);
   }
 
   private void addCheck(ArrayNode rows, JsonNode check, JsonNode problems) {
@@ -95,7 +77,7 @@ final class DoctorCommand implements Callable<Integer> {
     StringJoiner advice = new StringJoiner(" ");
     byRemedy.forEach((remedy, summaries) -> advice.add(summaries + remedy));
     if (!isComplete && own.isEmpty()) {
-      advice.add("Not checked completely: you lack a permission, or a member is down or older.");
+      advice.add("Not checked completely: you lack a permission, or a member is down.");
     }
     add(rows, name, status, advice.toString()).set("problems", own);
   }

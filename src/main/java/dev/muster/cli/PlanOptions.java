@@ -56,7 +56,7 @@ final class PlanOptions {
     return steps != null || where != null || checks.isAnySet();
   }
 
-  /** Adds the options that are set, so that a plain write also works with an older server. */
+  /** Adds the options that are set. */
   ApiRequest applyTo(ApiRequest request, boolean preview) {
     return checks
         .applyTo(allow.applyTo(request))

@@ -62,15 +62,9 @@ final class ProgressScreen {
     shown = facts;
   }
 
-  /**
-   * A reason grows with each event of a retest, so only its new parts are printed. An older server
-   * sends it whole.
-   */
+  /** A reason grows with each event of a retest, so only its new parts are printed. */
   private void showReason(JsonNode rollout) {
-    List<String> parts =
-        rollout.has("whyParts")
-            ? rollout.path("whyParts").valueStream().map(JsonNode::asText).toList()
-            : List.of(rollout.path("why").asText(""));
+    List<String> parts = rollout.path("whyParts").valueStream().map(JsonNode::asText).toList();
     String news =
         String.join(" ", parts.stream().filter(part -> !shownReason.contains(part)).toList());
     if (!news.isEmpty()) {

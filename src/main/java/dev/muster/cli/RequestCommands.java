@@ -184,7 +184,7 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
           ? "Published"
           : "Started the canary of";
     } catch (CliException unreadable) {
-      // The write has succeeded. The server may be older, or the caller may lack read permission.
+      // The write has succeeded, but the caller may lack read permission.
       return "Published, or started the canary of,";
     }
   }

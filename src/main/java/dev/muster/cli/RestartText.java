@@ -41,7 +41,7 @@ final class RestartText {
         .strip();
   }
 
-  /** The server counts the processes only once all of its members are upgraded. */
+  /** The server counts the processes only while restarts are under way. */
   private static String counts(JsonNode entry) {
     return entry.has("updated")
         ? "%s updated, %s available, %s expected"

@@ -102,8 +102,6 @@ final class RunCommand implements Callable<Integer> {
         if (proven != null && !triesAgain && (isSuccessor || isOutage || e.hasStatus(404))) {
           client.note("Starting with the last values that ran. " + e.getMessage());
           return null;
-        } else if (e.hasCode("unknown-parameter")) {
-          throw new CliException("The server is too old for --env-file. Upgrade Muster.");
         } else if (!isOutage) {
           throw e;
         }

@@ -6,7 +6,7 @@ import java.util.Map;
 
 /** Asks Muster for the permit to restart a program. See docs/reference/restarts.md. */
 final class RunConsent {
-  /** The pause after a server that is too old, or that denies the request. */
+  /** The pause after a refusal for a missing permission or namespace. */
   private static final Duration REFUSED_PAUSE = Duration.ofMinutes(1);
 
   private final RunClient client;
@@ -69,9 +69,8 @@ final class RunConsent {
       return decision.path("restart").asBoolean();
     } catch (CliException e) {
       sent = Map.of();
-      boolean isTooOld = e.hasStatus(404) || e.hasStatus(405);
-      wasRefused = isTooOld || e.hasStatus(403);
-      throw isTooOld ? new CliException("The server is too old. Upgrade Muster.") : e;
+      wasRefused = e.hasStatus(403) || e.hasStatus(404);
+      throw e;
     }
   }
 

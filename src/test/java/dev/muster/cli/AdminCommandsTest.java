@@ -126,24 +126,21 @@ class AdminCommandsTest extends CliFixture {
   }
 
   @Test
-  void doctorSkipsAMemberWithoutTheListAndDoesNotPassWithoutOne() throws IOException {
-    HttpServer older =
+  void doctorFailsWithoutAListOfProblems() throws IOException {
+    HttpServer empty =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    older.createContext(
+    empty.createContext(
         "/",
         exchange -> {
           exchange.sendResponseHeaders(404, -1);
           exchange.close();
         });
-    older.start();
+    empty.start();
     try {
-      String address = "http://127.0.0.1:" + older.getAddress().getPort();
-      assertContains("upgraded member", exits(1, "doctor", "--url", address).err());
-      Run mixed =
-          run(new ByteArrayOutputStream(), "doctor", "--json", "--url", address + "," + url());
-      assertEquals("warn", checks(mixed).get("voters").path("status").asText());
+      String address = "http://127.0.0.1:" + empty.getAddress().getPort();
+      assertContains("404", exits(1, "doctor", "--url", address).err());
     } finally {
-      older.stop(0);
+      empty.stop(0);
     }
   }
 

@@ -6,9 +6,12 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -212,5 +215,27 @@ class PlanCommandsTest extends CliFixture {
   /** Writes a file as a redirection in Windows PowerShell does. */
   private String utf16(String name, String text) throws IOException {
     return Files.write(Path.of(files, name), ("\uFEFF" + text).getBytes(UTF_16LE)).toString();
+  }
+
+  /** A server that does not know the parameter {@code invalid} would store the secret in clear. */
+  @Test
+  void applyFailsOnAServerThatWouldIgnoreTheMetadata() throws IOException {
+    file("files/.muster.yaml", "items: {web.yaml: {secret: true}}");
+    var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          exchange.getRequestBody().readAllBytes();
+          boolean isUnknown = exchange.getRequestURI().toString().contains("invalid=");
+          exchange.sendResponseHeaders(isUnknown ? 400 : 200, -1);
+          exchange.close();
+        });
+    server.start();
+    try {
+      String url = "http://127.0.0.1:" + server.getAddress().getPort();
+      assertContains("HTTP 400", exits(1, "apply", files, "--url", url).err());
+    } finally {
+      server.stop(0);
+    }
   }
 }
