@@ -161,6 +161,7 @@ test("a rollback takes only the application's own files, or a shared one if allo
 
   await rollBack.click();
   await dialog.getByText("Applications: pay").waitFor();
+  expect(await dialog.textContent()).not.toMatch(/--no-shared|shared=false/);
   await browser.checkAccessibility("harms-rollback");
   await dialog.getByRole("button", { name: "Roll back only cart's own files" }).click();
   await dialog.getByRole("region", { name: "Harms" }).waitFor({ state: "detached" });

@@ -11,6 +11,9 @@ import type { CheckedWrite } from "./useCheckedWrite";
 const TITLE = "This change would do harm";
 const NAMES_SHOWN_MAX = 20;
 
+/** A sentence of the server that names a parameter and an option, as in `shared=false (--no-shared)`. */
+const PARAMETER_ADVICE = / To [^.]* [a-z]+=[a-z]+ \(--[a-z-]+\)\./;
+
 /** Shows the server's verdict on a write, with a checkbox that allows each harm. */
 export function HarmAlert({
   check,
@@ -94,11 +97,12 @@ export function HarmNotice({ harms = [] }: { harms: readonly Harm[] | undefined 
   );
 }
 
+/** Omits the advice for other clients, because a dialog has its own controls in `remedies`. */
 function Description({ harm: { detail, items, applications } }: { harm: Harm }) {
   return (
     <>
       <p>
-        <ServerText text={detail} />
+        <ServerText text={detail.replace(PARAMETER_ADVICE, "")} />
       </p>
       <Names term="Items" names={items} />
       <Names term="Applications" names={applications} />

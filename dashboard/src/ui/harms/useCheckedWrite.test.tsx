@@ -81,6 +81,14 @@ test("a refusal names each harm, and the write is repeated once all are ticked",
   await expect.poll(() => screen.queryByRole("checkbox")).toBeNull();
 });
 
+test("a refusal does not name the parameter and the option of other clients", async () => {
+  const harm = "The rollback would change 'db.yaml' for 'pay' too.";
+  const detail = `${harm} To roll back only the application's own files, add shared=false (--no-shared).`;
+  const harms = [{ harm: "shared", detail, items: [], applications: [] }];
+  await submit(new ApiProblem(409, "harmful-change", "Refused.", { harms, allow: "shared" }));
+  expect((await screen.findByText(/The rollback would/)).textContent).toBe(harm);
+});
+
 test("ticks do not carry over to other content, or back to the first", async () => {
   const sent = await submit(refusal("empty", "empty"), refusal("empty", "empty"));
   await userEvent.click(await checkbox("empty"));
