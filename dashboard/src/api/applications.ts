@@ -20,12 +20,7 @@ export function applicationsQuery(namespace: string) {
       get("namespaces/{namespace}/applications", { path: { namespace }, signal }),
     select: (list) => ({
       ...list,
-      applications: list.applications.map((each) => ({
-        ...each,
-        status: statusOf(each),
-        // During an upgrade, an older member sends none.
-        services: (each as Partial<ApplicationSummary>).services ?? [],
-      })),
+      applications: list.applications.map((each) => ({ ...each, status: statusOf(each) })),
     }),
     refetchInterval: pollEvery(POLL_MILLIS),
     meta: {

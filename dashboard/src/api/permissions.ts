@@ -45,8 +45,8 @@ export function permissionsOf(grants: readonly Schemas["GrantInfo"][]): Permissi
 /**
  * The current user's permissions, for hiding actions that the server would reject.
  *
- * Nothing is allowed while they load. If they are unavailable (the request failed, or reached an
- * older node during an upgrade), everything is offered and the server decides.
+ * Nothing is allowed while they load. If the request for them fails, everything is offered and the
+ * server decides.
  */
 export function usePermissions(): Permissions {
   const { data, isFetched } = useMe();

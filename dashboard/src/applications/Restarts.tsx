@@ -77,7 +77,7 @@ function Entry({ entry }: { readonly entry: Schemas["ApplicationRestarts"] }) {
   );
 }
 
-/** The server counts the processes only once all of its members are upgraded. */
+/** The server counts the processes only while restarts are under way. */
 function counts({ updated, available, expected, left }: Schemas["ApplicationRestarts"]): string {
   if (updated !== undefined && available !== undefined && expected !== undefined)
     return `${formatNumber(updated)} updated, ${formatNumber(available)} available, ${formatNumber(expected)} expected.`;

@@ -15,9 +15,7 @@ interface Props {
 /** How the application's requests have fared, if its processes count them. */
 export function Traffic(props: Props) {
   const { data, error } = useTraffic(props.namespace, props.app);
-  // During an upgrade, an older member lacks the endpoint.
-  if (error && error.status !== 404)
-    return <ProblemAlert title="Could not load the request counts" problem={error} />;
+  if (error) return <ProblemAlert title="Could not load the request counts" problem={error} />;
   if (!data?.points.some(({ total }) => total)) return null;
   return (
     <>

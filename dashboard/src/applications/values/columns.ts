@@ -31,16 +31,13 @@ export function useColumns(app: string, profiles: readonly string[]) {
   const ofProfile = (profile: string) => encodeColumn({ app, profile, labels: "" });
   const known = ["", ...profiles].map(ofProfile);
   const picked = parameters.getAll("column").map((each) => encodeColumn(decodeColumn(each)));
-  // Links from version 0.3 list the profiles in one parameter.
-  const listed = parameters.get("profiles")?.split(",").map(ofProfile);
   const shown = new Set(
-    picked.length > 0 ? picked : (listed ?? [...new Set(known)].slice(0, PROFILES_SHOWN_DEFAULT)),
+    picked.length > 0 ? picked : [...new Set(known)].slice(0, PROFILES_SHOWN_DEFAULT),
   );
   const offered = [...new Set([...known, ...shown])];
   const show = (column: ConfigSelection, isShown: boolean) =>
     changeUrl((params) => {
       const toggled = encodeColumn(column);
-      params.delete("profiles");
       params.delete("column");
       for (const each of new Set([...offered, toggled])) {
         if (each === toggled ? isShown : shown.has(each)) params.append("column", each);

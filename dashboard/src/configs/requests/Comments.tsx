@@ -10,8 +10,8 @@ const VERBS: Readonly<Record<string, string>> = {
   commits: "listed the commits of",
 };
 
-/** Shows the comments on a change request. A node on an older version omits the field. */
-export function Comments({ comments = [] }: { comments: RequestDetail["comments"] | undefined }) {
+/** Shows the comments on a change request. */
+export function Comments({ comments }: { comments: RequestDetail["comments"] }) {
   if (comments.length === 0) return null;
   return (
     <Card isCompact>

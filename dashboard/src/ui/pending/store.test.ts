@@ -76,12 +76,6 @@ test.each([
   expect(pending.get("shop")).toMatchObject({ drafts: [{ item: A.name }], omitted: [DB.name] });
 });
 
-test("a secret that an older version has stored is removed", () => {
-  sessionStorage.setItem("muster.drafts", JSON.stringify([["shop/db.yaml", { text: "hunter2" }]]));
-  pending.restore(sessionStorage);
-  expect(sessionStorage.length).toBe(0);
-});
-
 test("clearing removes the drafts from memory and storage", () => {
   pending.writeText(A, PUBLISHED, "a: 2\n", YAML);
   pending.save(sessionStorage);

@@ -66,8 +66,6 @@ interface Saved {
 }
 
 const STORAGE_KEY = "muster.pending";
-/** Version 0.3 stored drafts under this key, including those of secrets. */
-const OLD_STORAGE_KEY = "muster.drafts";
 
 export function hasText(draft: Draft | undefined): draft is TextDraft {
   return draft?.text !== undefined;
@@ -242,7 +240,6 @@ export class PendingChanges {
   restore(storage: Storage): void {
     const { owner, changes = [] } = JSON.parse(storage.getItem(STORAGE_KEY) ?? "{}") as Saved;
     storage.removeItem(STORAGE_KEY);
-    storage.removeItem(OLD_STORAGE_KEY);
     this.user = owner;
     for (const change of changes) this.replace(change);
   }

@@ -11,14 +11,13 @@ export interface Plan {
   readonly items: readonly PlannedItem[];
   readonly blockers: readonly { readonly detail: string; readonly item?: string }[];
   readonly warnings: readonly string[];
-  /** A node on an older version omits the applications and the items' metadata. */
-  readonly applications?: readonly Schemas["ApplicationChange"][];
-  readonly applicationsTruncated?: boolean;
+  readonly applications: readonly Schemas["ApplicationChange"][];
+  readonly applicationsTruncated: boolean;
 }
 
 /** Shows what blocks a plan, how it changes each item and which applications it affects. */
 export function PlanView({ plan }: { plan: Plan }) {
-  const { namespace, items, blockers, warnings, applications = [], applicationsTruncated } = plan;
+  const { namespace, items, blockers, warnings, applications, applicationsTruncated } = plan;
   return (
     <div className="plan-stack">
       {blockers.length > 0 && (
@@ -50,7 +49,7 @@ export function PlanView({ plan }: { plan: Plan }) {
       <AffectedApplications
         namespace={namespace}
         applications={applications}
-        isTruncated={applicationsTruncated === true}
+        isTruncated={applicationsTruncated}
       />
     </div>
   );
