@@ -66,7 +66,8 @@ class ProgressScreenTest {
 
   @Test
   void printsAnUnchangedReasonOnce() throws IOException {
-    JsonNode waiting = progress("running", "'waiting': true, 'whyParts': ['Start one.']", "'using': 0");
+    JsonNode waiting =
+        progress("running", "'waiting': true, 'whyParts': ['Start one.']", "'using': 0");
     screen.update(waiting);
     screen.update(waiting);
     assertEquals(List.of(AT_STEP, "Start one.", "In use by 0 of 3 processes."), visible());
