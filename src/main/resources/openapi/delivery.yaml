@@ -322,7 +322,7 @@ Listener:
 ClientStatus:
   kind: "How the client watches: `poll`, `stream`, or `read` if its requests do not wait for changes"
   agent: The client's `User-Agent` header, or the version that a Nacos or Eureka client reports instead
-  protocol: "`rest`, `spring`, `eureka`, `consul`, `nacos`, `apollo` or `zookeeper`; absent if the client's node runs an earlier release"
+  protocol: "`rest`, `spring`, `eureka`, `consul`, `nacos`, `apollo` or `zookeeper`"
   library: The first product in `agent`, as `name/version`; absent if there is none
   follows: The number of items, prefixes and services that the client watches or has recently read
   behind: The number of subscriptions in which the client has an older revision

@@ -27,8 +27,9 @@ public record ClientIdentity(
     agent = shorten(agent);
   }
 
+  /** Creates an identity without a protocol, which most messages between nodes omit. */
   ClientIdentity(@Nullable String client, String address, String agent) {
-    this(client, address, agent, Protocols.UNKNOWN);
+    this(client, address, agent, "");
   }
 
   public static boolean isName(String client) {

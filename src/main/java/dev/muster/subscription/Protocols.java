@@ -8,8 +8,5 @@ public final class Protocols {
   public static final String NACOS = "nacos";
   public static final String ZOOKEEPER = "zookeeper";
 
-  /** A node of an earlier release does not report the protocol. */
-  public static final String UNKNOWN = "";
-
   private Protocols() {}
 }

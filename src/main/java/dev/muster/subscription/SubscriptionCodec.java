@@ -55,7 +55,7 @@ final class SubscriptionCodec {
   private static final int ARRIVALS = 4;
   private static final int CONSUMERS = 5;
 
-  /** A type of its own, so that a node that cannot filter fails and is reported as silent. */
+  /** Like {@link #CLIENTS}, followed by the addresses that the caller may see. */
   private static final int CLIENTS_IN_SCOPE = 6;
 
   /** Encoded as 1, 2 and 3. */
@@ -389,14 +389,11 @@ final class SubscriptionCodec {
           for (int i = 0; i < size; i++) {
             writeClient(out, listing.entries().get(i), (long) TRUNCATE_BYTES * (i + 1) / size);
           }
-          // Pairs of index and protocol come last, where earlier releases ignore them.
-          for (int i = 0; i < size; i++) {
-            String protocol = listing.entries().get(i).identity().protocol();
-            if (!protocol.equals(Protocols.UNKNOWN)) {
-              out.writeInt(i);
-              out.writeUTF(protocol);
-            }
-          }
+// Pairs of index and protocol come last.
+for (int i = 0; i < size; i++) {
+out.writeInt(i);
+out.writeUTF(listing.entries().get(i).identity().protocol());
+}
         });
   }
 

@@ -82,18 +82,17 @@ class SubscriptionCodecTest {
 
     remote
         .registry
-        .watchService(SERVICE, NAMED, WatchKind.STREAM, "health=passing", 2L)
+        .watchService(SERVICE, viaRest(NAMED), WatchKind.STREAM, "health=passing", 2L)
         .markSent(4);
-    Subscription poll = remote.registry.watchService(SERVICE, ANONYMOUS, WatchKind.POLL, "", 3L);
+    Subscription poll = remote.registry.watchService(SERVICE, viaRest(ANONYMOUS), WatchKind.POLL, "", 3L);
     poll.close();
     poll =
-        remote.registry.watchConfig(
-            NAMED, WatchKind.POLL, "raw", WatchTargets.item(FOLDER + "a", 2));
+        remote.registry.watchConfig(viaRest(NAMED), WatchKind.POLL, "raw", WatchTargets.item(FOLDER + "a", 2));
     poll.markSent(3);
     poll.close();
     remote
         .registry
-        .watchConfig(ANONYMOUS, WatchKind.STREAM, "", WatchTargets.prefix(FOLDER, -1))
+        .watchConfig(viaRest(ANONYMOUS), WatchKind.STREAM, "", WatchTargets.prefix(FOLDER, -1))
         .markSent(4);
     clock.addAndGet(300);
 
@@ -107,7 +106,7 @@ class SubscriptionCodecTest {
     var lastPage = local.cluster.listenerCounts(new PageRequest(FOLDER, "a", after, 5)).get();
     var clients = local.cluster.clients(new ClientFilter(null, false, 10)).get();
     local.cluster.clients(new ClientFilter("APP", true, 1)).get();
-    local.registry.watchConfig(NAMED, WatchKind.POLL, "", WatchTargets.item(FOLDER + "a", 3));
+    local.registry.watchConfig(viaRest(NAMED), WatchKind.POLL, "", WatchTargets.item(FOLDER + "a", 3));
     local.cluster.announceArrivals();
 
     try (InputStream golden = getClass().getResourceAsStream("/golden/subscription-messages.txt")) {
@@ -155,9 +154,9 @@ class SubscriptionCodecTest {
         SubscriptionListing.ofNode(
             List.of(
                 new ClientSummary(
-                    new LastSeen(NAMED, WatchKind.STREAM, "n2", 0), true, 2, 1, 2, namedWatches),
+                    new LastSeen(viaRest(NAMED), WatchKind.STREAM, "n2", 0), true, 2, 1, 2, namedWatches),
                 new ClientSummary(
-                    new LastSeen(ANONYMOUS, WatchKind.STREAM, "n2", 300),
+                    new LastSeen(viaRest(ANONYMOUS), WatchKind.STREAM, "n2", 300),
                     true,
                     2,
                     0,
@@ -167,6 +166,10 @@ class SubscriptionCodecTest {
             0,
             0),
         clients);
+  }
+
+  private static ClientIdentity viaRest(ClientIdentity id) {
+    return new ClientIdentity(id.client(), id.address(), id.agent(), Protocols.REST);
   }
 
   /** Records each request to the remote node as a line: topic, request, response. */
@@ -195,15 +198,7 @@ class SubscriptionCodecTest {
       localPeers.onRequest(topic, handler);
     }
 
-    @Override
-    public boolean sendToLeader(Topic topic, byte[] message) {
-      return localPeers.sendToLeader(topic, message);
-    }
 
-    @Override
-    public void onMessage(Topic topic, Consumer<byte[]> handler) {
-      localPeers.onMessage(topic, handler);
-    }
 
     @Override
     public String self() {

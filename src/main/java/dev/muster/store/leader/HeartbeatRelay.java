@@ -70,7 +70,7 @@ public final class HeartbeatRelay implements Heartbeats {
 
   /**
    * Says in a request that its sender is overloaded. The longest wait there follows, in negated
-   * milliseconds, unless the sender is older. Older leaders take either for an unknown session.
+   * milliseconds.
    */
   private static final long OVERLOADED = 0;
 
@@ -128,9 +128,6 @@ public final class HeartbeatRelay implements Heartbeats {
   /** Starts recording the renewals that members send to this node. */
   public void start() {
     peers.onRequest(Peers.Topic.HEARTBEATS, this::handleBatch);
-    // Older members send the same request as a message, and expect no response.
-    peers.onMessage(
-        Peers.Topic.HEARTBEATS, message -> decode(message).forEach(expiry::recordHeartbeat));
   }
 
   @Override
@@ -255,7 +252,7 @@ public final class HeartbeatRelay implements Heartbeats {
     byte[] request = encode(batch.stream().map(Renewal::session).toList());
     return peers
         .request(leader, Peers.Topic.HEARTBEATS, request, TIMEOUT)
-        .exceptionallyCompose(failure -> sendToOlderLeader(request, failure))
+        
         .thenCompose(
             response -> {
               List<Long> values = decode(response);
@@ -269,19 +266,6 @@ public final class HeartbeatRelay implements Heartbeats {
             });
   }
 
-  /** During a rolling upgrade, the leader may be of a version that cannot confirm renewals. */
-  private CompletableFuture<byte[]> sendToOlderLeader(byte[] request, Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    if (cause instanceof PeerRequestException peerFailure
-        && peerFailure.reason() == PeerRequestException.Reason.UNSUPPORTED
-        && peers.sendToLeader(Peers.Topic.HEARTBEATS, request)) {
-      return store
-          .linearizable()
-          .orTimeout(TIMEOUT.toMillis(), MILLISECONDS)
-          .thenApply(state -> encode(List.of(state.revision())));
-    }
-    throw unconfirmed();
-  }
 
   /**
    * Completes or retries each renewal of a batch.
@@ -316,7 +300,8 @@ public final class HeartbeatRelay implements Heartbeats {
     }
     List<Long> ids = decode(request);
     if (ids.contains(OVERLOADED)) {
-      long waitedMillis = -Collections.min(ids);
+      // A full batch may end before the wait, which then counts as a long one.
+ long waitedMillis = -Collections.min(ids);
       expiry.recordOverload(waitedMillis > 0 ? waitedMillis : SilenceClock.OVERLOAD_MILLIS);
     }
     List<Long> unrecorded = expiry.recordHeartbeats(ids);

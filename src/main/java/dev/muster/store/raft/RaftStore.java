@@ -389,7 +389,6 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
 
   private void onLeaderChanged(RaftListener.@Nullable Leader leader, long term) {
     leadership = new Leadership(leader, term);
-    peers.setLeader(leader);
     if (leader == null) {
       LOG.infof("%s: no leader (term %d)", config.raftId(), term);
     } else {

@@ -108,10 +108,8 @@ class HeartbeatRelayTest {
   }
 
   @Test
-  void anOlderMembersOverloadCountsAsALongOne() {
-    var unused =
-        network.request("n1", Topic.HEARTBEATS, new byte[Long.BYTES], Duration.ofSeconds(1));
-    network.deliver();
+  void anOverloadWithoutItsWaitCountsAsALongOne() {
+    send(new byte[Long.BYTES]);
     expiry.tick(11_000);
     assertEquals(1_000, expiry.silenceClockMillis());
   }
@@ -272,20 +270,26 @@ class HeartbeatRelayTest {
   }
 
   @Test
-  void fallsBackToOneWayMessageForOlderLeader() {
+  void aLeaderWithoutAHandlerAcknowledgesNothing() {
     network.failure = PeerRequestException.Reason.UNSUPPORTED;
-    expiry.tick(TTL - 500);
     CompletableFuture<Void> renewal = renew(1);
     network.deliver();
+    assertFalse(renewal.isDone());
+    network.failure = null;
+    retry();
     assertAcknowledged(renewal);
-    assertEquals(OptionalLong.of(TTL), leader.millisLeft(1));
   }
 
   @Test
   void ignoresMalformedMessagesAndUnknownSessions() {
-    network.sendToLeader(Peers.Topic.HEARTBEATS, new byte[] {1, 2, 3});
-    network.sendToLeader(Peers.Topic.HEARTBEATS, new byte[] {0, 0, 0, 0, 0, 0, 0, 5, 0});
+    send(new byte[] {1, 2, 3});
+    send(new byte[] {0, 0, 0, 0, 0, 0, 0, 5, 0});
     assertEquals(1, expiry.trackedCount());
+  }
+
+  private void send(byte[] request) {
+    var unused = network.request("n1", Topic.HEARTBEATS, request, Duration.ofSeconds(30));
+    network.deliver();
   }
 
   private CompletableFuture<Void> renew(long session) {
@@ -316,7 +320,7 @@ class HeartbeatRelayTest {
   private static final class Network extends MemoryPeers {
     final List<Integer> batchSizes = new ArrayList<>();
     private final Queue<CompletableFuture<Void>> inFlight = new ArrayDeque<>();
-    private Consumer<byte[]> messages;
+    
     PeerRequestException.Reason failure;
 
     Network() {
@@ -342,15 +346,6 @@ class HeartbeatRelayTest {
                   : CompletableFuture.failedFuture(new PeerRequestException(node, failure)));
     }
 
-    @Override
-    public boolean sendToLeader(Topic topic, byte[] message) {
-      messages.accept(message);
-      return true;
-    }
 
-    @Override
-    public void onMessage(Topic topic, Consumer<byte[]> handler) {
-      messages = handler;
-    }
   }
 }

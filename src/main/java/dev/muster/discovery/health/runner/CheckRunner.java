@@ -154,7 +154,7 @@ public final class CheckRunner implements AutoCloseable {
     if (instance == null
         || spec == null
         || instance.createdRevision() != request.createdRevision()
-        || (request.target() != null && !request.target().equals(instance.target(spec)))) {
+        || !request.target().equals(instance.target(spec))) {
       response.complete(new ProbeResult.Skipped("this node has a different registration"));
     } else {
       probes.probeForPeer(instance.target(spec), spec, response);

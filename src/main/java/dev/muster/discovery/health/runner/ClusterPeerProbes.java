@@ -10,12 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/**
- * Carries probe requests and their results between nodes, outside the Raft log.
- *
- * <p>Releases up to 0.8.0 neither send nor read the last field of each message: the expected target
- * of a request, and the kind of a result.
- */
+/** Carries probe requests and their results between nodes, outside the Raft log. */
 public final class ClusterPeerProbes implements PeerProbes {
   private static final int VERSION = 1;
   private static final String NO_HEALTH = "";
@@ -61,11 +56,8 @@ public final class ClusterPeerProbes implements PeerProbes {
           out.writeUTF(request.key().id());
           out.writeLong(request.createdRevision());
           out.writeUTF(request.check());
-          Prober.Target target = request.target();
-          if (target != null) {
-            out.writeUTF(target.address());
-            out.writeInt(target.port());
-          }
+out.writeUTF(request.target().address());
+out.writeInt(request.target().port());
         });
   }
 
@@ -78,7 +70,7 @@ public final class ClusterPeerProbes implements PeerProbes {
                 new InstanceKey(in.readUTF(), in.readUTF(), in.readUTF()),
                 in.readLong(),
                 in.readUTF(),
-                in.available() > 0 ? new Prober.Target(in.readUTF(), in.readInt()) : null));
+                new Prober.Target(in.readUTF(), in.readInt())));
   }
 
   private static byte[] encode(ProbeResult result) {
@@ -108,14 +100,13 @@ public final class ClusterPeerProbes implements PeerProbes {
         in -> {
           Health health = Health.find(in.readUTF());
           String output = in.readUTF();
-          int kind = in.read();
+          int kind = in.readByte();
           if (health == null) {
             return kind == REFUSED
                 ? new ProbeResult.Refused(output)
                 : new ProbeResult.Skipped(output);
           }
-          // An older node does not say whether its failure had a response.
-          return health == Health.CRITICAL && kind != COMPLETED
+          return kind == UNANSWERED
               ? new ProbeResult.Unanswered(output)
               : new ProbeResult.Completed(health, output);
         });

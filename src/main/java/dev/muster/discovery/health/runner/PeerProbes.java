@@ -20,8 +20,8 @@ public interface PeerProbes {
   /**
    * Identifies one check of one registration.
    *
-   * @param target where the sender expects the probe to go, or null if an older release sent it
+   * @param target where the sender expects the probe to go
    */
   record ProbeRequest(
-      InstanceKey key, long createdRevision, String check, Prober.@Nullable Target target) {}
+      InstanceKey key, long createdRevision, String check, Prober.Target target) {}
 }

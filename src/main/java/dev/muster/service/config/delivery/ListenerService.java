@@ -193,7 +193,7 @@ public class ListenerService {
       @Nullable String instance,
       String address,
       String agent,
-      @Nullable String protocol,
+      String protocol,
       @Nullable String library,
       String node,
       String kind,
@@ -203,14 +203,13 @@ public class ListenerService {
       int behind,
       List<ClientSubscription> some) {
     static ClientStatus of(ClientSummary client, ProcessLink link, State state) {
-      String protocol = client.identity().protocol();
       return new ClientStatus(
           client.identity().client(),
           link.application(),
           link.instance(),
           client.identity().address(),
           client.identity().agent(),
-          protocol.equals(Protocols.UNKNOWN) ? null : protocol,
+          client.identity().protocol(),
           Library.text(client.identity().agent()),
           client.lastSeen().node(),
           client.lastSeen().kind().text(),

@@ -62,7 +62,6 @@ public final class ChannelPeers implements Peers, Receiver {
   private volatile Predicate<String> isMember = name -> true;
   private volatile Predicate<Address> isAdmitted = address -> true;
   private volatile @Nullable JChannel channel;
-  private volatile RaftListener.@Nullable Leader leader;
 
   /** The executor handles responses, and messages that this node sends to itself. */
   public ChannelPeers(
@@ -90,25 +89,13 @@ public final class ChannelPeers implements Peers, Receiver {
     isAdmitted = processes;
   }
 
-  public void setLeader(RaftListener.@Nullable Leader newLeader) {
-    leader = newLeader;
-  }
 
   /** Sets the handler of a message type. It runs on a JGroups thread and must not block. */
   public void register(int type, BiConsumer<Address, byte[]> handler) {
     handlers.put(type, handler);
   }
 
-  @Override
-  public void onMessage(Topic topic, Consumer<byte[]> handler) {
-    register(topic.number(), (sender, payload) -> handler.accept(payload));
-  }
 
-  @Override
-  public boolean sendToLeader(Topic topic, byte[] message) {
-    RaftListener.Leader current = leader;
-    return current != null && send(current.address(), topic.number(), message);
-  }
 
   @Override
   public String self() {

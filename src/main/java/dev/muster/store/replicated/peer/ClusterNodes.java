@@ -79,7 +79,7 @@ public final class ClusterNodes {
 
   private CompletableFuture<byte[]> respond(byte[] request) {
     boolean withDigest = PeerCodec.read(VERSION, request, in -> in.readBoolean());
-    // Older nodes neither send nor read the second flag.
+    // A digest implies the checks. Only a request for the checks alone has a second flag.
     boolean withChecks = PeerCodec.read(VERSION, request, in -> in.readBoolean() || in.read() == 1);
     CompletableFuture<NodeReport> report =
         CompletableFuture.supplyAsync(() -> localReport(withChecks), executor);

@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param digest null unless it was requested
  * @param missingMasterKeys ids of keys that secrets need and the node cannot use; checked only on
  *     request
- * @param productionGaps what the node lacks for production; null unless requested, and from older
- *     nodes
+ * @param productionGaps what the node lacks for production; null unless requested
  * @param findings the details of the problems that only the node can see, by kind; sent with the
  *     gaps
  */
@@ -100,8 +99,8 @@ public record NodeReport(
         in.readLong(),
         in.readBoolean() ? new DiskUsage(in.readLong(), in.readLong()) : null,
         in.readBoolean() ? new Digest(in.readLong(), in.readUTF()) : null,
-        // Older nodes end their report before one of these fields.
-        in.available() > 0 ? readNames(in) : List.of(),
+        readNames(in),
+        // The gaps and the findings follow only if they were requested.
         in.available() > 0 ? readNames(in) : null,
         readFindings(in));
   }

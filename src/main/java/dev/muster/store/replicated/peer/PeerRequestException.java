@@ -7,9 +7,9 @@ public final class PeerRequestException extends RuntimeException {
   public enum Reason {
     /** The node is unreachable, or the connection to it was lost. */
     UNREACHABLE,
-    /** The node did not respond in time. Versions without peer requests never respond. */
+    /** The node did not respond in time. */
     TIMEOUT,
-    /** The node runs an older version that does not support the request. */
+    /** The node has no handler for the request, for example while it starts. */
     UNSUPPORTED,
     /** One of the two nodes has too many requests in flight. */
     BUSY,

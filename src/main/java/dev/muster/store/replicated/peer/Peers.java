@@ -7,9 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Communication between nodes outside the Raft log. A message is one-way, goes to the current
- * leader (which may be this node), and may be lost silently. A request always ends in a response or
- * a failure.
+ * Communication between nodes outside the Raft log. A request always ends in a response or a failure.
  */
 public interface Peers {
   int REQUEST_BYTES_MAX = 64 << 10;
@@ -22,7 +20,7 @@ public interface Peers {
   Duration REQUEST_TIMEOUT_MAX = Duration.ofSeconds(70);
 
   /**
-   * The subject of a message or request. The numbers range from 16 to 127, and are permanent
+   * The subject of a request. The numbers range from 16 to 127, and are permanent
    * because nodes of different versions communicate.
    */
   enum Topic {
@@ -71,12 +69,6 @@ public interface Peers {
       return number;
     }
   }
-
-  /** Sends a message to the current leader. Returns false if there is none or sending failed. */
-  boolean sendToLeader(Topic topic, byte[] message);
-
-  /** Sets the handler for a topic's messages. It must not block. */
-  void onMessage(Topic topic, Consumer<byte[]> handler);
 
   String self();
 

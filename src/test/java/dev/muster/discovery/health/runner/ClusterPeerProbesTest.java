@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests the messages between nodes, also with those of release 0.8.0. */
+/** Tests the messages between nodes. */
 class ClusterPeerProbesTest {
   private static final InstanceKey KEY = new InstanceKey("shop", "cart", "cart-1");
   private static final ProbeRequest REQUEST =
@@ -67,36 +67,10 @@ class ClusterPeerProbesTest {
     assertInstanceOf(ProbeResult.Skipped.class, ask());
   }
 
-  @Test
-  void asksAnOlderNode() {
-    assertEquals(ProbeResult.passing("output"), askOlderNode("passing"));
-    assertEquals(new ProbeResult.Unanswered("output"), askOlderNode("critical"));
-    assertEquals(new ProbeResult.Skipped("output"), askOlderNode(""));
-    assertEquals(new ProbeRequest(KEY, 7, "tcp", null), received.get(0));
-  }
 
-  private ProbeResult askOlderNode(String health) {
-    PeerCodec.Reader<ProbeRequest> request =
-        in -> {
-          var key = new InstanceKey(in.readUTF(), in.readUTF(), in.readUTF());
-          return new ProbeRequest(key, in.readLong(), in.readUTF(), null);
-        };
-    PeerCodec.Writer response =
-        out -> {
-          out.writeUTF(health);
-          out.writeUTF("output");
-        };
-    remote.onRequest(
-        Peers.Topic.CHECKS,
-        bytes -> {
-          received.add(PeerCodec.read(1, bytes, request));
-          return completedFuture(PeerCodec.write(1, response));
-        });
-    return ask();
-  }
 
   @Test
-  void respondsToAnOlderNode() {
+  void keepsTheReleasedLayout() {
     PeerCodec.Writer request =
         out -> {
           for (String name : List.of("shop", "cart", "cart-1")) {
@@ -104,15 +78,17 @@ class ClusterPeerProbesTest {
           }
           out.writeLong(7);
           out.writeUTF("tcp");
+out.writeUTF("10.0.0.1");
+out.writeInt(80);
         };
-    List<String> healths = new ArrayList<>();
+    List<String> responses = new ArrayList<>();
     for (ProbeResult result : results()) {
       respondWith(result);
       byte[] response =
           local.request("n2", Peers.Topic.CHECKS, PeerCodec.write(1, request), TIMEOUT).join();
-      healths.add(PeerCodec.read(1, response, in -> in.readUTF()));
+      responses.add(PeerCodec.read(1, response, in -> in.readUTF() + "/" + in.readUTF() + "/" + in.readByte()));
     }
-    assertEquals(List.of("warning", "critical", "critical", "", ""), healths);
-    assertEquals(new ProbeRequest(KEY, 7, "tcp", null), received.get(0));
+    assertEquals(List.of("warning/HTTP 429/0", "critical/HTTP 503/0", "critical/no route/1", "/not allowed/2", "/too busy/3"), responses);
+    assertEquals(REQUEST, received.get(0));
   }
 }

@@ -118,8 +118,6 @@ class ChannelPeersTest {
     ChannelPeers peers = peers();
     assertFalse(peers.send(otherAddress, ChannelPeers.PROPOSE, new byte[1]));
     peers.sendToOthers(List.of(otherAddress), ChannelPeers.PROPOSE, new byte[1]);
-    peers.setLeader(new RaftListener.Leader("n2", otherAddress));
-    assertFalse(peers.sendToLeader(Peers.Topic.HEARTBEATS, new byte[1]));
     assertNull(tasks.poll());
   }
 
@@ -143,22 +141,13 @@ class ChannelPeersTest {
   }
 
   @Test
-  void deliversToOthersAndToLeader() throws Exception {
-    ChannelPeers a = connected("a");
-    ChannelPeers b = connected("b");
+  void deliversToOthers() throws Exception {
+ChannelPeers a = connected("a");
+connected("b");
     Address to = channels.get("b").getAddress();
     Address from = channels.get("a").getAddress();
     a.sendToOthers(List.of(from, to), ChannelPeers.PROPOSE, new byte[] {7});
     assertEquals(message(from, (byte) 7), received.poll(30, TimeUnit.SECONDS));
-
-    BlockingQueue<byte[]> heartbeats = new LinkedBlockingQueue<>();
-    b.onMessage(Peers.Topic.HEARTBEATS, heartbeats::add);
-    assertFalse(a.sendToLeader(Peers.Topic.HEARTBEATS, new byte[] {8}), "there is no leader");
-    a.setLeader(new RaftListener.Leader("b", to));
-    assertTrue(a.sendToLeader(Peers.Topic.HEARTBEATS, new byte[] {8}));
-    assertArrayEquals(new byte[] {8}, heartbeats.poll(30, TimeUnit.SECONDS));
-    a.setLeader(null);
-    assertFalse(a.sendToLeader(Peers.Topic.HEARTBEATS, new byte[] {8}));
   }
 
   @Test

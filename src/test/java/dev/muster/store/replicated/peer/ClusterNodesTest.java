@@ -76,12 +76,8 @@ class ClusterNodesTest {
   }
 
   @Test
-  void missingKeysAreReportedExceptByOlderNodes() throws Exception {
+  void missingKeysComeWithTheDigest() throws Exception {
     assertEquals(List.of("a", "b"), reportOf(collect(true), "n2").missingMasterKeys());
-    NodeReport report = reportOf(collect(false), "n2");
-    byte[] current = PeerCodec.write(1, report::write);
-    byte[] older = Arrays.copyOf(current, current.length - Short.BYTES);
-    assertEquals(report, PeerCodec.read(1, older, NodeReport::read));
   }
 
   @Test
@@ -111,11 +107,11 @@ class ClusterNodesTest {
 
   @Test
   void listsUnresponsiveNodes() throws Exception {
-    peers.join("of-an-older-version");
+    peers.join("without-a-handler");
     otherPeers.hang(true);
     ClusterReport reports = collect(false);
     assertEquals(Set.of("local"), reports.byNode().keySet());
-    assertEquals(Set.of("n2", "of-an-older-version"), reports.unresponsive());
+    assertEquals(Set.of("n2", "without-a-handler"), reports.unresponsive());
   }
 
   @Test

@@ -11,10 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * In-process peers that handle requests on the sender's thread. One-way messages are dropped,
- * unless a subclass delivers them.
- */
+/** In-process peers that handle requests on the sender's thread. */
 public class MemoryPeers implements Peers {
   private final String self;
   private final Map<String, MemoryPeers> network;
@@ -54,14 +51,6 @@ public class MemoryPeers implements Peers {
       }
     }
   }
-
-  @Override
-  public boolean sendToLeader(Topic topic, byte[] message) {
-    return false;
-  }
-
-  @Override
-  public void onMessage(Topic topic, Consumer<byte[]> handler) {}
 
   @Override
   public String self() {
