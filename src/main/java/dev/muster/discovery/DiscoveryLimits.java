@@ -41,7 +41,7 @@ public final class DiscoveryLimits {
 
   public static final int INSTANCE_METADATA_BYTES_MAX = 256 << 10;
 
-  // The metadata of a service, and of an instance until the extended catalog is enabled.
+  // The metadata of a service.
   public static final int METADATA_MAX = 64;
   public static final int METADATA_KEY_BYTES_MAX = 128;
   public static final int METADATA_VALUE_BYTES_MAX = 1_024;

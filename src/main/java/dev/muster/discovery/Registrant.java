@@ -53,33 +53,26 @@ public record Registrant(
    * restarted. Muster's own client registers once per start, while many others register again as a
    * heartbeat.
    */
-  public boolean isRestartOf(Node instance, State state, long nowMillis) {
-    return isJavaClient()
-        && state.settings().has(Feature.SIGNALS)
+  public boolean isRestartOf(Node instance, long nowMillis) {
+return library != null && library.startsWith("muster-java/")
         && nowMillis >= instance.stat().modifiedMillis() + RETRY_MILLIS;
   }
 
-  /** Returns whether this is Muster's own client, and so a process rather than an operator. */
-  @JsonIgnore
-  public boolean isJavaClient() {
-    return library != null && library.startsWith("muster-java/");
-  }
 
   public static PSortedMap<String, String> countRestart(
       Node instance, PSortedMap<String, String> attributes) {
     return attributes.plus(RESTARTS, Integer.toString(restarts(instance) + 1));
   }
 
-  /** Adds this to an instance's attributes, once all members support it. */
-  public PSortedMap<String, String> writeTo(PSortedMap<String, String> attributes, State state) {
-    return state.settings().has(Feature.BRIDGES)
-        ? attributes.plus(
+  /** Adds this to an instance's attributes. */
+  public PSortedMap<String, String> writeTo(PSortedMap<String, String> attributes) {
+    return attributes.plus(
             ATTRIBUTE,
             protocol
                 + " "
                 + (address == null ? "" : address)
                 + (library == null && client == null ? "" : " " + (library == null ? "" : library))
                 + (client == null ? "" : " " + client))
-        : attributes;
+        ;
   }
 }

@@ -36,6 +36,9 @@ public final class InstanceMapping {
    */
   private static final String SECURE_ADDED = "eureka.secureAdded";
 
+  /** A longer id is stored as a UUID. Another value would lose track of stored instances. */
+  private static final int PLAIN_ID_LENGTH_MAX = 255;
+
   private InstanceMapping() {}
 
   public static String service(String app) {
@@ -49,7 +52,7 @@ public final class InstanceMapping {
   /** Returns the id itself or, if Muster does not allow it, a UUID derived from it. */
   public static String id(String instanceId) {
     return DiscoveryLimits.isName(instanceId)
-            && instanceId.length() <= InstanceLimits.BASELINE_NAME_LENGTH
+            && instanceId.length() <= PLAIN_ID_LENGTH_MAX
         ? instanceId
         : UUID.nameUUIDFromBytes(instanceId.getBytes(StandardCharsets.UTF_8)).toString();
   }

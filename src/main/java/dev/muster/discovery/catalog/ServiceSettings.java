@@ -103,9 +103,6 @@ public record ServiceSettings(
       Limits.requireBetween("service.weight", weight, 0, DiscoveryLimits.WEIGHT_MAX, "");
     }
 
-    WeightRule withoutVersionSpellings() {
-      return new WeightRule(where.withVersionSpellings(false), weight);
-    }
   }
 
   /** The settings that service lists show. An unset value is empty. */

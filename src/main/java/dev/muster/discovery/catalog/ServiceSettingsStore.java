@@ -91,21 +91,10 @@ public final class ServiceSettingsStore {
       return failIfStillConflicting(path, service.name(), expectedRevision);
     }
     if (node == null) {
-      InstanceLimits.requireReadableByAllMembers(service.name(), state);
+      
       DiscoveryLimits.checkServiceLimit(services);
     }
-    ServiceSettings requested = change.apply(ServiceSettings.of(node));
-    ServiceSettings updated =
-        state.settings().has(Feature.VERSION_SPELLINGS)
-            ? requested
-            : requested.withWeights(
-                requested.weights().stream().map(WeightRule::withoutVersionSpellings).toList());
-    if (updated.failoverBelow() != ServiceSettings.FAILOVER_BELOW_DEFAULT
-        && !state.settings().has(Feature.REGIONS)) {
-      throw new MusterException(
-          ErrorCode.INAPPLICABLE_CHANGE,
-          "'failoverBelow' needs all members of the cluster to be upgraded.");
-    }
+    ServiceSettings updated = change.apply(ServiceSettings.of(node));
     Bytes data = updated.encode();
     boolean unchanged = before != null && before.data().equals(data);
     List<Change> changes =

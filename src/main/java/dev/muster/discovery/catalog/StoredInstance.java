@@ -34,9 +34,6 @@ public final class StoredInstance {
   private static final String GRACE_SECONDS = "graceSeconds";
   private static final String ORIGINAL = "original";
 
-  /** Early releases stored the health here instead of in the node's attributes. */
-  private static final String LEGACY_HEALTH = "health";
-
   private static final byte[] CHECKS_MARKER = Bytes.utf8('"' + CheckJson.FIELD + "\":[{").array();
   private static final byte[] NO_WEIGHT_MARKER = Bytes.utf8("\"weight\":0").array();
   private static final byte[] NACOS_MARKER = Bytes.utf8('"' + NacosMetadata.PREFIX).array();
@@ -63,7 +60,7 @@ public final class StoredInstance {
 
   /** The parts that need no validation. */
   private record Envelope(
-      Bytes json, Bytes listedJson, OptionalLong graceMillis, @Nullable String original) {}
+      Bytes listedJson, OptionalLong graceMillis, @Nullable String original) {}
 
   private final Bytes data;
   private volatile @Nullable Instance instance;
@@ -79,7 +76,7 @@ public final class StoredInstance {
     return of(node.data());
   }
 
-  /** Returns the instance in a node's data, which this release or an older one stored. */
+  /** Returns the instance in a node's data. */
   public static StoredInstance of(Bytes data) {
     return SHARED.get(data, StoredInstance::new);
   }
@@ -139,7 +136,7 @@ public final class StoredInstance {
 
   /** Returns the whole registration, including fields that this release does not know. */
   public Bytes json() {
-    return envelope().json;
+    return data;
   }
 
   /**
@@ -168,11 +165,9 @@ public final class StoredInstance {
     ObjectNode fields = TREE.read(data);
     JsonNode grace = fields.path(GRACE_SECONDS);
     String original = fields.path(ORIGINAL).textValue();
-    Bytes json = fields.remove(LEGACY_HEALTH) == null ? data : TREE.toBytes(fields);
     boolean listsAll = !fields.has(CheckJson.FIELD) && !fields.has(ORIGINAL);
     return new Envelope(
-        json,
-        listsAll ? json : TREE.toBytes(fields.remove(List.of(CheckJson.FIELD, ORIGINAL))),
+        listsAll ? data : TREE.toBytes(fields.remove(List.of(CheckJson.FIELD, ORIGINAL))),
         grace.isNumber() ? OptionalLong.of(grace.longValue() * 1_000) : OptionalLong.empty(),
         original);
   }

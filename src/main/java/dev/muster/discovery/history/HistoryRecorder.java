@@ -113,10 +113,10 @@ public final class HistoryRecorder implements LeaderTask {
       }
       inFlight = null;
     }
-    State state = store.local();
-    if (!state.settings().has(Feature.SERVICE_HISTORY) || termMillis < nextBatchMillis) {
-      return;
-    }
+    if (termMillis < nextBatchMillis) {
+return;
+}
+State state = store.local();
     Node root = state.tree().find(ServiceRecord.ALL);
     if (root == null) {
       submit(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * among the events of the same revision. Nothing grows, and a deleted instance needs no tombstone.
  */
 public final class Actor {
-  /** The leader creates this node once every member supports the history. */
+  /** The leader creates this node when it begins to record the history. */
   public static final Path PATH = Path.of("/muster/service-actor");
 
   private static final int NAME_BYTES_MAX = 200;

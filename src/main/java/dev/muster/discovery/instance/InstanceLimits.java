@@ -24,47 +24,14 @@ public record InstanceLimits(int nameLength, int metadataEntries, int metadataBy
   public static final InstanceLimits DEFAULT =
       new InstanceLimits(NAME_LENGTH_MAX, METADATA_ENTRIES_DEFAULT, METADATA_BYTES_DEFAULT);
 
-  /** The longest name that members without {@link Feature#EXTENDED_CATALOG} can read. */
-  public static final int BASELINE_NAME_LENGTH = 255;
-
-  /** Checks a registration against these limits, and that every member can read it. */
-  public void check(InstanceKey key, Instance instance, State state) {
-    checkName(key.service(), nameLength);
-    checkName(key.id(), nameLength);
+  /** Checks a registration against these limits. */
+  public void check(InstanceKey key, Instance instance) {
+checkName(key.service());
+checkName(key.id());
     TextRules.checkMetadataSize(instance.metadata(), metadataEntries, metadataBytes);
-    requireReadableByAllMembers(key, instance, state);
   }
 
-  /** Fails if the cluster may have a member that could not read the instance. */
-  public static void requireReadableByAllMembers(InstanceKey key, Instance instance, State state) {
-    requireBaseline(
-        state,
-        () -> {
-          checkName(key.service(), BASELINE_NAME_LENGTH);
-          checkName(key.id(), BASELINE_NAME_LENGTH);
-          Limits.requireBetween("instance.port", instance.port(), PORT_MIN, PORT_MAX, "");
-          TextRules.checkServiceMetadata(instance.metadata());
-        });
-  }
-
-  /** Fails if the cluster may have a member that could not read the service's name. */
-  public static void requireReadableByAllMembers(String service, State state) {
-    requireBaseline(state, () -> checkName(service, BASELINE_NAME_LENGTH));
-  }
-
-  private static void requireBaseline(State state, Runnable baselineCheck) {
-    if (state.settings().has(Feature.EXTENDED_CATALOG)) {
-      return;
-    }
-    try {
-      baselineCheck.run();
-    } catch (LimitExceededException | InvalidInstanceException e) {
-      throw new InvalidInstanceException(
-          "instance", "needs all members of the cluster to be upgraded. " + e.getMessage());
-    }
-  }
-
-  private static void checkName(String name, int lengthMax) {
-    Limits.requireAtMost("instance.name", name.length(), lengthMax, "characters");
+  private void checkName(String name) {
+    Limits.requireAtMost("instance.name", name.length(), nameLength, "characters");
   }
 }

@@ -33,7 +33,6 @@ public record Admission(
    * @throws dev.muster.store.core.LimitExceededException if it has reached its service limit
    */
   public static Admission admit(InstanceKey key, Instance instance, State state) {
-    InstanceLimits.requireReadableByAllMembers(key, instance, state);
     Node node = Copies.findOriginal(state, key);
     String maintenance = HostMaintenance.maintenanceReason(state, instance.address());
     List<Guard> guards =

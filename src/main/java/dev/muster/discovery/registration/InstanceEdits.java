@@ -63,7 +63,6 @@ public final class InstanceEdits {
     }
     StoredInstance stored = StoredInstance.of(node);
     Instance changed = change.apply(stored.instance());
-    InstanceLimits.requireReadableByAllMembers(key, changed, store.local());
     return submit(
         store,
         key,

@@ -35,24 +35,23 @@ final class LeaseOwner {
   private LeaseOwner() {}
 
   /**
-   * The process that an instance has taken its id from. The fields are stored in this order,
-   * separated by spaces.
+   * The process that an instance has taken its id from. It is stored as its source, the revision
+   * that created it and its endpoint, separated by spaces. Only members of 0.9.0 read the revision.
    *
    * @param source the address that its requests come from
-   * @param createdRevision the first ETag of its registration
    * @param endpoint the address and port that it had registered
    */
-  record Predecessor(String source, long createdRevision, String endpoint) {
+  record Predecessor(String source, String endpoint) {
     /** Returns the instance's predecessor if it has this source, and otherwise null. */
     static @Nullable Predecessor at(@Nullable String source, Node instance) {
       String stored = instance.attributes().get(PREDECESSOR);
       String[] fields = stored == null ? null : stored.split(" ", -1);
       return fields == null || !fields[0].equals(source)
           ? null
-          : new Predecessor(fields[0], Long.parseLong(fields[1]), fields[2]);
+          : new Predecessor(fields[0], fields[2]);
     }
 
-    private String encode() {
+    private String encode(long createdRevision) {
       return source + " " + createdRevision + " " + endpoint;
     }
   }
@@ -63,9 +62,8 @@ final class LeaseOwner {
    * their sources, or because the present owner sends its session. Otherwise a new session would
    * only make the present owner stop its heartbeats for good.
    */
-  static boolean isTakeover(Node current, Instance next, Requester requester, State state) {
-    return state.settings().has(Feature.LEASE_OWNERS)
-        && requester.source() != null
+  static boolean isTakeover(Node current, Instance next, Requester requester) {
+    return requester.source() != null
         && InstanceLifetime.hasOwnLease(current)
         && (requester.session() == null || hasDisplaced(current, requester))
         && (hasOtherOpener(current, requester) || current.attributes().containsKey(SENDS_SESSION))
@@ -105,53 +103,43 @@ final class LeaseOwner {
    * @param replaced the instance that it takes over, or null if it is no takeover
    */
   static PSortedMap<String, String> opened(
-      @Nullable Node replaced, Requester requester, State state) {
+      @Nullable Node replaced, Requester requester) {
+    PSortedMap<String, String> attributes = requester.sendsSession() ? TreePMap.singleton(SENDS_SESSION, "") : TreePMap.empty();
     String source = replaced == null ? null : opener(replaced);
-    if (replaced != null && source != null && !source.equals(requester.source())) {
-      String endpoint = OriginMark.endpoint(StoredInstance.of(replaced).instance());
-      var predecessor = new Predecessor(source, replaced.stat().createdRevision(), endpoint);
-      return marked(TreePMap.singleton(PREDECESSOR, predecessor.encode()), requester, state);
+    if (replaced == null || source == null || source.equals(requester.source())) {
+      return attributes;
     }
-    return marked(TreePMap.empty(), requester, state);
+    var predecessor = new Predecessor(source, OriginMark.endpoint(StoredInstance.of(replaced).instance()));
+    return attributes.plus(PREDECESSOR, predecessor.encode(replaced.stat().createdRevision()));
   }
 
   /**
    * Returns an instance's attributes after a registration that keeps its lease. The sender may be a
-   * new process at the same address. It must not stay displaced if it has the predecessor's source,
-   * and it may be an older Java client, which sends no session.
+   * new process at the same address. It must not stay displaced if it has the predecessor's source.
    */
   static PSortedMap<String, String> kept(
-      Node instance, Requester requester, @Nullable Registrant registrant, State state) {
+      Node instance, Requester requester) {
     var attributes = instance.attributes();
     if (requester.session() == null && Predecessor.at(requester.source(), instance) != null) {
       attributes = attributes.minus(PREDECESSOR);
     }
-    boolean isProcess =
-        requester.sendsSession() || (registrant != null && registrant.isJavaClient());
-    return isProcess && InstanceLifetime.hasOwnLease(instance)
-        ? marked(attributes, requester, state)
+return requester.sendsSession() && InstanceLifetime.hasOwnLease(instance) ? attributes.plus(SENDS_SESSION, "")
         : attributes;
   }
 
   /** Adds the opener to the attributes of a write that makes another sender the registrant. */
   static PSortedMap<String, String> withOpener(
-      PSortedMap<String, String> attributes, Node instance, Requester requester, State state) {
+      PSortedMap<String, String> attributes, Node instance, Requester requester) {
     String opener = opener(instance);
     return opener != null
             && requester.source() != null
             && hasOtherOpener(instance, requester)
             && InstanceLifetime.hasOwnLease(instance)
-            && state.settings().has(Feature.LEASE_OWNERS)
+            
         ? attributes.plus(OPENER, opener)
         : attributes;
   }
 
-  private static PSortedMap<String, String> marked(
-      PSortedMap<String, String> attributes, Requester requester, State state) {
-    return requester.sendsSession() && state.settings().has(Feature.LEASE_OWNERS)
-        ? attributes.plus(SENDS_SESSION, "")
-        : attributes.minus(SENDS_SESSION);
-  }
 
   private static @Nullable String opener(Node instance) {
     Registrant registrant = Registrant.of(instance);

@@ -47,8 +47,7 @@ public final class Leases {
    * The response to a heartbeat.
    *
    * @param session the instance's session, which is the successor's for a displaced process
-   * @param revision the ETag. For a displaced process it is from before the takeover, because the
-   *     clients up to 0.8.0 stop for good if a newer one comes with another session.
+   * @param revision the revision that modified the instance last
    * @param heldBackMillis how much longer flap damping delays a reported recovery
    */
   public record Heartbeat(
@@ -70,30 +69,26 @@ public final class Leases {
       Renewed lease, Requester requester, @Nullable HealthReport health) {
     Node instance = lease.instance();
     long created = instance.stat().createdRevision();
+    
     if (lease.isDisplaced()) {
       displaced.record(lease.key(), instance, requester, lease.session().ttlMillis());
-      var predecessor = LeaseOwner.Predecessor.at(requester.source(), instance);
-      long before = predecessor == null ? created - 1 : predecessor.createdRevision();
-      return CompletableFuture.completedFuture(Attempt.done(heartbeat(lease, before, 0)));
     }
-    long modified = instance.stat().modifiedRevision();
-    return health == null
-        ? CompletableFuture.completedFuture(Attempt.done(heartbeat(lease, modified, 0)))
+    return health == null || lease.isDisplaced()
+        ? CompletableFuture.completedFuture(Attempt.done(heartbeat(lease, 0)))
         : reports
             .record(lease.key(), health, revision -> revision == created)
             .thenApply(
                 result ->
                     result == null
                         ? Attempt.retry()
-                        : Attempt.done(heartbeat(lease, modified, result.heldBackMillis())));
+                        : Attempt.done(heartbeat(lease, result.heldBackMillis())));
   }
 
-  private static Heartbeat heartbeat(Renewed lease, long revision, long heldBackMillis) {
+  private static Heartbeat heartbeat(Renewed lease, long heldBackMillis) {
     return new Heartbeat(
         lease.session().id(),
         lease.session().ttlMillis(),
-        revision,
-        heldBackMillis,
+        lease.instance().stat().modifiedRevision(), heldBackMillis,
         lease.isDisplaced());
   }
 

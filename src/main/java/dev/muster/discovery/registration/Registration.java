@@ -104,8 +104,8 @@ public record Registration(
   }
 
   /** Adds the registrant to attributes that are about to be written. It is no change by itself. */
-  PSortedMap<String, String> withRegistrant(PSortedMap<String, String> attributes, State state) {
-    return registrant == null ? attributes : registrant.writeTo(attributes, state);
+  PSortedMap<String, String> withRegistrant(PSortedMap<String, String> attributes) {
+    return registrant == null ? attributes : registrant.writeTo(attributes);
   }
 
   public Bytes encode() {
@@ -185,22 +185,8 @@ public record Registration(
         agent, safeguards.writeTo(status.withMaintenance(maintenance).writeTo(base)));
   }
 
-  /**
-   * Returns the guards under which the result of {@link #attributes} is still valid. Fails if a
-   * member could not read the checks.
-   */
+  /** Returns the guards under which the result of {@link #attributes} is still valid. */
   List<Guard> guards(InstanceKey key, @Nullable Node before, State state) {
-    if (!state.settings().has(Feature.EXTENDED_CATALOG)
-        && checks.stream().anyMatch(CheckSpec::requiresExtendedCatalog)) {
-      throw new InvalidInstanceException(
-          "checks",
-          "a request body, PUT, PATCH, DELETE or a timeout above the interval needs all members of the cluster to be upgraded");
-    }
-    if (!state.settings().has(Feature.LARGE_CHECKS)
-        && checks.stream().anyMatch(CheckSpec::requiresLargeChecks)) {
-      throw new InvalidInstanceException(
-          "checks", "a check of this size needs all members of the cluster to be upgraded");
-    }
     List<Guard> guards =
         new ArrayList<>(hosts().map(host -> HostMaintenance.unchangedGuard(state, host)).toList());
     guards.add(Copies.unchangedGuard(state, key));

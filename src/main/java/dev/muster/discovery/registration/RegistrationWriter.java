@@ -64,11 +64,11 @@ final class RegistrationWriter {
           latest -> NamespaceNodes.exists(latest, key.namespace()),
           DiscoveryErrors.unknownNamespace(key.namespace()));
     }
-    limits.check(key, registration.instance(), state);
+    limits.check(key, registration.instance());
     Node node = Copies.findOriginal(state, key);
     Session currentSession = InstanceLifetime.sessionOf(node, state);
     boolean isTakeover =
-        node != null && LeaseOwner.isTakeover(node, registration.instance(), requester, state);
+        node != null && LeaseOwner.isTakeover(node, registration.instance(), requester);
     if (node != null
         && !isTakeover
         && keepsLifetime(node, currentSession, registration.presence())) {
@@ -82,7 +82,7 @@ final class RegistrationWriter {
         new Creation(key, node, replaced, state, registration, clockMillis.getAsLong());
     return registration.presence() instanceof Presence.Lease lease
         ? createWithLease(
-            creation, lease, LeaseOwner.opened(isTakeover ? node : null, requester, state))
+            creation, lease, LeaseOwner.opened(isTakeover ? node : null, requester))
         : create(creation, bound);
   }
 
@@ -128,7 +128,7 @@ final class RegistrationWriter {
           new Change.Create(
               key.path(),
               registration.encode(),
-              registration.withRegistrant(attributes, state),
+              registration.withRegistrant(attributes),
               lifetime.life(),
               false));
       return changes;
@@ -160,10 +160,10 @@ final class RegistrationWriter {
     Bytes data = registration.encode();
     Registrant registrant = registration.registrant();
     boolean isRepeated = node.data().equals(data);
-    var attributes = LeaseOwner.kept(node, requester, registrant, state);
+    var attributes = LeaseOwner.kept(node, requester);
     if (isRepeated
         && registrant != null
-        && registrant.isRestartOf(node, state, clockMillis.getAsLong())) {
+        && registrant.isRestartOf(node, clockMillis.getAsLong())) {
       attributes = Registrant.countRestart(node, attributes);
     } else if (!isRepeated || registration.setsStatus()) {
       attributes = registration.attributes(node, attributes, state, clockMillis.getAsLong());
@@ -186,7 +186,7 @@ final class RegistrationWriter {
     guards.add(new Guard.AttributesVersion(key.path(), node.stat().attributesVersion()));
     var written =
         registration.withRegistrant(
-            LeaseOwner.withOpener(attributes, node, requester, state), state);
+            LeaseOwner.withOpener(attributes, node, requester));
     List<Change> changes =
         new ArrayList<>(Copies.deleteReplaced(state, key, registration.instance()));
     changes.add(

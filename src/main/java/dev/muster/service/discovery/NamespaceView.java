@@ -87,10 +87,6 @@ public final class NamespaceView extends CatalogView {
     return ServiceView.at(state, namespace, AgentOptions.NODES_SERVICE);
   }
 
-  /** Returns whether every member supports {@link Feature#EXTENDED_CATALOG}. */
-  public boolean supportsExtendedCatalog() {
-    return state.settings().has(Feature.EXTENDED_CATALOG);
-  }
 
   public boolean isVisible(ServiceView service) {
     return fullyVisible || isVisible(Addresses.service(namespace, service.name()));

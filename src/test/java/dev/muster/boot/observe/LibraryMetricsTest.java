@@ -67,7 +67,7 @@ class LibraryMetricsTest {
             new Change.Ensure(path.ancestor(1), NodeLifetime.persistent()),
             new Change.Ensure(path.ancestor(2), NodeLifetime.persistent()),
             new Change.Ensure(path.parent(), NodeLifetime.persistent()),
-            new Change.Put(path, Bytes.EMPTY, registrant.writeTo(TreePMap.empty(), store.local())));
+            new Change.Put(path, Bytes.EMPTY, registrant.writeTo(TreePMap.empty())));
     store.submit(new Command.Transact(List.of(), changes)).join();
   }
 

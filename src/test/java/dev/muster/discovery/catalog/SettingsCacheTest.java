@@ -66,14 +66,14 @@ class SettingsCacheTest {
   }
 
   @Test
-  void aRuleReadsVersionSpellingsOnlyIfItWasWrittenAfterTheUpgrade() {
+  void aRuleWithoutVersionSpellingsKeepsItsMeaningUntilItIsWrittenAgain() {
     var settings = new ServiceSettingsStore(store);
     var rules = List.of(new WeightRule(Selector.parse("version < 2"), 0));
     Instance old = Instance.of("10.0.0.1", 80).withMetadata("version", "v1.9");
-    settings.update("shop", "cart", null, before -> before.withWeights(rules)).join();
+    var stored = List.of(new WeightRule(Selector.parse("version < 2").withVersionSpellings(false), 0));
+    settings.update("shop", "cart", null, before -> before.withWeights(stored)).join();
     assertEquals(1, ServiceSettings.of(service()).weight("a", old));
 
-    store.submit(new Command.EnableFeature(Feature.VERSION_SPELLINGS)).join();
     settings.update("shop", "cart", null, before -> before).join();
     assertEquals(1, ServiceSettings.of(service()).weight("a", old));
 

@@ -96,20 +96,6 @@ class HealthReportsTest extends LeaseFixture {
     assertEquals(Health.PASSING, health(1));
   }
 
-  @Test
-  void readsLegacyReportStoredUnderLease() {
-    register(1, 1, "");
-    InstanceKey key = new InstanceKey("default", SERVICE, "i1");
-    long created = node(1).stat().createdRevision();
-    statusWriter
-        .report(
-            new InstanceStatusWriter.HealthResult(
-                key, created, InstanceStatus.LEASE, Health.WARNING, "queue is full"))
-        .join();
-    assertEquals(Health.WARNING, InstanceStatus.of(node(1)).health(InstanceStatus.HEARTBEAT));
-    report(currentNode, "pass", "");
-    assertEquals(Health.PASSING, health(1));
-  }
 
   @Test
   void laggingNodeAcceptsReportOfNewInstance() {

@@ -59,15 +59,6 @@ abstract class HistoryFixture {
   private long termMillis;
 
   HistoryFixture() {
-    this(true);
-  }
-
-  HistoryFixture(boolean hasFeature) {
-    for (Feature feature : Feature.values()) {
-      if (hasFeature || feature != Feature.SERVICE_HISTORY) {
-        store.submitFromOtherNode(new Command.EnableFeature(feature));
-      }
-    }
     world.putWebhook("operator", "service.*");
     electLeader();
     advance(1_000);

@@ -266,15 +266,6 @@ class ServiceHistoryTest extends HistoryFixture {
     assertNull(store.local().tree().find(ServiceRecord.pathOf(CART)));
   }
 
-  @Test
-  void nothingIsStoredUntilEveryMemberSupportsIt() {
-    var older = new HistoryFixture(false) {};
-    older.start(1, 1);
-    older.deregister(1);
-    older.advance(2_000);
-    assertNull(older.store.local().tree().find(ServiceRecord.ALL));
-    assertNull(older.store.local().tree().find(Actor.PATH));
-  }
 
   /** Never change the golden file. A later format must still read it. */
   @Test

@@ -59,18 +59,13 @@ class InstanceLimitsTest extends LeaseFixture {
 
   @ParameterizedTest
   @MethodSource("extended")
-  void rejectsInstanceUntilExtendedCatalogIsEnabled(InstanceKey key, Instance instance) {
-    assertInstanceOf(InvalidInstanceException.class, failure(key, instance));
-    assertThrows(
-        InvalidInstanceException.class, () -> Admission.admit(key, instance, store.local()));
-    commit(new Command.EnableFeature(Feature.EXTENDED_CATALOG));
+  void storesWhatOtherRegistriesAccept(InstanceKey key, Instance instance) {
     register(key, instance);
     assertEquals(instance, StoredInstance.of(store.local().tree().find(key.path())).instance());
   }
 
   @Test
   void appliesTheConfiguredLimits() {
-    commit(new Command.EnableFeature(Feature.EXTENDED_CATALOG));
     assertEquals(
         List.of("instance.metadata", "instance.metadata.bytes", "instance.name"),
         Stream.of(

@@ -200,19 +200,6 @@ class InstanceTest {
     assertEquals(plain, StoredInstance.of(withGrace).instance());
   }
 
-  @Test
-  void readsLegacyFormat() {
-    Bytes old =
-        Bytes.utf8(
-            "{\"health\":\"passing\",\"address\":\"10.0.0.1\",\"port\":8080,\"weight\":3,"
-                + "\"tags\":[\"v2\"],\"metadata\":{\"zone\":\"a\"}}");
-    Instance instance = StoredInstance.of(old).instance();
-    assertEquals("10.0.0.1", instance.address());
-    assertEquals(3, instance.weight());
-    assertEquals(tags("v2"), instance.tags());
-    assertEquals(Map.of("zone", "a"), instance.metadata());
-    assertTrue(StoredInstance.of(old).json().utf8().startsWith("{\"address\":"));
-  }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "HTTP", "a--b", "-a", "a-", "123", "abcdefghijklmnop", "a_b"})

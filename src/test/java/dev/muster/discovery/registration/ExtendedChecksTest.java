@@ -31,7 +31,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ExtendedChecksTest extends LeaseFixture {
-  private static final InstanceKey KEY = new InstanceKey("default", SERVICE, "i1");
   private static final CheckSpec WITH_BODY =
       new CheckSpec.Http(
           CheckSettings.of("c"),
@@ -44,39 +43,21 @@ class ExtendedChecksTest extends LeaseFixture {
           "secret",
           false);
 
-  @Test
-  void requestBodyRequiresExtendedCatalog() {
-    Registration registration = Registration.of("127.0.0.1", 80).with(List.of(WITH_BODY));
-    assertThrows(
-        InvalidInstanceException.class, () -> registration.guards(KEY, null, store.local()));
 
-    commit(new Command.EnableFeature(Feature.EXTENDED_CATALOG));
-    assertFalse(registration.guards(KEY, null, store.local()).isEmpty());
-  }
-
-  /**
-   * Each value is the largest that a member of 0.8.0 can read, and one that Consul's users bring.
-   */
   @ParameterizedTest
   @CsvSource({
-    "token, 256, 700",
-    "token, 256, 16384",
-    "path, 512, 2000",
-    "body, 4096, 20000",
-    "headers, 16, 30",
-    "unhealthyThreshold, 10, 30",
-    "healthyThreshold, 10, 30",
-    "intervalSeconds, 3600, 86400"
+    "token, 700",
+    "token, 16384",
+    "path, 2000",
+    "body, 20000",
+    "headers, 30",
+    "unhealthyThreshold, 30",
+    "healthyThreshold, 30",
+    "intervalSeconds, 86400"
   })
-  void largeChecksRequireUpgradedMembers(String field, int released, int large) {
-    commit(new Command.EnableFeature(Feature.EXTENDED_CATALOG));
-    assertFalse(sized(field, released).guards(KEY, null, store.local()).isEmpty());
-    assertThrows(
-        InvalidInstanceException.class,
-        () -> sized(field, released + 1).guards(KEY, null, store.local()));
-
-    commit(new Command.EnableFeature(Feature.LARGE_CHECKS));
-    assertFalse(sized(field, large).guards(KEY, null, store.local()).isEmpty());
+  void storesTheLargeChecksThatConsulsUsersBring(String field, int size) {
+    Registration registration = sized(field, size);
+    assertEquals(registration.checks(), StoredInstance.of(registration.encode()).checks());
   }
 
   private static Registration sized(String field, int size) {

@@ -72,7 +72,6 @@ class InstanceRegistryTest extends RegistryFixture {
   @ParameterizedTest
   @CsvSource({"muster-java/0.5.0, 65, 1", "muster-java/0.5.0, 2, 0", "curl/8.5.0, 65, 0"})
   void onlyALateRepetitionByMustersClientIsARestart(String library, int seconds, int restarts) {
-    get(store.submit(new Command.EnableFeature(Feature.SIGNALS)));
     Registration registration =
         REGISTRATION.by(new Registrant("rest", "10.0.0.1", library, "cart-1"));
     Registered first = get(registry.register(KEY, registration));

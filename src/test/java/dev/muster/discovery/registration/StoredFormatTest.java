@@ -34,10 +34,7 @@ class StoredFormatTest {
   @ParameterizedTest
   @MethodSource("goldenLines")
   void matchesGoldenBytes(String shape, String input, String expected) throws IOException {
-    // The file has the legacy health in listed JSON, although no response has ever included it.
-    assertEquals(
-        expected.replace(" {\"health\":\"passing\",\"address", " {\"address"),
-        roundTrip(shape, input));
+    assertEquals(expected, roundTrip(shape, input));
   }
 
   static String roundTrip(String shape, String input) throws IOException {

@@ -36,39 +36,28 @@ class DiscoverySimulationTest {
 
   @Test
   void everyCheckerHoldsBehindASharedProxyForClientsThatSendTheirSession() {
-    assertHolds(Options.of(true, Kind.CURRENT, Kind.STREAM_WITH_SESSION));
+    assertHolds(Options.of(true, Kind.JAVA_CLIENT, Kind.STREAM_WITH_SESSION));
   }
 
-  @Test
-  void behindASharedProxyOtherClientsCauseTheSameWritesAsBefore() {
-    var options = Options.of(true, Kind.RELEASED, Kind.STREAM);
-    seeds()
-        .limit(SEEDS / 3)
-        .forEach(
-            seed ->
-                assertEquals(
-                    new World(seed, options.asReleased()).run().trace,
-                    new World(seed, options).run().trace,
-                    "seed " + seed));
-  }
 
   @Test
-  void controlWithTheLeasesOfTheLastReleaseKeepsDeadAddressesAndDrainsSuccessors() {
-    assertViolates(EVERY_CLIENT.asReleased(), LeaseChecker.DEAD_ADDRESS);
-    assertViolates(EVERY_CLIENT.asReleased(), LeaseChecker.NO_EFFECT);
+  void controlWhoseProcessesCannotBeToldApartKeepsDeadAddressesAndDrainsSuccessors() {
+    var sharingLeases = Options.of(true, Kind.HEARTBEATS, Kind.STREAM);
+    assertViolates(sharingLeases, LeaseChecker.DEAD_ADDRESS);
+    assertViolates(sharingLeases, LeaseChecker.NO_EFFECT);
   }
 
   @Test
   void controlWhoseDisplacedProcessesGiveUpDoesNotRecover() {
     assertViolates(
-        new Options(List.of(Kind.CURRENT), false, true, true, false, Peers.PROBE),
+        new Options(List.of(Kind.JAVA_CLIENT), false, true, false, Peers.PROBE),
         LeaseChecker.RECOVERY);
   }
 
   @Test
   void controlWithAReaderThatIgnoresWeightsDisagrees() {
     assertViolates(
-        new Options(List.of(Kind.CURRENT), false, true, false, true, Peers.PROBE),
+        new Options(List.of(Kind.JAVA_CLIENT), false, false, true, Peers.PROBE),
         ReaderChecker.READERS);
   }
 

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
  * Checks that a lease belongs to one process, from what the world knows about the processes.
  *
  * <p>An instance remembers only the source of its direct predecessor. So any other process that
- * sends no session is, as in 0.8.0, an operator to Muster. Once such a stranger has sent a request,
- * nothing is promised for that registration, or for the stranger.
+ * sends no session is an operator to Muster. Once such a stranger has sent a request,
+ * nothing is promised for that registration.
  */
 final class LeaseChecker {
   static final String DEAD_ADDRESS = "a dead address leaves within its TTL";
@@ -46,7 +46,6 @@ final class LeaseChecker {
   /** The registrations that a stranger has touched, by the revision that created them. */
   private final Set<Long> touched = new HashSet<>();
 
-  private final Set<SimulatedProcess> strangers = new HashSet<>();
 
   LeaseChecker(World world) {
     this.world = world;
@@ -68,7 +67,6 @@ final class LeaseChecker {
       } else if (holder != null && !holder.equals(own)) {
         if (!sender.kind.sendsSession && !own.equals(predecessors.get(holder))) {
           touched.add(before.stat().createdRevision());
-          strangers.add(sender);
         } else if (after == null
             || after.stat().modifiedRevision() != before.stat().modifiedRevision()) {
           world.violate(NO_EFFECT, sender + " has changed the instance at " + holder);
@@ -115,7 +113,7 @@ final class LeaseChecker {
   private void checkServes(InstanceKey key) {
     List<SimulatedProcess> running = world.staying(key);
     Node node = world.find(key);
-    if (running.stream().allMatch(each -> each.hasGivenUp && strangers.contains(each))
+    if (running.isEmpty()
         || (node != null && touched.contains(node.stat().createdRevision()))) {
       world.count(running.isEmpty() ? "unused ids" : "ids that a stranger has touched");
       return;

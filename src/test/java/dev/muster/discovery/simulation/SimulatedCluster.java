@@ -37,14 +37,8 @@ final class SimulatedCluster {
   private SessionExpiry expiry;
   private long electionMillis;
 
-  /** Creates a cluster. Without {@code hasLeaseOwners}, its leases work as in 0.8.0. */
-  SimulatedCluster(Random random, boolean hasLeaseOwners) {
+  SimulatedCluster(Random random) {
     this.random = random;
-    for (Feature feature : Feature.values()) {
-      if (hasLeaseOwners || feature != Feature.LEASE_OWNERS) {
-        store.submitFromOtherNode(new Command.EnableFeature(feature));
-      }
-    }
     fixture.putWebhook(WEBHOOK, "service.*");
     var network = new MemoryPeers("n0");
     SecureRandom ids = seeded(random.nextLong());

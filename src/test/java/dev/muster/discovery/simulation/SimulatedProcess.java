@@ -19,8 +19,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
- * A process that keeps an instance registered. The kinds with heartbeats follow the Java client's
- * {@code InstanceRegistration} and {@code ManagedInstance}, and those with a stream the manual.
+ * A process that keeps an instance registered. The Java client follows {@code InstanceRegistration} and {@code ManagedInstance}, and the other kinds follow the manual.
  */
 final class SimulatedProcess {
   static final long HEARTBEAT_MILLIS = 5_000;
@@ -28,9 +27,8 @@ final class SimulatedProcess {
   private static final long DRAIN_MILLIS = 2_000;
 
   enum Kind {
-    /** The Java client of 0.8.0. */
-    RELEASED(false, false),
-    CURRENT(true, false),
+    HEARTBEATS(false, false),
+    JAVA_CLIENT(true, false),
     STREAM(false, true),
     STREAM_WITH_SESSION(true, true);
 
@@ -54,7 +52,7 @@ final class SimulatedProcess {
   /** When the process ended, or null while it runs. */
   Long endedMillis;
 
-  /** Whether it has stopped its heartbeats for good, as the client of 0.8.0 does if replaced. */
+  /** Whether it has stopped its heartbeats for good, which only a control does. */
   boolean hasGivenUp;
 
   private final World world;
@@ -62,7 +60,6 @@ final class SimulatedProcess {
   private boolean isDisplaced;
   private boolean hasUndrained;
   private long session;
-  private long modified;
   private Health acknowledged;
   private long dueMillis;
   private Long exitMillis;
@@ -111,7 +108,7 @@ final class SimulatedProcess {
   }
 
   private void register() {
-    var registrant = new Registrant("rest", source, kind.streams ? "curl/8" : "muster-java/0");
+    var registrant = new Registrant("rest", source, kind == Kind.JAVA_CLIENT ? "muster-java/0" : "curl/8");
     var registration = new Registration(instance, Presence.Lease.DEFAULT).by(registrant);
     var requester =
         kind.sendsSession ? Requester.at(source).withSession(null) : Requester.at(source);
@@ -119,7 +116,6 @@ final class SimulatedProcess {
     isRegistered = true;
     isDisplaced = false;
     session = done.session();
-    modified = done.modifiedRevision();
     acknowledged = done.created() ? Health.PASSING : null;
     dueMillis = world.now();
   }
@@ -138,10 +134,7 @@ final class SimulatedProcess {
     if (kind.sendsSession && response.isDisplaced()) {
       isDisplaced = true;
       hasGivenUp = world.options.displacedGiveUp();
-    } else if (response.session() != session && response.revision() > modified) {
-      hasGivenUp = true;
     } else {
-      modified = response.session() == session ? Math.max(modified, response.revision()) : modified;
       acknowledged = response.heldBackMillis() > 0 ? null : health;
     }
   }

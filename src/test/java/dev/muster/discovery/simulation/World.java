@@ -36,10 +36,9 @@ final class World {
   private static final int IDS_PER_SERVICE = 4;
 
   /**
-   * What a run consists of. The last four are faults for the controls.
+   * What a run consists of. The last three are faults for the controls.
    *
    * @param hasProxy whether all processes send from one address
-   * @param hasLeaseOwners false for the leases of 0.8.0
    * @param displacedGiveUp whether a displaced process stops its heartbeats
    * @param hasNaiveReader whether one more reader decides by the health alone
    * @param peers what a node gets that asks another one to confirm a failed probe
@@ -47,20 +46,17 @@ final class World {
   record Options(
       List<Kind> kinds,
       boolean hasProxy,
-      boolean hasLeaseOwners,
+      
       boolean displacedGiveUp,
       boolean hasNaiveReader,
       ProbedFleet.Peers peers) {
     static Options of(boolean hasProxy, Kind... kinds) {
-      return new Options(List.of(kinds), hasProxy, true, false, false, ProbedFleet.Peers.PROBE);
+      return new Options(List.of(kinds), hasProxy, false, false, ProbedFleet.Peers.PROBE);
     }
 
-    Options asReleased() {
-      return new Options(kinds, hasProxy, false, displacedGiveUp, hasNaiveReader, peers);
-    }
 
     Options with(ProbedFleet.Peers others) {
-      return new Options(kinds, hasProxy, hasLeaseOwners, displacedGiveUp, hasNaiveReader, others);
+      return new Options(kinds, hasProxy, displacedGiveUp, hasNaiveReader, others);
     }
   }
 
@@ -74,26 +70,21 @@ final class World {
   /** How often each interesting thing has happened. */
   final Map<String, Integer> counts = new TreeMap<>();
 
-  /** The number of writes after each step. */
-  final List<Long> trace = new ArrayList<>();
-
   private final Random random;
   private final LeaseChecker leases = new LeaseChecker(this);
   private final ReaderChecker readers;
   private final ProbedFleet probed;
   private final Map<InstanceKey, Long> drainedByOperator = new HashMap<>();
   private final long startMillis;
-  private final long startRevision;
   private boolean hasFaults = true;
 
   World(long seed, Options options) {
     this.options = options;
     random = new Random(seed);
-    cluster = new SimulatedCluster(random, options.hasLeaseOwners());
+    cluster = new SimulatedCluster(random);
     readers = new ReaderChecker(this);
     probed = new ProbedFleet(this, random, !options.hasProxy() && seed % 6 == 0);
     startMillis = now();
-    startRevision = cluster.store.local().revision();
     for (String service : SERVICES) {
       for (int i = 0; i < IDS_PER_SERVICE; i++) {
         start(new InstanceKey(NAMESPACE, service, service + "-" + i));
@@ -135,7 +126,6 @@ final class World {
     probed.step();
     readers.check();
     leases.check();
-    trace.add(cluster.store.local().revision() - startRevision);
   }
 
   void advance(long millis) {

@@ -102,7 +102,6 @@ class ConsulZoneTest {
 
   @Test
   void handlesSpacesPortZeroAndLongMetadata() throws IOException {
-    fixture.store.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
     fixture.put("my$20app", "a", at("10.0.0.1", 80));
     fixture.put(
         "my$20app",
@@ -121,7 +120,6 @@ class ConsulZoneTest {
   void anInstanceFollowsTheAddressOfItsNode() throws IOException {
     var responder = new Responder(settings, new Random(1)::nextDouble);
     assertEquals("NOERROR 10.0.0.9", resolve(responder, "db.service.consul", "A"));
-    fixture.store.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
     fixture.put(
         AgentOptions.NODES_SERVICE,
         "db1:node",

@@ -53,7 +53,7 @@ record Instances(Fleet fleet) {
       fleet.put(
           pod.instance().path(),
           Registration.of(pod.address, 80).encode(),
-          registrant.writeTo(status.attributes(), fleet.store.local()));
+          registrant.writeTo(status.attributes()));
     }
   }
 

@@ -132,19 +132,14 @@ public record CheckDefinition(
     }
   }
 
-  /**
-   * Converts an HTTP, TCP or gRPC check of the instance at an address.
-   *
-   * @param extended whether every cluster member supports redirects and a timeout above the
-   *     interval
-   */
-  public CheckSpec toSpec(String specId, String address, boolean extended) {
+  /** Converts an HTTP, TCP or gRPC check of the instance at an address. */
+  public CheckSpec toSpec(String specId, String address) {
     Matcher target = TARGET.matcher(or(http, or(tcp, or(grpc, ""))));
     if (!target.matches()) {
       throw MusterException.invalidField(
           "Check", "must target an http or https URL, a path, or host:port");
     }
-    CheckSettings settings = settings(specId, targetPort(target, address), extended);
+    CheckSettings settings = settings(specId, targetPort(target, address));
     String path = or(target.group("path"), "/");
     if (GoFields.isSet(tcp)) {
       return new CheckSpec.Tcp(settings);
@@ -161,7 +156,7 @@ public record CheckDefinition(
         null,
         isHttps(target) ? tls() : null,
         GoFields.isSet(body) ? body : null,
-        extended && !disableRedirects);
+        !disableRedirects);
   }
 
   /** Percent-encodes spaces and non-ASCII characters, as Consul's HTTP client does in a path. */
@@ -190,7 +185,7 @@ public record CheckDefinition(
         : new TargetPort.Remote(host, port);
   }
 
-  private CheckSettings settings(String specId, TargetPort port, boolean extended) {
+  private CheckSettings settings(String specId, TargetPort port) {
     long intervalMillis = (GoFields.millis("Interval", interval) + 999) / 1_000 * 1_000;
     if (intervalMillis == 0) {
       throw MusterException.invalidField("Interval", "is required in HTTP, TCP and GRPC checks");
@@ -205,7 +200,7 @@ public record CheckDefinition(
         port,
         intervalMillis,
         Math.min(
-            extended ? timeoutMillis : Math.min(timeoutMillis, intervalMillis),
+            timeoutMillis,
             CheckLimits.TIMEOUT_MILLIS_MAX),
         Math.max(1, successBeforePassing),
         Math.max(1, failuresBeforeCritical),

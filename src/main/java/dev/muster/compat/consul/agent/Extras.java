@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Extras {
   public static final String PREFIX = "consul.";
 
-  /** Every Muster version accepts metadata values of this size. */
+  /** Part of the stored form: another size would make a repeated registration differ. */
   private static final int PART_BYTES_MAX = 1_024;
 
   private static final JsonMapper JSON =
@@ -44,6 +44,7 @@ public final class Extras {
     OWNER,
     ID,
     NO_ADDRESS,
+    /** Takes precedence over the instance's port, which is 1 in some stored instances. */
     NO_PORT,
     TAGS,
     TAG_OVERRIDE,

@@ -13,10 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param records the node's own record and its standalone checks, without those of hidden or
  *     removed services
  * @param recordCount how many records the node has in all
- * @param extended whether every member can store records and extended checks
  */
 public record NodeView(
-    List<ServiceEntry> services, List<ServiceEntry> records, int recordCount, boolean extended) {
+    List<ServiceEntry> services, List<ServiceEntry> records, int recordCount) {
   private static final int INLINE_ENTRIES_MAX = 16;
 
   public static NodeView of(NamespaceView namespace, String node) {
@@ -36,8 +35,7 @@ public record NodeView(
             .filter(
                 record -> record.belongsToNode() || services.stream().anyMatch(record::belongsTo))
             .toList(),
-        records.size(),
-        namespace.supportsExtendedCatalog());
+        records.size());
   }
 
   /** Returns whether {@link #of} has too much to decode for an event loop. */

@@ -44,9 +44,6 @@ public record ServiceDefinition(
     @Nullable Connect connect,
     @Nullable CheckDefinition check,
     @Nullable List<CheckDefinition> checks) {
-  /** Stands in for a missing port, because older Muster versions reject port 0. */
-  public static final int PORT_PLACEHOLDER = 1;
-
   record Weights(int passing, int warning) {}
 
   record TaggedAddress(@Nullable String address, int port) {}
@@ -108,7 +105,7 @@ public record ServiceDefinition(
     String version = userMeta.getOrDefault("version", "");
     return new Instance(
         or(address, nodeAddress),
-        mainPort == 0 ? PORT_PLACEHOLDER : mainPort,
+        mainPort,
         ServicePort.named(GoFields.list(ports)),
         effective.passing,
         validLocality(userMeta.getOrDefault("zone", locality == null ? null : locality.zone)),

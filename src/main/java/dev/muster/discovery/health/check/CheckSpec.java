@@ -27,31 +27,7 @@ public sealed interface CheckSpec {
     return settings().id();
   }
 
-  /**
-   * Returns whether a member without {@link dev.muster.store.core.Feature#EXTENDED_CATALOG} cannot
-   * read this check.
-   */
-  default boolean requiresExtendedCatalog() {
-    return settings().timeoutMillis() > settings().intervalMillis()
-        || (this instanceof Http http
-            && (http.body != null
-                || http.followRedirects
-                || !Http.BASELINE_METHODS.contains(http.method)));
-  }
 
-  /**
-   * Returns whether the check exceeds the limits of a member without {@link
-   * dev.muster.store.core.Feature#LARGE_CHECKS}, which then cannot read it.
-   */
-  default boolean requiresLargeChecks() {
-    return settings().intervalMillis() > 3_600_000
-        || Math.max(settings().healthyThreshold(), settings().unhealthyThreshold()) > 10
-        || (this instanceof Http http
-            && (http.path.length() > 512
-                || (http.body != null && TextRules.utf8Length(http.body) > 4 << 10)
-                || http.headers.size() > 16
-                || http.headers.values().stream().anyMatch(value -> value.length() > 256)));
-  }
 
   /**
    * An HTTP check.
@@ -76,8 +52,6 @@ public sealed interface CheckSpec {
       implements CheckSpec {
     public static final Set<String> METHODS =
         Set.of("GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE");
-
-    private static final Set<String> BASELINE_METHODS = Set.of("GET", "HEAD", "OPTIONS", "POST");
 
     private static final Pattern PATH = Pattern.compile("/[!-\"$-~]*");
     // Non-ASCII header values are ambiguous, because Latin-1 and UTF-8 encode them differently.

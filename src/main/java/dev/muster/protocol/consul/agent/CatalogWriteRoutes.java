@@ -159,7 +159,7 @@ class CatalogWriteRoutes implements ConsulRoutes {
     Consumer<Extras> putNodeFields = body.nodeFields(address);
     // If the node record cannot be stored, the caller can still register a service. The service
     // then carries the node's fields.
-    boolean storesNode = view.extended() && agent.mayRegisterNodes();
+    boolean storesNode = agent.mayRegisterNodes();
     String serviceId = service == null ? "" : service.serviceId();
     Map<String, Map<String, CheckDefinition>> checks =
         groupChecksByService(body, storesNode ? "" : serviceId);

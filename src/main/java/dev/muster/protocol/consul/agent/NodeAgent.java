@@ -221,7 +221,7 @@ final class NodeAgent {
               if (base == null) {
                 throw unknownIdError("service", id, node);
               }
-              var editor = new RegistrationEditor(key.service(), id, base, before.extended());
+              var editor = new RegistrationEditor(key.service(), id, base);
               if (current == null) {
                 editor.setNodeStamp(NodeCheckPropagation.initialStamp(before));
               }
@@ -275,7 +275,7 @@ final class NodeAgent {
               // status.
               boolean hasRecord = node.holdersOf(id).anyMatch(ServiceEntry::isRecord);
               if (hasRecord
-                  || (node.extended() && !editor.canStoreCheck(id, check, checks.catalog()))) {
+                  || !editor.canStoreCheck(id, check, checks.catalog())) {
                 editor.prepareStandaloneCheck(id, check, checks.catalog());
                 standalone.put(id, check);
               } else {

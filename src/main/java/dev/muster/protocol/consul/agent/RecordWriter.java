@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the {@link NodeRecords} of one node on behalf of one request. */
 final class RecordWriter {
+  /** A record is stored as an instance, but nothing connects to it. */
+  private static final int UNUSED_PORT = 1;
+
   private final AgentService agents;
   private final ConsulConfig config;
   private final Call call;
@@ -86,18 +89,13 @@ final class RecordWriter {
   }
 
   Uni<Void> put(NodeView view, String id, String address, Consumer<RegistrationEditor> edit) {
-    if (!view.extended()) {
-      throw new MusterException(
-          ErrorCode.BAD_REQUEST,
-          "Node checks and nodes without services need all members of the cluster to be upgraded.");
-    }
     Extras extras = new Extras(Map.of());
     extras.put(Extras.Key.NODE, node);
     extras.put(Extras.Key.ID, id);
     var instance =
         new Instance(
             address,
-            ServiceDefinition.PORT_PLACEHOLDER,
+            UNUSED_PORT,
             List.of(),
             DiscoveryLimits.WEIGHT_DEFAULT,
             null,
@@ -120,8 +118,7 @@ final class RecordWriter {
                       id,
                       current == null
                           ? new Registration(instance, new Presence.Persistent())
-                          : current,
-                      true);
+                          : current);
               editor.replaceDefinition(instance, address);
               edit.accept(editor);
               return editor.build().with(new Safeguards(config.flapDamping(), false));

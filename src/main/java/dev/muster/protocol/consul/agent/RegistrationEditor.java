@@ -34,7 +34,6 @@ import java.util.stream.Stream;
 final class RegistrationEditor {
   private final String service;
   private final String serviceId;
-  private final boolean supportsExtendedChecks;
   private final Set<String> storedTtlChecks;
   private final SortedMap<String, CheckLabel> labels = new TreeMap<>();
 
@@ -49,15 +48,9 @@ final class RegistrationEditor {
   private String nodeStamp = "";
   private Health initialTtlStatus = Health.CRITICAL;
 
-  /**
-   * Creates an editor for an existing registration.
-   *
-   * @param supportsExtendedChecks whether every cluster member supports node records and extended
-   *     checks
-   */
+  /** Creates an editor for an existing registration. */
   RegistrationEditor(
-      String service, String serviceId, Registration current, boolean supportsExtendedChecks) {
-    this.supportsExtendedChecks = supportsExtendedChecks;
+      String service, String serviceId, Registration current) {
     this.service = ForeignNames.unescape(service);
     this.serviceId = serviceId;
     this.instance = current.instance();
@@ -127,7 +120,7 @@ final class RegistrationEditor {
     }
   }
 
-  /** Adds or replaces a check that Muster runs. */
+  /** Adds or replaces a check that Muster runs. It must {@linkplain #canStoreCheck fit}. */
   void putCheck(String id, CheckDefinition check) {
     check.requireSupported();
     removeCheck(id);
@@ -138,7 +131,7 @@ final class RegistrationEditor {
     } else {
       CheckSpec spec =
           check.toSpec(
-              "consul-" + InstanceIds.hash(id), instance.address(), supportsExtendedChecks);
+              "consul-" + InstanceIds.hash(id), instance.address());
       component = InstanceStatus.CHECK + spec.id();
       specs.put(component, spec);
     }
@@ -157,10 +150,6 @@ final class RegistrationEditor {
   }
 
   private void setLease(CheckDefinition check) {
-    if (isLeased()) {
-      throw MusterException.invalidField(
-          "TTL", "is supported in only one check of a service until all members are upgraded");
-    }
     long graceMillis =
         check.deregisterMillis() == 0
             ? DiscoveryLimits.GRACE_MILLIS_MAX
@@ -216,7 +205,7 @@ final class RegistrationEditor {
     return new Registration(
         new Instance(
             extras.has(Extras.Key.NO_ADDRESS) ? host : instance.address(),
-            supportsExtendedChecks && extras.has(Extras.Key.NO_PORT) ? 0 : instance.port(),
+            extras.has(Extras.Key.NO_PORT) ? 0 : instance.port(),
             instance.ports(),
             instance.weight(),
             instance.zone(),

@@ -138,7 +138,7 @@ class JoinScopeTest extends ProcessFixture {
       put(
           path,
           StoredInstance.encode(Instance.of(address(), 80), null, List.of(), null),
-          registrant.writeTo(TreePMap.empty(), store.local()));
+          registrant.writeTo(TreePMap.empty()));
       paths.add(path);
     }
   }

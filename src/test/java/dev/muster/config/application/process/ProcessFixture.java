@@ -131,7 +131,7 @@ abstract class ProcessFixture {
         key.path(),
         StoredInstance.encode(instance, null, List.of(), null),
         new Registrant("rest", null, null, client)
-            .writeTo(status.writeTo(TreePMap.empty()), store.local()));
+            .writeTo(status.writeTo(TreePMap.empty())));
   }
 
   Processes processes() {

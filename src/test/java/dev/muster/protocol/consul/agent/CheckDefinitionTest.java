@@ -27,7 +27,7 @@ class CheckDefinitionTest {
   }
 
   private static CheckSpec spec(String fields) {
-    return parse("'interval':'1500ms'," + fields).toSpec("c", "app", true);
+    return parse("'interval':'1500ms'," + fields).toSpec("c", "app");
   }
 
   @ParameterizedTest
@@ -79,7 +79,7 @@ class CheckDefinitionTest {
 
   @Test
   void deregistersAfterAtLeastAMinute() {
-    var editor = new RegistrationEditor("web", "w", Registration.of("app", 80), true);
+    var editor = new RegistrationEditor("web", "w", Registration.of("app", 80));
     editor.putCheck("service:w", parse("'TTL':5000000000,'DeregisterCriticalServiceAfter':'1s'"));
     assertEquals(new Presence.Lease(5_000, 60_000L), editor.build().presence());
     assertEquals(
@@ -87,9 +87,8 @@ class CheckDefinitionTest {
   }
 
   @Test
-  void capsTheTimeoutUntilAllMembersAreUpgraded() {
+  void theTimeoutMayExceedTheInterval() {
     CheckDefinition check = parse("'TCP':'app:90','Interval':'1s','Timeout':'5s'");
-    assertEquals(5_000, check.toSpec("c", "app", true).settings().timeoutMillis());
-    assertFalse(check.toSpec("c", "app", false).requiresExtendedCatalog());
+    assertEquals(5_000, check.toSpec("c", "app").settings().timeoutMillis());
   }
 }

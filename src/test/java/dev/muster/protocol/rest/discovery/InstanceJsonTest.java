@@ -100,7 +100,7 @@ class InstanceJsonTest {
       put(store, "payload", Registration.of("10.0.0.1", 0).encode(TEXT), none);
       put(store, "both", checked.encode(TEXT), failed.withMaintenance("kernel"));
       String fields = "\"address\":\"a\",\"port\":1,\"weight\":3,\"tags\":[],\"metadata\":{}";
-      put(store, "legacy", Bytes.utf8("{\"health\":\"passing\"," + fields + "}"), none);
+      put(store, "legacy", Bytes.utf8("{" + fields + "}"), none);
       put(store, "newer", Bytes.utf8("{" + fields + ",\"new\":[1],\"checks\":[{}]}"), none);
 
       List<String> lines = new ArrayList<>();

@@ -66,7 +66,7 @@ class TakeoverTest {
 
     assertEquals(200, heartbeat.status);
     assertEquals(second.session(), heartbeat.session());
-    assertEquals(first.etag, heartbeat.etag);
+    assertEquals(second.etag, heartbeat.etag);
     assertTrue(heartbeat.json.getBoolean("displaced"));
     assertTakenOver(send(OLD, "PUT", "/drain", ""));
     assertTakenOver(send(OLD, "DELETE", "/drain", ""));
