@@ -58,7 +58,7 @@ ClusterNode:
   clockSkewMillis: How far the node's clock is ahead of the cluster's time, negative if it is behind; absent for a node of an older version
   digest: The hash of the node's state; only with `digest=true`
   missingMasterKeys: The ids of master keys that secrets need and the node cannot use; checked only with `digest=true`
-  productionGaps: What the node lacks for production, out of `authentication`, `https`, `member-tls`, `certificate-renewal`, `master-key`, `backups` and `monitoring`; only with `digest=true`, and absent for a node of an older version
+  productionGaps: What the node lacks for production, out of `authentication`, `https`, `member-tls`, `certificate-renewal`, `master-key`, `backups` and `monitoring`; only with `digest=true`
 
 ClusterNodeList:
   nodes: The status of each node that responded

@@ -330,7 +330,7 @@ class ArchitectureTest {
         "InstanceStatus.isInMaintenance | RegisteredInstances HostMaintenance",
         "InstanceStatus.isProtected     | LeaseStatusWriter CriticalReaper",
         "InstanceStatus.protectedBy     | LeaseStatusWriter ExpiredLease HealthReports Registration InstanceView"
-            + " HealthCheck NodeCheckPropagation StatusWording",
+            + " HealthCheck NodeCheckPropagation",
         "InstanceStatus.health          | LeaseStatusWriter HealthReports Registration CriticalReaper Copies AgentService"
             + " Entry InstanceView HealthCheck ServiceEntry RegisteredInstances LabelledInstances",
         "NacosMetadata.isEnabled        | ServiceSettings NacosInstances",

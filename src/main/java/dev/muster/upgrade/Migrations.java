@@ -7,7 +7,10 @@ public final class Migrations {
   /** In the order in which they run. */
   static final List<Migration> STEPS =
       List.of(
-          new DeriveSourceBacklogs(), new QueuePostponedDeletions(), new DeriveRegionBacklogs());
+          new DeriveSourceBacklogs(),
+          new QueuePostponedDeletions(),
+          new DeriveRegionBacklogs(),
+          new RewordInstanceStatus());
 
   private Migrations() {}
 }

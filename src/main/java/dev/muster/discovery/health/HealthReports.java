@@ -6,7 +6,6 @@ import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.Safeguards;
-import dev.muster.discovery.instance.StatusWording;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Node;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -129,7 +128,7 @@ public final class HealthReports {
         status
             .withComponentHealth(InstanceStatus.HEARTBEAT, report.health(), report.output(), now)
             .withComponentHealth(
-                InstanceStatus.LEASE, Health.PASSING, StatusWording.HEARTBEATS_RESUMED, now);
+                InstanceStatus.LEASE, Health.PASSING, InstanceStatus.HEARTBEATS_RESUMED, now);
     if (report.replacesOutput()) {
       updated = updated.withComponentOutput(InstanceStatus.HEARTBEAT, report.output(), now);
     }

@@ -48,6 +48,9 @@ public record InstanceStatus(
   /** The output of a check that has no result yet. */
   public static final String NOT_CHECKED = "has not been checked yet";
 
+  /** The output of a lease that was renewed after it had expired. */
+  public static final String HEARTBEATS_RESUMED = "heartbeats resumed";
+
   /** The reason for the maintenance of an instance whose pod fails its readiness probe. */
   public static final String NOT_READY = "The pod is not ready.";
 
@@ -140,7 +143,7 @@ public record InstanceStatus(
   }
 
   /**
-   * Returns the first output among the least healthy components, worded for clients and truncated.
+   * Returns the first output among the least healthy components, truncated.
    * Returns null if the instance is passing or there is no such output.
    */
   public static @Nullable String reason(Node node) {
@@ -148,9 +151,9 @@ public record InstanceStatus(
     if (overall == Health.PASSING) {
       return null;
     }
-    for (var component : of(node).components.entrySet()) {
-      String output = StatusWording.forDisplay(component.getKey(), component.getValue().output());
-      if (component.getValue().health() == overall && !output.isEmpty()) {
+    for (Component component : of(node).components.values()) {
+String output = component.output();
+if (component.health() == overall && !output.isEmpty()) {
         return TextRules.utf8Length(output) <= DiscoveryLimits.REASON_BYTES_MAX
             ? output
             : TextRules.sanitize(output, DiscoveryLimits.REASON_BYTES_MAX, ELLIPSIS);

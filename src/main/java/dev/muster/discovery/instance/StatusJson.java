@@ -21,17 +21,9 @@ final class StatusJson {
 
   private StatusJson() {}
 
-  /** Decodes the components. Early releases stored self-reported health under the lease. */
   static SortedMap<String, Component> readComponents(String json) {
     SortedMap<String, Component> components = COMPONENTS.read(json);
     components.replaceAll((name, each) -> Objects.requireNonNullElse(each, UNREADABLE_COMPONENT));
-    Component lease = components.get(InstanceStatus.LEASE);
-    if (lease != null
-        && lease.health() != Health.PASSING
-        && !lease.output().startsWith(StatusWording.LEASE_EXPIRED)) {
-      components.remove(InstanceStatus.LEASE);
-      components.put(InstanceStatus.HEARTBEAT, lease);
-    }
     return components;
   }
 

@@ -1,5 +1,6 @@
 package dev.muster.discovery.protection;
 
+import dev.muster.store.core.Feature;
 import dev.muster.discovery.health.FlapDamping;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.health.InstanceStatusWriter.HealthResult;
@@ -9,7 +10,6 @@ import dev.muster.discovery.instance.InstanceLifetime;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.InstanceStatus.ProtectionScope;
 import dev.muster.discovery.instance.Safeguards;
-import dev.muster.discovery.instance.StatusWording;
 import dev.muster.discovery.protection.ExpiredLease.OwnedInstance;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
@@ -218,7 +218,7 @@ final class LeaseStatusWriter {
                 instance.key(),
                 node,
                 Health.CRITICAL,
-                StatusWording.LEASE_EXPIRED + lease.ttlMillis / 1_000 + " s");
+                expiryOutput(lease, state));
         (scope == null ? unprotected : byScope.computeIfAbsent(scope, each -> new ArrayList<>()))
             .add(result);
         if (scope != null) {
@@ -241,6 +241,12 @@ final class LeaseStatusWriter {
     if (!unprotected.isEmpty()) {
       writes.add(report(List.of(), unprotected, null));
     }
+  }
+
+  /** A member of 0.9.0 recognizes an expiry only by its own wording. */
+  private static String expiryOutput(ExpiredLease lease, State state) {
+    String wording = state.settings().has(Feature.SAFE_DEFAULTS) ? "no heartbeat for " : "not heard of for ";
+    return wording + lease.ttlMillis / 1_000 + " s";
   }
 
   private static boolean isExpiryStored(Node node, @Nullable ProtectionScope scope) {
@@ -269,7 +275,7 @@ final class LeaseStatusWriter {
               && (InstanceStatus.of(node).isLeaseExpired() || InstanceStatus.isProtected(node))) {
             results.add(
                 leaseResult(
-                    InstanceKey.of(path), node, Health.PASSING, StatusWording.HEARTBEATS_RESUMED));
+                    InstanceKey.of(path), node, Health.PASSING, InstanceStatus.HEARTBEATS_RESUMED));
           }
         }
       }

@@ -15,7 +15,6 @@ import dev.muster.discovery.instance.InstanceLifetime;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.Port;
 import dev.muster.discovery.instance.Safeguards;
-import dev.muster.discovery.instance.StatusWording;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
@@ -172,7 +171,7 @@ public record Registration(
       status =
           status
               .withComponentHealth(
-                  InstanceStatus.LEASE, Health.PASSING, StatusWording.HEARTBEATS_RESUMED, nowMillis)
+                  InstanceStatus.LEASE, Health.PASSING, InstanceStatus.HEARTBEATS_RESUMED, nowMillis)
               .withProtection(null);
     }
     String maintenance =

@@ -12,7 +12,6 @@ import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.discovery.instance.StatusWording;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
@@ -204,8 +203,8 @@ public final class InstanceView {
     return types;
   }
 
-  /** Decodes the full status, including its history, with the outputs worded for clients. */
+  /** Decodes the full status, including its history. */
   public InstanceStatus status() {
-    return StatusWording.forDisplay(InstanceStatus.of(node));
+    return InstanceStatus.of(node);
   }
 }

@@ -19,7 +19,6 @@ import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.discovery.instance.StatusWording;
 import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
@@ -190,7 +189,7 @@ public abstract class BridgeFixture {
 
   static InstanceStatus expireLease(InstanceStatus status) {
     return status.withComponentHealth(
-        InstanceStatus.LEASE, Health.CRITICAL, StatusWording.LEASE_EXPIRED, 0);
+        InstanceStatus.LEASE, Health.CRITICAL, "no heartbeat for 15 s", 0);
   }
 
   protected Node node(InstanceKey key) {

@@ -10,7 +10,6 @@ import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.discovery.instance.StatusWording;
 import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.Registration;
 import dev.muster.discovery.registration.Requester;
@@ -98,7 +97,7 @@ class InstanceStatusWriterTest {
   @Test
   void changedRegistrationResetsOnlyReportedHealth() throws Exception {
     long created = created(KEY);
-    String expiry = StatusWording.LEASE_EXPIRED + "15 s";
+    String expiry = "no heartbeat for 15 s";
     get(
         statusWriter.report(
             new HealthResult(KEY, created, InstanceStatus.LEASE, Health.CRITICAL, expiry)));

@@ -1,5 +1,7 @@
 package dev.muster.discovery.protection;
 
+import dev.muster.store.core.Feature;
+import java.util.EnumSet;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.catalog.Nodes;
@@ -36,16 +38,23 @@ public abstract class LeaseFixture {
   public static final Path PATH = InstanceKey.servicePath("default", SERVICE);
 
   public long wallClockMillis = 1_000_000;
-  public final LocalStore store = new LocalStore(() -> wallClockMillis, Runnable::run);
-  public final InstanceStatusWriter statusWriter =
-      new InstanceStatusWriter(store, () -> wallClockMillis);
-  LeaseMonitor monitor = new LeaseMonitor(store, statusWriter, () -> wallClockMillis);
-  SessionExpiry expiry = new SessionExpiry(store, monitor);
+  public final LocalStore store;
+  public final InstanceStatusWriter statusWriter;
+  LeaseMonitor monitor;
+  SessionExpiry expiry;
   public final Set<Long> heartbeatingSessions = new TreeSet<>();
   long termMillis;
   int terms;
 
   public LeaseFixture() {
+    this(EnumSet.allOf(Feature.class));
+  }
+
+  public LeaseFixture(Set<Feature> features) {
+    store = new LocalStore(() -> wallClockMillis, Runnable::run, LocalStore.emptyWith(features));
+    statusWriter = new InstanceStatusWriter(store, () -> wallClockMillis);
+    monitor = new LeaseMonitor(store, statusWriter, () -> wallClockMillis);
+    expiry = new SessionExpiry(store, monitor);
     commit(
         new Command.Transact(
             List.of(),

@@ -32,7 +32,7 @@ class LeaseMonitorTest extends LeaseFixture {
     assertEquals(Health.CRITICAL, health(1));
     InstanceStatus.HealthChange change = InstanceStatus.of(node(1)).history().get(0);
     assertEquals("lease", change.component());
-    assertEquals("not heard of for 15 s", change.reason());
+    assertEquals("no heartbeat for 15 s", change.reason());
     advance(25_000);
     assertNotNull(node(1));
     long revision = node(1).stat().modifiedRevision();

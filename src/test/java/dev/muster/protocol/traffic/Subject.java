@@ -6,7 +6,6 @@ import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.discovery.instance.StatusWording;
 import dev.muster.discovery.protection.Protection;
 import dev.muster.protocol.rest.Http;
 import dev.muster.store.core.Change;
@@ -89,7 +88,7 @@ record Subject(ReplicatedStore store, String service, String address) {
         status ->
             status
                 .withComponentHealth(
-                    InstanceStatus.LEASE, Health.CRITICAL, StatusWording.LEASE_EXPIRED + "15 s", 0)
+                    InstanceStatus.LEASE, Health.CRITICAL, "no heartbeat for 15 s", 0)
                 .withProtection(InstanceStatus.ProtectionScope.SERVICE);
     var key = new InstanceKey(NAMESPACE, service, id());
     long created = serviceNode().child(id()).stat().createdRevision();

@@ -3,7 +3,6 @@ package dev.muster.supervision.controller;
 import dev.muster.discovery.Registrant;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.discovery.instance.StatusWording;
 import dev.muster.discovery.registration.Registration;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
@@ -44,7 +43,7 @@ record Instances(Fleet fleet) {
                   component,
                   health,
                   component.equals(InstanceStatus.LEASE)
-                      ? StatusWording.LEASE_EXPIRED
+                      ? "no heartbeat for 15 s"
                       : "db is down",
                   fleet.now());
       var registrant =

@@ -10,7 +10,6 @@ import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.discovery.instance.StatusWording;
 import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
@@ -108,7 +107,7 @@ class PredecessorsTest {
                 created,
                 InstanceStatus.LEASE,
                 Health.CRITICAL,
-                StatusWording.LEASE_EXPIRED + "10 s"))
+                "no heartbeat for 10 s"))
         .join();
     assertEquals(List.of(OLD), predecessors(newer));
   }
