@@ -1,9 +1,6 @@
 package dev.muster.discovery;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.State;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
@@ -54,10 +51,10 @@ public record Registrant(
    * heartbeat.
    */
   public boolean isRestartOf(Node instance, long nowMillis) {
-return library != null && library.startsWith("muster-java/")
+    return library != null
+        && library.startsWith("muster-java/")
         && nowMillis >= instance.stat().modifiedMillis() + RETRY_MILLIS;
   }
-
 
   public static PSortedMap<String, String> countRestart(
       Node instance, PSortedMap<String, String> attributes) {
@@ -67,12 +64,11 @@ return library != null && library.startsWith("muster-java/")
   /** Adds this to an instance's attributes. */
   public PSortedMap<String, String> writeTo(PSortedMap<String, String> attributes) {
     return attributes.plus(
-            ATTRIBUTE,
-            protocol
-                + " "
-                + (address == null ? "" : address)
-                + (library == null && client == null ? "" : " " + (library == null ? "" : library))
-                + (client == null ? "" : " " + client))
-        ;
+        ATTRIBUTE,
+        protocol
+            + " "
+            + (address == null ? "" : address)
+            + (library == null && client == null ? "" : " " + (library == null ? "" : library))
+            + (client == null ? "" : " " + client));
   }
 }

@@ -389,11 +389,11 @@ final class SubscriptionCodec {
           for (int i = 0; i < size; i++) {
             writeClient(out, listing.entries().get(i), (long) TRUNCATE_BYTES * (i + 1) / size);
           }
-// Pairs of index and protocol come last.
-for (int i = 0; i < size; i++) {
-out.writeInt(i);
-out.writeUTF(listing.entries().get(i).identity().protocol());
-}
+          // Pairs of index and protocol come last.
+          for (int i = 0; i < size; i++) {
+            out.writeInt(i);
+            out.writeUTF(listing.entries().get(i).identity().protocol());
+          }
         });
   }
 

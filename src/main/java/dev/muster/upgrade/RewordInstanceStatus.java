@@ -63,7 +63,10 @@ final class RewordInstanceStatus implements Migration {
       String json = attributes.get(name);
       if (json != null) {
         json = EXPIRED_LEASE.matcher(json).replaceAll("$1no heartbeat for ");
-        json = EXTRA_GRPC_MESSAGE.matcher(json).replaceAll("$1the response has more than one message\"");
+        json =
+            EXTRA_GRPC_MESSAGE
+                .matcher(json)
+                .replaceAll("$1the response has more than one message\"");
         attributes = attributes.plus(name, json);
       }
     }

@@ -28,7 +28,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -84,10 +83,12 @@ class SubscriptionCodecTest {
         .registry
         .watchService(SERVICE, viaRest(NAMED), WatchKind.STREAM, "health=passing", 2L)
         .markSent(4);
-    Subscription poll = remote.registry.watchService(SERVICE, viaRest(ANONYMOUS), WatchKind.POLL, "", 3L);
+    Subscription poll =
+        remote.registry.watchService(SERVICE, viaRest(ANONYMOUS), WatchKind.POLL, "", 3L);
     poll.close();
     poll =
-        remote.registry.watchConfig(viaRest(NAMED), WatchKind.POLL, "raw", WatchTargets.item(FOLDER + "a", 2));
+        remote.registry.watchConfig(
+            viaRest(NAMED), WatchKind.POLL, "raw", WatchTargets.item(FOLDER + "a", 2));
     poll.markSent(3);
     poll.close();
     remote
@@ -106,7 +107,8 @@ class SubscriptionCodecTest {
     var lastPage = local.cluster.listenerCounts(new PageRequest(FOLDER, "a", after, 5)).get();
     var clients = local.cluster.clients(new ClientFilter(null, false, 10)).get();
     local.cluster.clients(new ClientFilter("APP", true, 1)).get();
-    local.registry.watchConfig(viaRest(NAMED), WatchKind.POLL, "", WatchTargets.item(FOLDER + "a", 3));
+    local.registry.watchConfig(
+        viaRest(NAMED), WatchKind.POLL, "", WatchTargets.item(FOLDER + "a", 3));
     local.cluster.announceArrivals();
 
     try (InputStream golden = getClass().getResourceAsStream("/golden/subscription-messages.txt")) {
@@ -154,7 +156,12 @@ class SubscriptionCodecTest {
         SubscriptionListing.ofNode(
             List.of(
                 new ClientSummary(
-                    new LastSeen(viaRest(NAMED), WatchKind.STREAM, "n2", 0), true, 2, 1, 2, namedWatches),
+                    new LastSeen(viaRest(NAMED), WatchKind.STREAM, "n2", 0),
+                    true,
+                    2,
+                    1,
+                    2,
+                    namedWatches),
                 new ClientSummary(
                     new LastSeen(viaRest(ANONYMOUS), WatchKind.STREAM, "n2", 300),
                     true,
@@ -197,8 +204,6 @@ class SubscriptionCodecTest {
     public void onRequest(Topic topic, Function<byte[], CompletableFuture<byte[]>> handler) {
       localPeers.onRequest(topic, handler);
     }
-
-
 
     @Override
     public String self() {

@@ -99,10 +99,21 @@ class RewordInstanceStatusTest extends LeaseFixture {
 
   /** Stores a critical component in the layout of every release up to 0.9.0. */
   private void storeFailure(String component, String output) {
-    String status = "{\"%s\":{\"health\":\"critical\",\"sinceMillis\":3,\"output\":\"%s\"}}".formatted(component, output);
-    String history = "[{\"atMillis\":3,\"health\":\"critical\",\"component\":\"%s\",\"reason\":\"%s\"}]".formatted(component, output);
-    var attributes = node(1).attributes().plus("health", "critical").plus("status", status).plus("history", history);
-    commit(new Command.Transact(List.of(), List.of(new Change.SetAttributes(PATH.child("i1"), attributes))));
+    String status =
+        "{\"%s\":{\"health\":\"critical\",\"sinceMillis\":3,\"output\":\"%s\"}}"
+            .formatted(component, output);
+    String history =
+        "[{\"atMillis\":3,\"health\":\"critical\",\"component\":\"%s\",\"reason\":\"%s\"}]"
+            .formatted(component, output);
+    var attributes =
+        node(1)
+            .attributes()
+            .plus("health", "critical")
+            .plus("status", status)
+            .plus("history", history);
+    commit(
+        new Command.Transact(
+            List.of(), List.of(new Change.SetAttributes(PATH.child("i1"), attributes))));
   }
 
   private void finishUpgrade() {

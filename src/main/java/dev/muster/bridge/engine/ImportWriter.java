@@ -211,7 +211,7 @@ final class ImportWriter {
      * exists. Fails if the copy exceeds a limit or a quota.
      */
     private List<Change> store(InstanceKey key, Entry copy) {
-      limits.check(key, copy.instance(), state);
+      limits.check(key, copy.instance());
       Bytes data =
           new Registration(copy.instance(), new Presence.Persistent()).encode(copy.payload());
       Node before = state.tree().find(key.path());

@@ -3,7 +3,6 @@ package dev.muster.compat.eureka;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.instance.Instance;
-import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.instance.Port;
 import dev.muster.service.discovery.InstanceView;
 import io.netty.util.NetUtil;
@@ -51,8 +50,7 @@ public final class InstanceMapping {
 
   /** Returns the id itself or, if Muster does not allow it, a UUID derived from it. */
   public static String id(String instanceId) {
-    return DiscoveryLimits.isName(instanceId)
-            && instanceId.length() <= PLAIN_ID_LENGTH_MAX
+    return DiscoveryLimits.isName(instanceId) && instanceId.length() <= PLAIN_ID_LENGTH_MAX
         ? instanceId
         : UUID.nameUUIDFromBytes(instanceId.getBytes(StandardCharsets.UTF_8)).toString();
   }

@@ -102,7 +102,6 @@ public record ServiceSettings(
     public WeightRule {
       Limits.requireBetween("service.weight", weight, 0, DiscoveryLimits.WEIGHT_MAX, "");
     }
-
   }
 
   /** The settings that service lists show. An unset value is empty. */

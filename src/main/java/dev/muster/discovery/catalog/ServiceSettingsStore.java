@@ -1,15 +1,11 @@
 package dev.muster.discovery.catalog;
 
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.catalog.ServiceSettings.WeightRule;
 import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.InstanceLimits;
-import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
@@ -91,7 +87,7 @@ public final class ServiceSettingsStore {
       return failIfStillConflicting(path, service.name(), expectedRevision);
     }
     if (node == null) {
-      
+
       DiscoveryLimits.checkServiceLimit(services);
     }
     ServiceSettings updated = change.apply(ServiceSettings.of(node));

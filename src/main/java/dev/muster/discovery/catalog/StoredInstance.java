@@ -59,8 +59,7 @@ public final class StoredInstance {
       @Nullable String original) {}
 
   /** The parts that need no validation. */
-  private record Envelope(
-      Bytes listedJson, OptionalLong graceMillis, @Nullable String original) {}
+  private record Envelope(Bytes listedJson, OptionalLong graceMillis, @Nullable String original) {}
 
   private final Bytes data;
   private volatile @Nullable Instance instance;

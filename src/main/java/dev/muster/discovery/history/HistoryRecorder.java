@@ -10,7 +10,6 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Event;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -114,9 +113,9 @@ public final class HistoryRecorder implements LeaderTask {
       inFlight = null;
     }
     if (termMillis < nextBatchMillis) {
-return;
-}
-State state = store.local();
+      return;
+    }
+    State state = store.local();
     Node root = state.tree().find(ServiceRecord.ALL);
     if (root == null) {
       submit(

@@ -1,14 +1,8 @@
 package dev.muster.discovery.instance;
 
 import static dev.muster.discovery.DiscoveryLimits.NAME_LENGTH_MAX;
-import static dev.muster.discovery.DiscoveryLimits.PORT_MAX;
-import static dev.muster.discovery.DiscoveryLimits.PORT_MIN;
 
-import dev.muster.discovery.InvalidInstanceException;
-import dev.muster.store.core.Feature;
-import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Limits;
-import dev.muster.store.core.State;
 
 /**
  * The configurable limits of a registration. They apply to writes only, so lowering one never makes
@@ -26,8 +20,8 @@ public record InstanceLimits(int nameLength, int metadataEntries, int metadataBy
 
   /** Checks a registration against these limits. */
   public void check(InstanceKey key, Instance instance) {
-checkName(key.service());
-checkName(key.id());
+    checkName(key.service());
+    checkName(key.id());
     TextRules.checkMetadataSize(instance.metadata(), metadataEntries, metadataBytes);
   }
 

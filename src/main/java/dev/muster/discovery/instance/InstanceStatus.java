@@ -143,8 +143,8 @@ public record InstanceStatus(
   }
 
   /**
-   * Returns the first output among the least healthy components, truncated.
-   * Returns null if the instance is passing or there is no such output.
+   * Returns the first output among the least healthy components, truncated. Returns null if the
+   * instance is passing or there is no such output.
    */
   public static @Nullable String reason(Node node) {
     Health overall = health(node);
@@ -152,8 +152,8 @@ public record InstanceStatus(
       return null;
     }
     for (Component component : of(node).components.values()) {
-String output = component.output();
-if (component.health() == overall && !output.isEmpty()) {
+      String output = component.output();
+      if (component.health() == overall && !output.isEmpty()) {
         return TextRules.utf8Length(output) <= DiscoveryLimits.REASON_BYTES_MAX
             ? output
             : TextRules.sanitize(output, DiscoveryLimits.REASON_BYTES_MAX, ELLIPSIS);

@@ -1,6 +1,5 @@
 package dev.muster.discovery.protection;
 
-import dev.muster.store.core.Feature;
 import dev.muster.discovery.health.FlapDamping;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.health.InstanceStatusWriter.HealthResult;
@@ -12,6 +11,7 @@ import dev.muster.discovery.instance.InstanceStatus.ProtectionScope;
 import dev.muster.discovery.instance.Safeguards;
 import dev.muster.discovery.protection.ExpiredLease.OwnedInstance;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Session;
@@ -214,11 +214,7 @@ final class LeaseStatusWriter {
           continue;
         }
         HealthResult result =
-            leaseResult(
-                instance.key(),
-                node,
-                Health.CRITICAL,
-                expiryOutput(lease, state));
+            leaseResult(instance.key(), node, Health.CRITICAL, expiryOutput(lease, state));
         (scope == null ? unprotected : byScope.computeIfAbsent(scope, each -> new ArrayList<>()))
             .add(result);
         if (scope != null) {
@@ -245,7 +241,8 @@ final class LeaseStatusWriter {
 
   /** A member of 0.9.0 recognizes an expiry only by its own wording. */
   private static String expiryOutput(ExpiredLease lease, State state) {
-    String wording = state.settings().has(Feature.SAFE_DEFAULTS) ? "no heartbeat for " : "not heard of for ";
+    String wording =
+        state.settings().has(Feature.SAFE_DEFAULTS) ? "no heartbeat for " : "not heard of for ";
     return wording + lease.ttlMillis / 1_000 + " s";
   }
 

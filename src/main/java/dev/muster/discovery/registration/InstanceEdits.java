@@ -5,7 +5,6 @@ import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;

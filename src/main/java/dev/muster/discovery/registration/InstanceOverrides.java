@@ -90,7 +90,7 @@ public final class InstanceOverrides {
     Instance current =
         node == null ? Instance.of("localhost", 1) : StoredInstance.of(node).instance();
     Instance changed = edit.apply(current, previous, override);
-    limits.check(key, changed, state);
+    limits.check(key, changed);
     if (node != null) {
       changes.add(
           new Change.SetData(

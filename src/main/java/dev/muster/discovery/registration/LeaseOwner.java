@@ -6,9 +6,7 @@ import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceLifetime;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.OriginMark;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.State;
 import io.netty.util.NetUtil;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -102,14 +100,15 @@ final class LeaseOwner {
    *
    * @param replaced the instance that it takes over, or null if it is no takeover
    */
-  static PSortedMap<String, String> opened(
-      @Nullable Node replaced, Requester requester) {
-    PSortedMap<String, String> attributes = requester.sendsSession() ? TreePMap.singleton(SENDS_SESSION, "") : TreePMap.empty();
+  static PSortedMap<String, String> opened(@Nullable Node replaced, Requester requester) {
+    PSortedMap<String, String> attributes =
+        requester.sendsSession() ? TreePMap.singleton(SENDS_SESSION, "") : TreePMap.empty();
     String source = replaced == null ? null : opener(replaced);
     if (replaced == null || source == null || source.equals(requester.source())) {
       return attributes;
     }
-    var predecessor = new Predecessor(source, OriginMark.endpoint(StoredInstance.of(replaced).instance()));
+    var predecessor =
+        new Predecessor(source, OriginMark.endpoint(StoredInstance.of(replaced).instance()));
     return attributes.plus(PREDECESSOR, predecessor.encode(replaced.stat().createdRevision()));
   }
 
@@ -117,13 +116,13 @@ final class LeaseOwner {
    * Returns an instance's attributes after a registration that keeps its lease. The sender may be a
    * new process at the same address. It must not stay displaced if it has the predecessor's source.
    */
-  static PSortedMap<String, String> kept(
-      Node instance, Requester requester) {
+  static PSortedMap<String, String> kept(Node instance, Requester requester) {
     var attributes = instance.attributes();
     if (requester.session() == null && Predecessor.at(requester.source(), instance) != null) {
       attributes = attributes.minus(PREDECESSOR);
     }
-return requester.sendsSession() && InstanceLifetime.hasOwnLease(instance) ? attributes.plus(SENDS_SESSION, "")
+    return requester.sendsSession() && InstanceLifetime.hasOwnLease(instance)
+        ? attributes.plus(SENDS_SESSION, "")
         : attributes;
   }
 
@@ -135,11 +134,9 @@ return requester.sendsSession() && InstanceLifetime.hasOwnLease(instance) ? attr
             && requester.source() != null
             && hasOtherOpener(instance, requester)
             && InstanceLifetime.hasOwnLease(instance)
-            
         ? attributes.plus(OPENER, opener)
         : attributes;
   }
-
 
   private static @Nullable String opener(Node instance) {
     Registrant registrant = Registrant.of(instance);

@@ -69,7 +69,7 @@ public final class Leases {
       Renewed lease, Requester requester, @Nullable HealthReport health) {
     Node instance = lease.instance();
     long created = instance.stat().createdRevision();
-    
+
     if (lease.isDisplaced()) {
       displaced.record(lease.key(), instance, requester, lease.session().ttlMillis());
     }
@@ -88,7 +88,8 @@ public final class Leases {
     return new Heartbeat(
         lease.session().id(),
         lease.session().ttlMillis(),
-        lease.instance().stat().modifiedRevision(), heldBackMillis,
+        lease.instance().stat().modifiedRevision(),
+        heldBackMillis,
         lease.isDisplaced());
   }
 

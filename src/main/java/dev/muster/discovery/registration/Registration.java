@@ -16,7 +16,6 @@ import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.Port;
 import dev.muster.discovery.instance.Safeguards;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Session;
@@ -171,7 +170,10 @@ public record Registration(
       status =
           status
               .withComponentHealth(
-                  InstanceStatus.LEASE, Health.PASSING, InstanceStatus.HEARTBEATS_RESUMED, nowMillis)
+                  InstanceStatus.LEASE,
+                  Health.PASSING,
+                  InstanceStatus.HEARTBEATS_RESUMED,
+                  nowMillis)
               .withProtection(null);
     }
     String maintenance =

@@ -81,8 +81,7 @@ final class RegistrationWriter {
     Creation creation =
         new Creation(key, node, replaced, state, registration, clockMillis.getAsLong());
     return registration.presence() instanceof Presence.Lease lease
-        ? createWithLease(
-            creation, lease, LeaseOwner.opened(isTakeover ? node : null, requester))
+        ? createWithLease(creation, lease, LeaseOwner.opened(isTakeover ? node : null, requester))
         : create(creation, bound);
   }
 
@@ -161,9 +160,7 @@ final class RegistrationWriter {
     Registrant registrant = registration.registrant();
     boolean isRepeated = node.data().equals(data);
     var attributes = LeaseOwner.kept(node, requester);
-    if (isRepeated
-        && registrant != null
-        && registrant.isRestartOf(node, clockMillis.getAsLong())) {
+    if (isRepeated && registrant != null && registrant.isRestartOf(node, clockMillis.getAsLong())) {
       attributes = Registrant.countRestart(node, attributes);
     } else if (!isRepeated || registration.setsStatus()) {
       attributes = registration.attributes(node, attributes, state, clockMillis.getAsLong());
@@ -184,9 +181,7 @@ final class RegistrationWriter {
     }
     guards.addAll(registration.guards(key, node, state));
     guards.add(new Guard.AttributesVersion(key.path(), node.stat().attributesVersion()));
-    var written =
-        registration.withRegistrant(
-            LeaseOwner.withOpener(attributes, node, requester));
+    var written = registration.withRegistrant(LeaseOwner.withOpener(attributes, node, requester));
     List<Change> changes =
         new ArrayList<>(Copies.deleteReplaced(state, key, registration.instance()));
     changes.add(

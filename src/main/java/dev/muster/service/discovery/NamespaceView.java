@@ -8,7 +8,6 @@ import dev.muster.discovery.registration.HostMaintenance;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.Set;
@@ -86,7 +85,6 @@ public final class NamespaceView extends CatalogView {
   public ServiceView nodeRecords() {
     return ServiceView.at(state, namespace, AgentOptions.NODES_SERVICE);
   }
-
 
   public boolean isVisible(ServiceView service) {
     return fullyVisible || isVisible(Addresses.service(namespace, service.name()));

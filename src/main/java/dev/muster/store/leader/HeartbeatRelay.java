@@ -6,7 +6,6 @@ import dev.muster.store.core.Session;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
-import dev.muster.store.replicated.peer.PeerRequestException;
 import dev.muster.store.replicated.peer.Peers;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -252,7 +250,6 @@ public final class HeartbeatRelay implements Heartbeats {
     byte[] request = encode(batch.stream().map(Renewal::session).toList());
     return peers
         .request(leader, Peers.Topic.HEARTBEATS, request, TIMEOUT)
-        
         .thenCompose(
             response -> {
               List<Long> values = decode(response);
@@ -265,7 +262,6 @@ public final class HeartbeatRelay implements Heartbeats {
                   .thenApply(state -> Set.copyOf(values.subList(1, values.size())));
             });
   }
-
 
   /**
    * Completes or retries each renewal of a batch.
@@ -301,7 +297,7 @@ public final class HeartbeatRelay implements Heartbeats {
     List<Long> ids = decode(request);
     if (ids.contains(OVERLOADED)) {
       // A full batch may end before the wait, which then counts as a long one.
- long waitedMillis = -Collections.min(ids);
+      long waitedMillis = -Collections.min(ids);
       expiry.recordOverload(waitedMillis > 0 ? waitedMillis : SilenceClock.OVERLOAD_MILLIS);
     }
     List<Long> unrecorded = expiry.recordHeartbeats(ids);

@@ -11,7 +11,6 @@ import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
@@ -70,7 +69,8 @@ class SettingsCacheTest {
     var settings = new ServiceSettingsStore(store);
     var rules = List.of(new WeightRule(Selector.parse("version < 2"), 0));
     Instance old = Instance.of("10.0.0.1", 80).withMetadata("version", "v1.9");
-    var stored = List.of(new WeightRule(Selector.parse("version < 2").withVersionSpellings(false), 0));
+    var stored =
+        List.of(new WeightRule(Selector.parse("version < 2").withVersionSpellings(false), 0));
     settings.update("shop", "cart", null, before -> before.withWeights(stored)).join();
     assertEquals(1, ServiceSettings.of(service()).weight("a", old));
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.discovery.InterleavedStore;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.protection.LeaseFixture;
 import org.junit.jupiter.api.Test;
 
@@ -95,7 +94,6 @@ class HealthReportsTest extends LeaseFixture {
     assertEquals(0, report(currentNode, "pass", "").heldBackMillis());
     assertEquals(Health.PASSING, health(1));
   }
-
 
   @Test
   void laggingNodeAcceptsReportOfNewInstance() {

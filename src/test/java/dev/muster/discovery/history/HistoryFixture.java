@@ -18,8 +18,6 @@ import dev.muster.outbox.WebhookFixture;
 import dev.muster.service.problem.ProblemScans;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Path;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;

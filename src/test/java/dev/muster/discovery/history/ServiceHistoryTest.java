@@ -266,7 +266,6 @@ class ServiceHistoryTest extends HistoryFixture {
     assertNull(store.local().tree().find(ServiceRecord.pathOf(CART)));
   }
 
-
   /** Never change the golden file. A later format must still read it. */
   @Test
   void storesAndReadsTheGoldenRecord() throws IOException {

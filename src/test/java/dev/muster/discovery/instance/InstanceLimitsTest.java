@@ -7,16 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
-import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.protection.LeaseFixture;
-import dev.muster.discovery.registration.Admission;
 import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.leader.MemoryHeartbeats;
 import dev.muster.store.session.Sessions;

@@ -200,7 +200,6 @@ class InstanceTest {
     assertEquals(plain, StoredInstance.of(withGrace).instance());
   }
 
-
   @ParameterizedTest
   @ValueSource(strings = {"", "HTTP", "a--b", "-a", "a-", "123", "abcdefghijklmnop", "a_b"})
   void rejectsInvalidPortName(String name) {

@@ -1,7 +1,5 @@
 package dev.muster.discovery.protection;
 
-import dev.muster.store.core.Feature;
-import java.util.EnumSet;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.catalog.Nodes;
@@ -13,6 +11,7 @@ import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
@@ -22,6 +21,7 @@ import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.leader.SessionExpiry;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.LocalStore;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -107,7 +107,7 @@ class LeaseMonitorTest extends LeaseFixture {
     statusWriter
         .report(
             new InstanceStatusWriter.HealthResult(
-                key, created, InstanceStatus.LEASE, Health.CRITICAL, "full"))
+                key, created, InstanceStatus.HEARTBEAT, Health.CRITICAL, "full"))
         .join();
     advance(3 * TTL);
     assertEquals(Health.CRITICAL, health(1));

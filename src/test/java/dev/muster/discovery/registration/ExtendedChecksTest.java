@@ -20,8 +20,6 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.protection.LeaseFixture;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Path;
 import java.util.List;
 import java.util.TreeMap;
@@ -42,7 +40,6 @@ class ExtendedChecksTest extends LeaseFixture {
           null,
           "secret",
           false);
-
 
   @ParameterizedTest
   @CsvSource({

@@ -39,7 +39,6 @@ class DiscoverySimulationTest {
     assertHolds(Options.of(true, Kind.JAVA_CLIENT, Kind.STREAM_WITH_SESSION));
   }
 
-
   @Test
   void controlWhoseProcessesCannotBeToldApartKeepsDeadAddressesAndDrainsSuccessors() {
     var sharingLeases = Options.of(true, Kind.HEARTBEATS, Kind.STREAM);

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
  * Checks that a lease belongs to one process, from what the world knows about the processes.
  *
  * <p>An instance remembers only the source of its direct predecessor. So any other process that
- * sends no session is an operator to Muster. Once such a stranger has sent a request,
- * nothing is promised for that registration.
+ * sends no session is an operator to Muster. Once such a stranger has sent a request, nothing is
+ * promised for that registration.
  */
 final class LeaseChecker {
   static final String DEAD_ADDRESS = "a dead address leaves within its TTL";
@@ -45,7 +45,6 @@ final class LeaseChecker {
 
   /** The registrations that a stranger has touched, by the revision that created them. */
   private final Set<Long> touched = new HashSet<>();
-
 
   LeaseChecker(World world) {
     this.world = world;
@@ -113,8 +112,7 @@ final class LeaseChecker {
   private void checkServes(InstanceKey key) {
     List<SimulatedProcess> running = world.staying(key);
     Node node = world.find(key);
-    if (running.isEmpty()
-        || (node != null && touched.contains(node.stat().createdRevision()))) {
+    if (running.isEmpty() || (node != null && touched.contains(node.stat().createdRevision()))) {
       world.count(running.isEmpty() ? "unused ids" : "ids that a stranger has touched");
       return;
     }

@@ -7,8 +7,6 @@ import dev.muster.discovery.protection.LeaseMonitor;
 import dev.muster.outbox.WebhookFixture;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.leader.SessionExpiry;

@@ -19,7 +19,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
- * A process that keeps an instance registered. The Java client follows {@code InstanceRegistration} and {@code ManagedInstance}, and the other kinds follow the manual.
+ * A process that keeps an instance registered. The Java client follows {@code InstanceRegistration}
+ * and {@code ManagedInstance}, and the other kinds follow the manual.
  */
 final class SimulatedProcess {
   static final long HEARTBEAT_MILLIS = 5_000;
@@ -108,7 +109,8 @@ final class SimulatedProcess {
   }
 
   private void register() {
-    var registrant = new Registrant("rest", source, kind == Kind.JAVA_CLIENT ? "muster-java/0" : "curl/8");
+    var registrant =
+        new Registrant("rest", source, kind == Kind.JAVA_CLIENT ? "muster-java/0" : "curl/8");
     var registration = new Registration(instance, Presence.Lease.DEFAULT).by(registrant);
     var requester =
         kind.sendsSession ? Requester.at(source).withSession(null) : Requester.at(source);

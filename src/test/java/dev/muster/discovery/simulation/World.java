@@ -46,14 +46,12 @@ final class World {
   record Options(
       List<Kind> kinds,
       boolean hasProxy,
-      
       boolean displacedGiveUp,
       boolean hasNaiveReader,
       ProbedFleet.Peers peers) {
     static Options of(boolean hasProxy, Kind... kinds) {
       return new Options(List.of(kinds), hasProxy, false, false, ProbedFleet.Peers.PROBE);
     }
-
 
     Options with(ProbedFleet.Peers others) {
       return new Options(kinds, hasProxy, displacedGiveUp, hasNaiveReader, others);

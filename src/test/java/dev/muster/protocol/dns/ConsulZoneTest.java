@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Health;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Random;

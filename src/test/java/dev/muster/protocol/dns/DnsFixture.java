@@ -157,7 +157,7 @@ final class DnsFixture implements AutoCloseable {
     get(
         statusWriter.report(
             new InstanceStatusWriter.HealthResult(
-                key, createdRevision(key.path()), InstanceStatus.LEASE, health, "test")));
+                key, createdRevision(key.path()), InstanceStatus.HEARTBEAT, health, "test")));
   }
 
   void protect(String service, String id) {

@@ -12,7 +12,6 @@ import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.peer.MemoryPeers;
 import dev.muster.store.replicated.peer.PeerRequestException;
-import dev.muster.store.replicated.peer.Peers;
 import dev.muster.store.replicated.peer.Peers.Topic;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -320,7 +318,7 @@ class HeartbeatRelayTest {
   private static final class Network extends MemoryPeers {
     final List<Integer> batchSizes = new ArrayList<>();
     private final Queue<CompletableFuture<Void>> inFlight = new ArrayDeque<>();
-    
+
     PeerRequestException.Reason failure;
 
     Network() {
@@ -345,7 +343,5 @@ class HeartbeatRelayTest {
                   ? super.request(node, topic, request, timeout)
                   : CompletableFuture.failedFuture(new PeerRequestException(node, failure)));
     }
-
-
   }
 }

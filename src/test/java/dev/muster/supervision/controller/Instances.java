@@ -42,9 +42,7 @@ record Instances(Fleet fleet) {
               .withComponentHealth(
                   component,
                   health,
-                  component.equals(InstanceStatus.LEASE)
-                      ? "no heartbeat for 15 s"
-                      : "db is down",
+                  component.equals(InstanceStatus.LEASE) ? "no heartbeat for 15 s" : "db is down",
                   fleet.now());
       var registrant =
           new Registrant(

@@ -199,9 +199,7 @@ public record CheckDefinition(
         specId,
         port,
         intervalMillis,
-        Math.min(
-            timeoutMillis,
-            CheckLimits.TIMEOUT_MILLIS_MAX),
+        Math.min(timeoutMillis, CheckLimits.TIMEOUT_MILLIS_MAX),
         Math.max(1, successBeforePassing),
         Math.max(1, failuresBeforeCritical),
         initialStatus(),

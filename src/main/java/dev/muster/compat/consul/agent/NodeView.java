@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     removed services
  * @param recordCount how many records the node has in all
  */
-public record NodeView(
-    List<ServiceEntry> services, List<ServiceEntry> records, int recordCount) {
+public record NodeView(List<ServiceEntry> services, List<ServiceEntry> records, int recordCount) {
   private static final int INLINE_ENTRIES_MAX = 16;
 
   public static NodeView of(NamespaceView namespace, String node) {

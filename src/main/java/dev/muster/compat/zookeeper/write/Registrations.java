@@ -54,8 +54,7 @@ final class Registrations {
     CuratorInstances.Parsed parsed = CuratorInstances.read(data);
     String id = sequential ? path.name() + ZnodePaths.SEQUENCE_PLACEHOLDER : path.name();
     var attributes =
-        new Registrant(Protocols.ZOOKEEPER, null, null)
-            .writeTo(admit(path, id, parsed.instance()), state);
+        new Registrant(Protocols.ZOOKEEPER, null, null).writeTo(admit(path, id, parsed.instance()));
     return new Change.Create(path, parsed.stored(), attributes, lifetime, sequential);
   }
 

@@ -1,7 +1,6 @@
 package dev.muster.discovery.health.check;
 
 import dev.muster.discovery.InvalidInstanceException;
-import dev.muster.discovery.instance.TextRules;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -26,8 +25,6 @@ public sealed interface CheckSpec {
   default String id() {
     return settings().id();
   }
-
-
 
   /**
    * An HTTP check.

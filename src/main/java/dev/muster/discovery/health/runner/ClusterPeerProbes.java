@@ -56,8 +56,8 @@ public final class ClusterPeerProbes implements PeerProbes {
           out.writeUTF(request.key().id());
           out.writeLong(request.createdRevision());
           out.writeUTF(request.check());
-out.writeUTF(request.target().address());
-out.writeInt(request.target().port());
+          out.writeUTF(request.target().address());
+          out.writeInt(request.target().port());
         });
   }
 

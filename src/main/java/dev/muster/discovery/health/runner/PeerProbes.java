@@ -5,7 +5,6 @@ import dev.muster.discovery.health.probe.Prober;
 import dev.muster.discovery.instance.InstanceKey;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** Asks other nodes to run a probe, to confirm a failure. */
 public interface PeerProbes {
@@ -22,6 +21,5 @@ public interface PeerProbes {
    *
    * @param target where the sender expects the probe to go
    */
-  record ProbeRequest(
-      InstanceKey key, long createdRevision, String check, Prober.Target target) {}
+  record ProbeRequest(InstanceKey key, long createdRevision, String check, Prober.Target target) {}
 }

@@ -274,8 +274,7 @@ final class NodeAgent {
               // A check that already has a record stays there, because moving it would lose its
               // status.
               boolean hasRecord = node.holdersOf(id).anyMatch(ServiceEntry::isRecord);
-              if (hasRecord
-                  || !editor.canStoreCheck(id, check, checks.catalog())) {
+              if (hasRecord || !editor.canStoreCheck(id, check, checks.catalog())) {
                 editor.prepareStandaloneCheck(id, check, checks.catalog());
                 standalone.put(id, check);
               } else {

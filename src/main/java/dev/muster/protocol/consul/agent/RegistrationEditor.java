@@ -49,8 +49,7 @@ final class RegistrationEditor {
   private Health initialTtlStatus = Health.CRITICAL;
 
   /** Creates an editor for an existing registration. */
-  RegistrationEditor(
-      String service, String serviceId, Registration current) {
+  RegistrationEditor(String service, String serviceId, Registration current) {
     this.service = ForeignNames.unescape(service);
     this.serviceId = serviceId;
     this.instance = current.instance();
@@ -129,9 +128,7 @@ final class RegistrationEditor {
       component = InstanceStatus.HEARTBEAT;
       setLease(check);
     } else {
-      CheckSpec spec =
-          check.toSpec(
-              "consul-" + InstanceIds.hash(id), instance.address());
+      CheckSpec spec = check.toSpec("consul-" + InstanceIds.hash(id), instance.address());
       component = InstanceStatus.CHECK + spec.id();
       specs.put(component, spec);
     }

@@ -31,7 +31,6 @@ import dev.muster.subscription.ListenerCounts;
 import dev.muster.subscription.ListenerCounts.PageRequest;
 import dev.muster.subscription.ListenerCounts.Target;
 import dev.muster.subscription.ListenerStatus;
-import dev.muster.subscription.Protocols;
 import dev.muster.subscription.SubscriberStatus;
 import dev.muster.subscription.SubscriptionListing;
 import dev.muster.subscription.WatchScope;

@@ -1,6 +1,5 @@
 package dev.muster.store.raft.peer;
 
-import dev.muster.store.raft.spi.RaftListener;
 import dev.muster.store.replicated.peer.Peers;
 import java.time.Duration;
 import java.util.Arrays;
@@ -14,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -89,13 +87,10 @@ public final class ChannelPeers implements Peers, Receiver {
     isAdmitted = processes;
   }
 
-
   /** Sets the handler of a message type. It runs on a JGroups thread and must not block. */
   public void register(int type, BiConsumer<Address, byte[]> handler) {
     handlers.put(type, handler);
   }
-
-
 
   @Override
   public String self() {

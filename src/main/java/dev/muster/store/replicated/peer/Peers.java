@@ -3,11 +3,11 @@ package dev.muster.store.replicated.peer;
 import java.time.Duration;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Communication between nodes outside the Raft log. A request always ends in a response or a failure.
+ * Communication between nodes outside the Raft log. A request always ends in a response or a
+ * failure.
  */
 public interface Peers {
   int REQUEST_BYTES_MAX = 64 << 10;
@@ -20,8 +20,8 @@ public interface Peers {
   Duration REQUEST_TIMEOUT_MAX = Duration.ofSeconds(70);
 
   /**
-   * The subject of a request. The numbers range from 16 to 127, and are permanent
-   * because nodes of different versions communicate.
+   * The subject of a request. The numbers range from 16 to 127, and are permanent because nodes of
+   * different versions communicate.
    */
   enum Topic {
     /** The ids of renewed sessions. */

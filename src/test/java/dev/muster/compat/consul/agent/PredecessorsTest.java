@@ -103,11 +103,7 @@ class PredecessorsTest {
     new InstanceStatusWriter(store, () -> 0)
         .report(
             new InstanceStatusWriter.HealthResult(
-                older,
-                created,
-                InstanceStatus.LEASE,
-                Health.CRITICAL,
-                "no heartbeat for 10 s"))
+                older, created, InstanceStatus.LEASE, Health.CRITICAL, "no heartbeat for 10 s"))
         .join();
     assertEquals(List.of(OLD), predecessors(newer));
   }

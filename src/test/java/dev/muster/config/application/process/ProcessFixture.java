@@ -130,8 +130,7 @@ abstract class ProcessFixture {
     put(
         key.path(),
         StoredInstance.encode(instance, null, List.of(), null),
-        new Registrant("rest", null, null, client)
-            .writeTo(status.writeTo(TreePMap.empty())));
+        new Registrant("rest", null, null, client).writeTo(status.writeTo(TreePMap.empty())));
   }
 
   Processes processes() {

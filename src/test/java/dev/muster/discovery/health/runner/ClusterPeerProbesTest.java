@@ -67,8 +67,6 @@ class ClusterPeerProbesTest {
     assertInstanceOf(ProbeResult.Skipped.class, ask());
   }
 
-
-
   @Test
   void keepsTheReleasedLayout() {
     PeerCodec.Writer request =
@@ -78,17 +76,26 @@ class ClusterPeerProbesTest {
           }
           out.writeLong(7);
           out.writeUTF("tcp");
-out.writeUTF("10.0.0.1");
-out.writeInt(80);
+          out.writeUTF("10.0.0.1");
+          out.writeInt(80);
         };
     List<String> responses = new ArrayList<>();
     for (ProbeResult result : results()) {
       respondWith(result);
       byte[] response =
           local.request("n2", Peers.Topic.CHECKS, PeerCodec.write(1, request), TIMEOUT).join();
-      responses.add(PeerCodec.read(1, response, in -> in.readUTF() + "/" + in.readUTF() + "/" + in.readByte()));
+      responses.add(
+          PeerCodec.read(
+              1, response, in -> in.readUTF() + "/" + in.readUTF() + "/" + in.readByte()));
     }
-    assertEquals(List.of("warning/HTTP 429/0", "critical/HTTP 503/0", "critical/no route/1", "/not allowed/2", "/too busy/3"), responses);
+    assertEquals(
+        List.of(
+            "warning/HTTP 429/0",
+            "critical/HTTP 503/0",
+            "critical/no route/1",
+            "/not allowed/2",
+            "/too busy/3"),
+        responses);
     assertEquals(REQUEST, received.get(0));
   }
 }

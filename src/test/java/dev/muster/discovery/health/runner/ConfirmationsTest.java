@@ -256,7 +256,8 @@ class ConfirmationsTest extends CheckRunnerFixture {
     }
     assertEquals(List.of(), peer.probed);
     assertEquals(
-        ProbeResult.passing("fine"), ask(peer, new ProbeRequest(key("a"), created, "port", target)));
+        ProbeResult.passing("fine"),
+        ask(peer, new ProbeRequest(key("a"), created, "port", target)));
   }
 
   private ProbeResult ask(NodeUnderTest peer, ProbeRequest request) {

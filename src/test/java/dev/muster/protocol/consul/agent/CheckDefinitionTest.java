@@ -1,7 +1,6 @@
 package dev.muster.protocol.consul.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.muster.compat.consul.GoJson;
 import dev.muster.compat.consul.agent.CheckDefinition;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.protocol.rest.Http;
 import dev.muster.store.leader.MemoryHeartbeats;
 import dev.muster.store.replicated.LocalStore;
@@ -74,6 +75,14 @@ class TakeoverTest {
     assertEquals(revision, store.local().revision());
     assertEquals(renewals, heartbeats.renewed().size());
     stored().body("address", equalTo("10.0.0.2")).body("traffic.result", equalTo("serving"));
+  }
+
+  @Test
+  void storesThePredecessorAsTheLastReleaseParsesIt() throws IOException {
+    String created = register(OLD, "10.0.0.1").etag.replace("\"", "");
+    register(NEW, "10.0.0.2");
+    var node = store.local().tree().find(new InstanceKey(namespace, "cart", "cart-0").path());
+    assertEquals(OLD + " " + created + " 10.0.0.1:80", node.attributes().get("predecessor"));
   }
 
   @Test

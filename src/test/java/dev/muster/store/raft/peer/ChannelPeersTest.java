@@ -14,7 +14,6 @@ import dev.muster.cluster.Await;
 import dev.muster.store.raft.divergence.DivergenceDetector;
 import dev.muster.store.raft.divergence.HashExchange;
 import dev.muster.store.raft.spi.Halt;
-import dev.muster.store.raft.spi.RaftListener;
 import dev.muster.store.replicated.peer.PeerRequestException;
 import dev.muster.store.replicated.peer.PeerRequestException.Reason;
 import dev.muster.store.replicated.peer.Peers;
@@ -142,8 +141,8 @@ class ChannelPeersTest {
 
   @Test
   void deliversToOthers() throws Exception {
-ChannelPeers a = connected("a");
-connected("b");
+    ChannelPeers a = connected("a");
+    connected("b");
     Address to = channels.get("b").getAddress();
     Address from = channels.get("a").getAddress();
     a.sendToOthers(List.of(from, to), ChannelPeers.PROPOSE, new byte[] {7});

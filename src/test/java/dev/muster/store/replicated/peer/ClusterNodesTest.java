@@ -10,7 +10,6 @@ import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.peer.ClusterNodes.ClusterReport;
 import dev.muster.store.replicated.peer.ClusterNodes.ProcessInfo;
 import dev.muster.store.replicated.peer.NodeReport.Digest;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
