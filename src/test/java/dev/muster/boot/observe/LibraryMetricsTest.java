@@ -1,5 +1,6 @@
 package dev.muster.boot.observe;
 
+import org.pcollections.PSortedMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.discovery.Registrant;
@@ -47,27 +48,27 @@ class LibraryMetricsTest {
   }
 
   @Test
-  void countsInstancesAndRecordsThemOnlyOnceAllMembersCan() {
-    register("before-upgrade");
-    store.submit(new Command.EnableFeature(Feature.BRIDGES)).join();
-    register("a");
+  void countsInstancesByTheirRegistrant() {
+    var eureka = new Registrant("eureka", "10.0.0.1", "Java/17.0.2").writeTo(TreePMap.empty());
+    register("unrecorded", TreePMap.empty());
+    register("a", eureka);
     metrics.refresh();
-    register("b");
+    register("b", eureka);
     metrics.refresh();
     String name = "muster.instances.registered";
     assertEquals(2, gauge(name, "protocol", "eureka", "library", "Java", "version", "17.0.2"));
     assertEquals(1, gauge(name, "protocol", "unknown"));
   }
 
-  private void register(String id) {
+  private void register(String id, PSortedMap<String, String> attributes) {
     Path path = Path.of("/services/shop/cart/" + id);
-    var registrant = new Registrant("eureka", "10.0.0.1", "Java/17.0.2");
+    
     List<Change> changes =
         List.of(
             new Change.Ensure(path.ancestor(1), NodeLifetime.persistent()),
             new Change.Ensure(path.ancestor(2), NodeLifetime.persistent()),
             new Change.Ensure(path.parent(), NodeLifetime.persistent()),
-            new Change.Put(path, Bytes.EMPTY, registrant.writeTo(TreePMap.empty())));
+            new Change.Put(path, Bytes.EMPTY, attributes));
     store.submit(new Command.Transact(List.of(), changes)).join();
   }
 
