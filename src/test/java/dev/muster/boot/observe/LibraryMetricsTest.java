@@ -1,13 +1,11 @@
 package dev.muster.boot.observe;
 
-import org.pcollections.PSortedMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.discovery.Registrant;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.LocalStore;
@@ -18,6 +16,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 class LibraryMetricsTest {
@@ -62,7 +61,7 @@ class LibraryMetricsTest {
 
   private void register(String id, PSortedMap<String, String> attributes) {
     Path path = Path.of("/services/shop/cart/" + id);
-    
+
     List<Change> changes =
         List.of(
             new Change.Ensure(path.ancestor(1), NodeLifetime.persistent()),
