@@ -16,7 +16,6 @@ import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
-import dev.muster.discovery.instance.OriginMark;
 import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
@@ -400,12 +399,6 @@ final class RemoteCatalog {
     Instance instance =
         GoJson.decode(GoJson.encode(service), ServiceDefinition.class)
             .toInstance(node.path("Node").asText(), address);
-    // The conversion stores a placeholder instead of port 0. A copy's mark includes the port, so a
-    // copy without a port must keep 0 to be recognized.
-    if (service.path("Port").asInt() == 0) {
-      Instance portless = Instance.of(instance.address(), 0).withMetadata(instance.metadata());
-      instance = OriginMark.of(portless) == null ? instance : portless;
-    }
     Extras extras = new Extras(instance.metadata());
     extras.put(Extras.Key.NODE_ADDRESS, address);
     extras.put(Extras.Key.NODE_ID, node.path("ID").asText());
