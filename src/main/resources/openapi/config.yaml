@@ -433,8 +433,8 @@ TimelineChange:
   revision: The revision that published or aborted the change, or that started its running canary
   at: When that happened
   canaryRevision: The revision that started its canary, which tells it from the change that has replaced it; absent if it had no canary
-  canaryAt: When its canary started; absent if it had none, or if a member ran 0.7.0 or earlier when it ended
-  origin: One of `direct`, `request`, `import`, `promotion`, `git`, `region` and `bridge`; `unknown` if an older version published it
+  canaryAt: When its canary started; absent if it had none, or if that was not recorded
+  origin: One of `direct`, `request`, `import`, `promotion`, `git`, `region` and `bridge`; `unknown` if that was not recorded
   rollback: Whether it returns to earlier releases
   outcome: One of `rolling-out`, `paused`, `halted`, `aborted`, `replaced`, `published`, `incomplete`, `partly-rolled-back` and `rolled-back`
   untried: Whether it was published although an affected application had not tried its canary

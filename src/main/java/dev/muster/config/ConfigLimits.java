@@ -120,8 +120,11 @@ public final class ConfigLimits {
   /** The closed requests that are evicted when a new one is created. */
   public static final int REQUEST_EVICTION_BATCH_MAX = 16;
 
+  /** A request with more items counts against {@link #RETAINED_LARGE_REQUEST_ITEMS_MAX}. */
+  public static final int SMALL_REQUEST_ITEMS_MAX = 32;
+
   /**
-   * The items of a namespace's closed requests that exceed {@link #BASELINE_REQUEST_ITEMS_MAX}.
+   * The items of a namespace's closed requests that exceed {@link #SMALL_REQUEST_ITEMS_MAX}.
    * Each is a node, and a namespace must stay small enough to be deleted.
    */
   public static final int RETAINED_LARGE_REQUEST_ITEMS_MAX = 4_000;
@@ -133,11 +136,6 @@ public final class ConfigLimits {
 
   /** The total size of a request's contents, which are published in one transaction. */
   public static final int REQUEST_BYTES_MAX = 8 << 20;
-
-  /** The size of a request that members without {@code Feature.CHANGE_PIPELINE} can publish. */
-  public static final int BASELINE_REQUEST_ITEMS_MAX = 32;
-
-  public static final int BASELINE_REQUEST_BYTES_MAX = 768 << 10;
 
   /** The aborted canaries that a namespace's timeline lists. */
   public static final int RETAINED_ABORTS_MAX = 200;

@@ -62,12 +62,6 @@ public class WebhookWriter {
   private PlannedWrite put(
       State state, String namespace, String name, WebhookSpec spec, Precondition precondition) {
     Preconditions.requireNamespace(state, namespace);
-    if (!state.settings().has(Feature.CHANGE_PIPELINE)) {
-      throw new Rejected(
-              ErrorCode.INAPPLICABLE_CHANGE,
-              "Webhooks need all members of the cluster to be upgraded.")
-          .toException();
-    }
     Path path = Webhook.path(namespace, name);
     Node node = state.tree().find(path);
     Preconditions.check(precondition, describe(name), node);

@@ -34,9 +34,6 @@ class WebhookWriterTest {
   @ParameterizedTest
   @ValueSource(strings = {"standard", "slack"})
   void anotherUrlNeedsTheSecretAgain(String format) {
-    for (Feature feature : Feature.values()) {
-      store.submitFromOtherNode(new Command.EnableFeature(feature));
-    }
     put("/a", format, SECRET);
     put("/a", format, null);
     var failure = assertThrows(CompletionException.class, () -> put("/b", format, null));

@@ -44,11 +44,7 @@ public record Role(
 
   private static final String DESCRIPTION = "description";
   private static final String HOLDERS = "holders";
-
-  /** Holds SASL principals separately, because nodes without SASL fail on an unknown kind. */
   private static final String SASL_HOLDERS = "sasl-holders";
-
-  /** Holds service accounts separately, for the same reason. */
   private static final String SERVICE_ACCOUNT_HOLDERS = "service-account-holders";
 
   private static final int NAME_CHARS_MAX = 64;

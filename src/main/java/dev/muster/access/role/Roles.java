@@ -46,7 +46,6 @@ public final class Roles {
         PATH,
         state -> {
           requireCustomName(role.name());
-          requireSupportedHolders(state, role);
           if (!role.equals(find(state, role.name()))) {
             FollowedRoles.requireNotFollowed(state, role.name());
           }
@@ -102,17 +101,6 @@ public final class Roles {
     return List.of(
         new Change.Ensure(PATH, NodeLifetime.persistent()),
         new Change.Put(PATH.child(role.name()), role.encodeGrants(), role.attributes()));
-  }
-
-  /** An older member would drop the service accounts when it updates the role. */
-  private static void requireSupportedHolders(State state, Role role) {
-    if (!state.settings().has(Feature.CHANGE_PIPELINE)
-        && role.principals().stream()
-            .anyMatch(holder -> holder.kind() == Principal.Kind.SERVICEACCOUNT)) {
-      throw new MusterException(
-          ErrorCode.INVALID_FIELD,
-          "A service account can hold a role once all members of the cluster are upgraded.");
-    }
   }
 
   private static void requireCustomName(String name) {

@@ -154,9 +154,9 @@ public record ChangeSet(
    * several plans, the one that takes longest applies, with the first {@code service} that any
    * names.
    */
-  public @Nullable RolloutPlan wholeRollout(State state) {
+  public @Nullable RolloutPlan wholeRollout() {
     List<RolloutPlan> plans = canaries();
-    if (plans.isEmpty() || !state.settings().has(Feature.WHOLE_CHANGES)) {
+    if (plans.isEmpty()) {
       return null;
     }
     RolloutPlan slowest =

@@ -113,7 +113,7 @@ public class DirectChanges {
       State state, String namespace, String item, Content content, ItemMetadata metadata) {
     Releases.path(namespace, item); // Rejects a name that is too long for a history path.
     ItemVersion version = new ItemVersion(content, metadata.validated(), 0, Validation.STRICT);
-    return planner.validate(state, item, Schemas.covering(state, namespace, item), version);
+    return planner.validate(item, Schemas.covering(state, namespace, item), version);
   }
 
   /** Sets an item's content and type, preserving its metadata. */

@@ -46,7 +46,6 @@ public class MetricServerWriter {
         PlanWriter.ATTEMPTS_MAX,
         state -> {
           Preconditions.requireNamespace(state, namespace);
-          RolloutChecks.requireRetests(state, "A connection to Prometheus");
           Path path = MetricServer.path(namespace);
           List<Guard> guards = new ArrayList<>(List.of(ChangeRule.unchanged(state, namespace)));
           List<Change> changes = new ArrayList<>();

@@ -271,16 +271,11 @@ public final class Plan {
   /** Returns the plan that delivers all changes through one rollout. */
   public Plan withCanary(RolloutPlan canary) {
     List<Step> delivered = new ArrayList<>();
-    List<Blocker> invalid = new ArrayList<>(problems);
     for (Step step : steps) {
-      boolean changes = step.action != Action.UNCHANGED;
-      if (changes && !state.settings().has(Feature.WHOLE_CHANGES)) {
-        invalid.addAll(Blocker.from(step.item(), () -> Planner.checkOwnRollout(step)));
-      }
-      ItemChange change = changes ? step.change.withCanary(canary) : step.change;
+      ItemChange change = step.action == Action.UNCHANGED ? step.change : step.change.withCanary(canary);
       delivered.add(new Step(change, step.action, step.before, step.after));
     }
-    return new Plan(planner, state, withSteps(delivered).changeSet, delivered, invalid);
+    return new Plan(planner, state, withSteps(delivered).changeSet, delivered, problems);
   }
 
   /** Returns this plan as a rollback if it is a {@link Revert}, or else null. */

@@ -93,13 +93,13 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
       this.namespace = plan.namespace();
       this.changeSet = plan.changeSet();
       this.steps = plan.steps();
-      this.startsWholeRollout = changeSet.wholeRollout(state) != null;
+      this.startsWholeRollout = changeSet.wholeRollout() != null;
       long bytes = 0;
       for (Step step : steps) {
         ItemVersion after = step.after();
         bytes += after == null ? 0 : after.content().data().length();
       }
-      this.mayMerge = state.settings().has(Feature.CONCURRENT_WRITES) && bytes <= MERGED_BYTES_MAX;
+      this.mayMerge = bytes <= MERGED_BYTES_MAX;
     }
 
     PlanTransaction build() {
@@ -108,9 +108,6 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
         blockers.addAll(Blocker.from(null, () -> SharedLabel.requireNone(state, namespace)));
       }
       endWithdrawals();
-      if (changeSet.publication().skipsBake()) {
-        blockers.addAll(Blocker.from(null, () -> RolloutChecks.requireRetests(state, "'bake=0s'")));
-      }
       if (plan.isRollback()) {
         guards.add(Rollouts.noneStarted(state, namespace));
         plan.endedRollouts().forEach(this::abort);

@@ -43,7 +43,7 @@ public final class Planner {
   public Plan plan(State state, ChangeSet changeSet) {
     List<Step> steps = new ArrayList<>();
     List<Blocker> problems = new ArrayList<>();
-    RolloutPlan whole = changeSet.wholeRollout(state);
+    RolloutPlan whole = changeSet.wholeRollout();
     if (whole != null
         && changeSet.canaries().stream()
             .anyMatch(plan -> !plan.audience().where().equals(whole.audience().where()))) {
@@ -54,13 +54,7 @@ public final class Planner {
     for (ItemChange requested : changeSet.changes()) {
       ItemChange change = whole == null ? requested : requested.withCanary(whole);
       Runnable planItem =
-          () -> {
-            Step step = step(new CurrentItem(state, changeSet, secrets, change.item()), change);
-            if (whole == null && change.canary() != null) {
-              checkOwnRollout(step);
-            }
-            steps.add(step);
-          };
+          () -> steps.add(step(new CurrentItem(state, changeSet, secrets, change.item()), change));
       problems.addAll(Blocker.from(change.item(), planItem));
     }
     return new Plan(this, state, changeSet, steps, problems);
@@ -101,7 +95,7 @@ public final class Planner {
         && current.hasContent(after.content())) {
       return new Step(change, Plan.Action.UNCHANGED, before, after);
     }
-    Rejected.throwIfPresent(validate(current.state(), change.item(), current.schemas(), after));
+    Rejected.throwIfPresent(validate(change.item(), current.schemas(), after));
     if (after.origin() == 0 && after.validation() != Validation.NONE) {
       // A rollback is exempt, because its release may be older than the readers.
       Rejected.throwIfPresent(
@@ -112,26 +106,11 @@ public final class Planner {
         change, before == null ? Plan.Action.CREATE : Plan.Action.REPLACE, before, after);
   }
 
-  /** Rejects a step that a rollout of its item alone cannot deliver. */
-  static void checkOwnRollout(Step step) {
-    Node before = step.before();
-    ItemVersion after = step.after();
-    if (before == null
-        || after == null
-        || !after.metadata().equals(ItemMetadata.of(before.attributes()))) {
-      throw new Rejected(
-              before == null ? ErrorCode.UNKNOWN_ITEM : ErrorCode.INAPPLICABLE_CHANGE,
-              "This canary can only change the content of an existing item. Additions, deletions and"
-                  + " metadata need every member upgraded.")
-          .toException();
-    }
-  }
-
   /**
    * Validates a version, unless it is a republished ciphertext. Otherwise a caller with publish but
    * not reveal permission could use schemas to probe the secret.
    */
-  @Nullable Rejected validate(State state, String item, List<Schema> schemas, ItemVersion version) {
+  @Nullable Rejected validate(String item, List<Schema> schemas, ItemVersion version) {
     Content content = version.content();
     if (content.isEncrypted() || version.validation() == Validation.NONE) {
       return null;
@@ -148,14 +127,7 @@ public final class Planner {
     if (version.metadata().isSecret()) {
       Limits.requireAtMost("secret.bytes", content.data().length(), Secrets.BYTES_MAX, "bytes");
     }
-    List<Problem> repeated =
-        state.settings().has(Feature.EXTENDED_CATALOG) ? List.of() : content.repeatedKeys(item);
-    return repeated.isEmpty()
-        ? validator.checkSchemas(item, schemas, content)
-        : new Rejected(
-            ErrorCode.INVALID_CONTENT,
-            repeated.get(0) + " Repeated keys are accepted once every member is upgraded.",
-            Map.of("format", Format.PROPERTIES.contentType(), "problems", repeated));
+    return validator.checkSchemas(item, schemas, content);
   }
 
   /**

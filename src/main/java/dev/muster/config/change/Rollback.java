@@ -99,7 +99,7 @@ public final class Rollback {
     return changes;
   }
 
-  /** Releases of older versions lack the size of their change, so any gap may hide a part of it. */
+  /** If the releases do not have the size of their change, any gap may hide a part of it. */
   private boolean isComplete(long revision, Map<String, Release> releases) {
     int size = releases.values().iterator().next().changeSize();
     if (size != 0) {

@@ -53,11 +53,11 @@ public record ChangeRecord(
    * How a canary ended.
    *
    * @param revision the revision under which clients have reported on it
-   * @param startMillis the time of that revision; null in older records
+   * @param startMillis the time of that revision; null if not recorded
    * @param reason the text of {@link #why}
    * @param evidence the evidence of that reason
    * @param suspects the items that may have caused a halt
-   * @param failed the applications whose failure no retest had cleared; null in older records
+   * @param failed the applications whose failure no retest had cleared; null if not recorded
    */
   public record Canary(
       End end,
@@ -152,8 +152,7 @@ public record ChangeRecord(
   }
 
   /**
-   * Returns the changes that store this record. There are none while older members would not delete
-   * it, or if it might keep a deletion or an abort from passing a full data budget.
+   * Returns the changes that store this record. There are none if it might keep a deletion or an abort from passing a full data budget.
    */
   public List<Change> put(State state, String namespace) {
     List<String> listed = new ArrayList<>();
@@ -165,7 +164,7 @@ public record ChangeRecord(
       }
     }
     Bytes data = JsonRecords.encode(withItems(listed));
-    if (!state.settings().has(Feature.CHANGE_RECORDS) || !hasRoom(state, data.length())) {
+    if (!hasRoom(state, data.length())) {
       return List.of();
     }
     return List.of(

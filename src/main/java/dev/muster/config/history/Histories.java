@@ -73,7 +73,7 @@ public final class Histories {
    */
   public static List<Change> purge(State state, Path path, Node history) {
     return Releases.endsInDeletion(history)
-        ? LostHistories.removal(state, path, history)
+        ? LostHistories.removal(path, history)
         : EvictionPlan.pruning(path, history, history.children().size() - 1).changes();
   }
 

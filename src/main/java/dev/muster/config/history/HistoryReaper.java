@@ -224,7 +224,7 @@ public final class HistoryReaper implements LeaderTask {
     if (retention.isExpired(releases, clock::ageMillis)) {
       // A concurrent restore adds a release, which fails this guard.
       guards.add(new Guard.Unchanged(path, releases.stat().subtreeRevision()));
-      return new Command.Transact(guards, LostHistories.removal(state, path, releases));
+      return new Command.Transact(guards, LostHistories.removal(path, releases));
     }
     List<String> pruned = retention.selectPrunable(releases, clock::ageMillis, RELEASE_BATCH_MAX);
     if (pruned.isEmpty()) {

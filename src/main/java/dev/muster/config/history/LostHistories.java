@@ -44,20 +44,17 @@ public final class LostHistories {
   }
 
   /** Returns the changes that remove the history of a deleted item, and remember that. */
-  static List<Change> removal(State state, Path path, Node history) {
-    List<Change> changes = new ArrayList<>(List.of(new Change.DeleteSubtree(path)));
-    if (state.settings().has(Feature.CHANGE_RECORDS)) {
-      Stat deletion = Objects.requireNonNull(history.child(history.children().lastKey())).stat();
-      Bytes item = Bytes.utf8(Segments.decode(path.name()));
-      Path parent = path(path.parent().name());
-      changes.add(new Change.Ensure(parent, NodeLifetime.persistent()));
-      changes.add(
-          new Change.Put(
-              parent.child(Sha256.hex(item.array()).substring(0, 16)),
-              item,
-              attributes(deletion.createdRevision(), deletion.createdMillis())));
-    }
-    return changes;
+  static List<Change> removal(Path path, Node history) {
+    Stat deletion = Objects.requireNonNull(history.child(history.children().lastKey())).stat();
+    Bytes item = Bytes.utf8(Segments.decode(path.name()));
+    Path parent = path(path.parent().name());
+    return List.of(
+        new Change.DeleteSubtree(path),
+        new Change.Ensure(parent, NodeLifetime.persistent()),
+        new Change.Put(
+            parent.child(Sha256.hex(item.array()).substring(0, 16)),
+            item,
+            attributes(deletion.createdRevision(), deletion.createdMillis())));
   }
 
   /** Returns the items that were deleted after a point, and whose history is gone. */
@@ -77,7 +74,7 @@ public final class LostHistories {
   public static boolean mayHaveUnnamed(State state, String namespace, Point point, long ageMillis) {
     Node lost = state.tree().find(path(namespace));
     Node histories = state.tree().find(Releases.path(namespace));
-    // Older versions let histories expire without a trace, which only the counts reveal.
+    // Only the counts reveal the histories that have expired without an entry.
     long removed =
         histories == null ? 0 : histories.stat().childrenCreated() - histories.children().size();
     return (lost != null && isAfter(lost, point))

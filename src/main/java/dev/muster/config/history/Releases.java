@@ -48,14 +48,6 @@ public final class Releases {
   /** Most releases have this value, and share one string. */
   private static final String PLAIN_WRITE = Origin.Kind.DIRECT + " 1";
 
-  /** A transaction with more changes leaves further deletions to the {@link HistoryReaper}. */
-  private static final int PRUNING_CHANGES_MAX = 2_048;
-
-  /** Bounds the paths that a write deletes one by one, so that the largest content still fits. */
-  private static final int PRUNING_BYTES_MAX = 32 << 10;
-
-  private static final int NAME_BYTES = "/r0000000000".length();
-
   private Releases() {}
 
   public enum Action {
@@ -304,16 +296,8 @@ public final class Releases {
             ? List.of()
             : Retention.of(state, namespace)
                 .prunedByWrite(action, contentBytes, history, state::ageMillis);
-    if (pruned.isEmpty()) {
-      return;
-    }
-    if (state.settings().has(Feature.CONCURRENT_WRITES)) {
+    if (!pruned.isEmpty()) {
       changes.add(new Change.Prune(path.child(pruned.get(pruned.size() - 1))));
-    } else if (changes.size() < PRUNING_CHANGES_MAX) {
-      // These deletions conflict with those of a concurrent write, which is then planned again.
-      pruned.stream()
-          .limit(PRUNING_BYTES_MAX / (path.utf8Length() + NAME_BYTES))
-          .forEach(name -> changes.add(new Change.DeleteSubtree(path.child(name))));
     }
   }
 

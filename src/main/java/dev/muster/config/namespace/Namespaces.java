@@ -183,9 +183,8 @@ public class Namespaces {
         update.applyTo(
             existing == null ? withAppNamedLayers(TreePMap.empty(), true) : existing.attributes());
     Preconditions.check(precondition, "the namespace '" + name + "'", existing);
-    DefaultRollout.requireSupported(state, update.rollout);
     if (update.rollout != null || update.rule.requiresCanary() != null) {
-      RequiredCanary.validateSetting(state, attributes);
+      RequiredCanary.validateSetting(attributes);
     }
     if (existing == null) {
       Node leftoverHistory = state.tree().find(Releases.path(name));

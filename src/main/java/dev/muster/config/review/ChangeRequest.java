@@ -153,24 +153,11 @@ public record ChangeRequest(
       return plan == null ? all : plan.addTo(all);
     }
 
-    /**
-     * Returns this change based on the current item. Until rollouts can change metadata, a rollout
-     * adopts the item's.
-     */
+    /** Returns this change based on the current item. */
     public Item rebased(State state, String namespace) {
       Node current = Configs.find(state, namespace, name);
-      ItemMetadata now =
-          current == null || state.settings().has(Feature.WHOLE_CHANGES)
-              ? metadata
-              : ItemMetadata.of(current.attributes());
-      return new Item(
-          name,
-          isDeletion,
-          content,
-          plan != null && now.isSecret() == metadata.isSecret() ? now : metadata,
-          current == null ? 0 : current.stat().modifiedRevision(),
-          origin,
-          plan);
+      long revision = current == null ? 0 : current.stat().modifiedRevision();
+      return new Item(name, isDeletion, content, metadata, revision, origin, plan);
     }
 
     private Item withoutContent() {
@@ -482,8 +469,7 @@ public record ChangeRequest(
 
   /** Returns the attributes of the request once it is closed. */
   public PSortedMap<String, String> closed(Resolution resolution) {
-    // Older members cannot parse "rejected". They read the request as withdrawn, and so never
-    // publish it.
+    // A rejection is stored as a withdrawal with a mark.
     Map<String, String> end =
         resolution == Resolution.REJECTED
             ? Map.of(RESOLUTION, Resolution.WITHDRAWN.text(), REJECTED, "")

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * A comment on a change request. Comments are JSON lines in the data of the request's node, because
- * older members preserve that data but would read child nodes as items.
+ * its child nodes are the items.
  *
  * @param version the version of the request that the comment refers to
  * @param action {@code comment}, {@code approve}, {@code unapprove}, {@code reject} or, from a Git

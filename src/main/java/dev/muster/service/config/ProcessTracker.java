@@ -274,7 +274,7 @@ public class ProcessTracker {
         call.protocol(),
         isOwn ? Kind.OWN : foreign,
         call.caller().labels(),
-        recorder.recordsRights() ? mayRegister : null,
-        recorder.recordsRights() ? credential(call, "") : null);
+        mayRegister,
+        credential(call, ""));
   }
 }

@@ -112,16 +112,12 @@ class ServiceAccountTokensTest {
   }
 
   @Test
-  void holderRequiresUpgradedMembers() {
+  void aRoleKeepsItsServiceAccount() {
     try (LocalStore store = new LocalStore()) {
       Roles roles = new Roles(new OptimisticWriter(store, new WriteQueues()));
       Role role = new Role("payment", "", List.of(), List.of(PAYMENT));
       AuditedOperation event = new AuditedOperation("test", "access", "", "", "", Map.of());
-      Runnable put = () -> roles.put(role, new Precondition.None(), event).join();
-      assertTrue(assertThrows(CompletionException.class, put::run).toString().contains("upgraded"));
-
-      store.submit(new Command.EnableFeature(Feature.CHANGE_PIPELINE)).join();
-      put.run();
+      roles.put(role, new Precondition.None(), event).join();
       assertEquals(role, Roles.get(store.local(), "payment"));
     }
   }

@@ -1,5 +1,6 @@
 package dev.muster.config.change;
 
+import dev.muster.store.core.Limits;
 import static dev.muster.format.parse.Documents.NO_LINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -64,15 +65,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs a concurrent write between the planning of a write and its submission. Each test fails
- * without the guard that it covers. They run with and without the feature that changes these
- * guards.
+ * without the guard that it covers.
  */
-@ParameterizedClass
-@ValueSource(booleans = {false, true})
 class ConcurrentWritesTest {
-  @Parameter boolean isUpgraded;
-
   private static final Precondition NO_PRECONDITION = new Precondition.None();
+
+  /** A write of this size replaces the item without a merge, and so has other guards. */
+  private static final int UNMERGED_BYTES = Limits.TRANSACTION_BYTES_MAX / 2;
+
   private static final String PORT_SCHEMA =
       "{\"properties\":{\"port\":{\"type\":\"integer\",\"maximum\":65535}}}";
 
@@ -87,9 +87,6 @@ class ConcurrentWritesTest {
 
   @BeforeEach
   void createNamespace() {
-    if (isUpgraded) {
-      store.submit(new Command.EnableFeature(Feature.CONCURRENT_WRITES)).join();
-    }
     namespaces.put("n", "", NO_PRECONDITION).join();
   }
 
@@ -307,26 +304,28 @@ class ConcurrentWritesTest {
     assertInstanceOf(WriteResult.Written.class, result);
   }
 
-  @Test
-  void putPreservesConcurrentLabelChange() {
+  @ParameterizedTest
+  @ValueSource(ints = {1, UNMERGED_BYTES})
+  void putPreservesConcurrentLabelChange(int bytes) {
     put(configs, "x", "1");
     concurrentWrites.add(() -> setLabel(configs, "x", "new"));
-    put(racingConfigs, "x", "2");
-    assertEquals("2", item("x").data().utf8());
+    put(racingConfigs, "x", "2".repeat(bytes));
+    assertEquals("2".repeat(bytes), item("x").data().utf8());
     assertEquals(Map.of("l", "new"), ItemMetadata.of(item("x").attributes()).labels());
     Releases.Release newest = Releases.find(store.local(), "n", "x", 3);
     assertEquals(Map.of("l", "new"), newest.metadata().labels(), "the release has the labels too");
   }
 
-  @Test
-  void putDoesNotRestoreMetadataOfRecreatedItem() {
+  @ParameterizedTest
+  @ValueSource(ints = {1, UNMERGED_BYTES})
+  void putDoesNotRestoreMetadataOfRecreatedItem(int bytes) {
     put(configs, "x", "1", MetadataChange.replaceAll(new ItemMetadata("ann", "", new TreeMap<>())));
     concurrentWrites.add(
         () -> {
           configs.delete("n", "x", Publication.ANONYMOUS, NO_PRECONDITION).join();
           put(configs, "x", "2");
         });
-    put(racingConfigs, "x", "3");
+    put(racingConfigs, "x", "3".repeat(bytes));
     assertEquals("", ItemMetadata.of(item("x").attributes()).owner());
   }
 

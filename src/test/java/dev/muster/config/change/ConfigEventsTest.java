@@ -97,7 +97,6 @@ class ConfigEventsTest {
 
   @Test
   void eventsCommitWithAWriteThatOnlyFitsOneEntryWithoutThem() {
-    store.submit(new Command.EnableFeature(Feature.CHANGE_PIPELINE)).join();
     IntStream.range(0, 10).forEach(i -> fixture.putWebhook("hook" + i));
     ItemChange largest = put("x".repeat(2_000), Limits.NODE_DATA_BYTES_MAX);
 
@@ -110,7 +109,6 @@ class ConfigEventsTest {
 
   @Test
   void writeFailsIfOnlyItsEventExceedsTheDataBudget() {
-    store.submit(new Command.EnableFeature(Feature.BUDGET_RESERVE)).join();
     publish(put("large", 600_000), put("a", 1));
     long before = size();
     publish(put("a", 2));
@@ -127,7 +125,6 @@ class ConfigEventsTest {
 
   @Test
   void deletionAndItsEventUseTheWholeReserve() {
-    store.submit(new Command.EnableFeature(Feature.BUDGET_RESERVE)).join();
     publish(put("large", 600_000), put("a", 1));
     fixture.putWebhook("a");
     fixture.commit(List.of(new Change.SetDataBudget(size())));

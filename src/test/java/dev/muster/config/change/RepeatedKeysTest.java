@@ -16,11 +16,9 @@ class RepeatedKeysTest {
   private static final Precondition ANY = new Precondition.None();
 
   @Test
-  void acceptsRepeatedKeysOnceEveryMemberCanParseThem() {
+  void acceptsRepeatedKeys() {
     try (var store = new LocalStore()) {
       new Namespaces(store).put("shop", "", ANY).join();
-      assertInstanceOf(WriteResult.Rejected.class, publish(store));
-      store.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
       assertInstanceOf(WriteResult.Written.class, publish(store));
     }
   }

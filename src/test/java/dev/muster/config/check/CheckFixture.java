@@ -34,9 +34,6 @@ final class CheckFixture implements AutoCloseable {
   final ChangeRequests requests = new ChangeRequests(store, secrets);
 
   CheckFixture() {
-    for (Feature feature : Feature.values()) {
-      store.submit(new Command.EnableFeature(feature)).join();
-    }
     new Namespaces(store).put("n", "", NONE).join();
   }
 

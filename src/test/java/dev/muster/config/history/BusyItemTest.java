@@ -57,7 +57,6 @@ class BusyItemTest {
 
   @Test
   void writesNeedOneAttemptAndTheHistoryStaysBounded() {
-    store.submit(new Command.EnableFeature(Feature.CONCURRENT_WRITES)).join();
 
     publishInRounds();
 
@@ -65,15 +64,7 @@ class BusyItemTest {
   }
 
   @Test
-  void writesConflictButSucceedWhileAMemberRunsAnOlderVersion() {
-    publishInRounds();
-
-    assertTrue(conflicts >= WRITERS - 1);
-  }
-
-  @Test
   void deletionDoesNotConflictWithWrites() {
-    store.submit(new Command.EnableFeature(Feature.CONCURRENT_WRITES)).join();
     store.stall();
     var write = publish(store);
     var deletion =

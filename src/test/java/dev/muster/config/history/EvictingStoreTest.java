@@ -67,7 +67,6 @@ class EvictingStoreTest {
 
   @BeforeEach
   void createNamespace() {
-    store.submit(new Command.EnableFeature(Feature.BUDGET_RESERVE)).join();
     setBudget(BUDGET);
     new Namespaces(evicting).put("n", "", ANY).join();
   }
@@ -227,7 +226,6 @@ class EvictingStoreTest {
 
   @Test
   void aStagedPublicationWaitsForEviction() {
-    store.submit(new Command.EnableFeature(Feature.CHANGE_PIPELINE)).join();
     setBudget(10 * BUDGET);
     for (int i = 0; i < 16; i++) {
       put("busy", 500_000);

@@ -38,9 +38,6 @@ class AccessProblemsTest {
 
   @BeforeEach
   void startAProcess() {
-    for (Feature feature : Feature.values()) {
-      store.submitFromOtherNode(new Command.EnableFeature(feature));
-    }
     new Namespaces(store).ensure("shop").join();
     team.createToken("old", now + 20 * DAY);
     team.createToken("new", null);

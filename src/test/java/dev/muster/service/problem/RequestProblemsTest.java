@@ -58,9 +58,6 @@ class RequestProblemsTest {
 
   @BeforeEach
   void startTheApplication() {
-    for (Feature feature : Feature.values()) {
-      store.submitFromOtherNode(new Command.EnableFeature(feature));
-    }
     new Namespaces(store).ensure("shop").join();
     write(OWN);
     write(SHARED);

@@ -383,7 +383,7 @@ public class ChangeRequests {
     if (request.origin().kind().isSource()) {
       items = items.with(List.of(ChangeRecord.noneAdded(state, namespace)), List.of());
     }
-    RolloutPlan canary = plan.changeSet().wholeRollout(state);
+    RolloutPlan canary = plan.changeSet().wholeRollout();
     var attributes = request.closed(Resolution.PUBLISHED);
     List<Change> more = new ArrayList<>(request.dropContents(namespace));
     if (canary != null && !plan.changedSteps().isEmpty()) {

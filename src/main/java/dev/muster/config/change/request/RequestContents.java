@@ -92,14 +92,6 @@ final class RequestContents {
     if (content == null) {
       return null;
     }
-    if (item.plan() != null
-        && !current.state().settings().has(Feature.WHOLE_CHANGES)
-        && content.isEncrypted() != Content.of(current.requireNode()).isEncrypted()) {
-      throw new Rejected(
-              ErrorCode.INAPPLICABLE_CHANGE,
-              "Item '%s' is no longer secret. Submit its content again.".formatted(item.name()))
-          .toException();
-    }
     return new ItemVersion(content, item.metadata(), item.origin(), Validation.UNLESS_BLANK);
   }
 
@@ -129,9 +121,6 @@ final class RequestContents {
       ItemVersion after = step.after();
       long base = bases.getOrDefault(name, before == null ? 0 : before.stat().modifiedRevision());
       RolloutPlan canary = step.change().canary();
-      if (canary != null) {
-        canary.requireSupported(state);
-      }
       long undone = step.change().edit().undoneCreation();
       Item item = new Item(name, true, null, ItemMetadata.NONE, base, undone, canary);
       if (after != null) {
@@ -156,18 +145,6 @@ final class RequestContents {
     int items = plan.steps().size();
     Limits.requireAtMost("request.items", items, ConfigLimits.REQUEST_ITEMS_MAX, "items");
     Limits.requireAtMost("request.bytes", bytes.getSum(), ConfigLimits.REQUEST_BYTES_MAX, "bytes");
-    if (!plan.state().settings().has(Feature.CHANGE_PIPELINE)) {
-      String note = " while a member runs an older version";
-      Limits.requireAtMost(
-          "request.items", items, ConfigLimits.BASELINE_REQUEST_ITEMS_MAX, "items" + note);
-      Limits.requireAtMost(
-          "request.bytes", bytes.getSum(), ConfigLimits.BASELINE_REQUEST_BYTES_MAX, "bytes" + note);
-      if (versions.stream().anyMatch(version -> version.origin() != 0)) {
-        throw new Rejected(
-                ErrorCode.INAPPLICABLE_CHANGE, "A change request cannot be a rollback" + note + ".")
-            .toException();
-      }
-    }
     if (!versions.isEmpty()) {
       NamespaceQuota.checkQuota(
           plan.state(), plan.namespace(), 0, bytes.getSum() - bytes.getMax(), guards);
@@ -217,8 +194,7 @@ final class RequestContents {
     // A shared file's canary is published only once the team that has rolled back has tried it.
     boolean needsEvidence =
         request.origin().source() != null
-            && plan.changeSet().wholeRollout(state) != null
-            && state.settings().has(Feature.RETESTS);
+            && plan.changeSet().wholeRollout() != null;
     if (!(needsEvidence ? rollback.stops(own) : rollback.overlaps(own))) {
       return plan;
     }
@@ -272,6 +248,6 @@ final class RequestContents {
 
   private static int itemsIfLarge(Node request) {
     int items = request.children().size();
-    return items > ConfigLimits.BASELINE_REQUEST_ITEMS_MAX ? items : 0;
+    return items > ConfigLimits.SMALL_REQUEST_ITEMS_MAX ? items : 0;
   }
 }

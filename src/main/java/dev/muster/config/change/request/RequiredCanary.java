@@ -66,15 +66,9 @@ public final class RequiredCanary {
   }
 
   /** Throws if a namespace with these attributes would require a canary that is not enforced. */
-  public static void validateSetting(State state, PSortedMap<String, String> attributes) {
+  public static void validateSetting(PSortedMap<String, String> attributes) {
     if (!ChangeRule.of(attributes).requiresCanary()) {
       return;
-    }
-    if (!state.settings().has(Feature.SIGNALS)) {
-      throw new Rejected(
-              ErrorCode.INAPPLICABLE_CHANGE,
-              "'requireCanary' needs all members of the cluster to be upgraded.")
-          .toException();
     }
     RolloutPlan rollout = DefaultRollout.read(attributes);
     if (rollout == null || !rollout.hasSteps()) {

@@ -204,12 +204,6 @@ public final class LayerSearch {
                   .formatted(item, client.namespace()))
           .with("item", item);
     }
-    // An older leader would not know that the process reads the item.
-    if (!state.settings().has(Feature.ROLLING_RESTARTS)) {
-      throw new EffectiveException(
-          ErrorCode.INAPPLICABLE_CHANGE,
-          "Env files need all members of the cluster to be upgraded.");
-    }
     LayerLoader.LoadedItem loaded = loader.load(item, node, List.of());
     if (loaded != null) {
       addLayer(loaded.layer(loaded.parsed().sections().get(0), "env file", -1));

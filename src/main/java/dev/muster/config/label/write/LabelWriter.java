@@ -57,15 +57,7 @@ public final class LabelWriter {
     Node existing = NamespaceNodes.find(state, name);
     if (existing == null) {
       budget(state).requireRoom(LabelBudget.LABEL_BYTES, LabelBudget.LABEL_BYTES);
-      // The quota matters while older members need the label to have items of its own.
-      var quota = NamespaceQuota.of(Objects.requireNonNull(NamespaceNodes.find(state, owner)));
-      var update =
-          new Namespaces.NamespaceUpdate(
-              description,
-              Retention.Update.NONE,
-              null,
-              new NamespaceQuota.Update(quota.itemsMax(), quota.bytesMax()));
-      if (new Namespaces(store).put(name, update, new Precondition.Absent()).join()
+      if (new Namespaces(store).put(name, description, new Precondition.Absent()).join()
           instanceof WriteResult.Rejected rejected) {
         throw rejected.toException();
       }
@@ -79,7 +71,7 @@ public final class LabelWriter {
   }
 
   /**
-   * Stores a label, whose namespace must exist. Needs {@link Feature#SHARED_LABELS}.
+   * Stores a label, whose namespace must exist.
    *
    * @param seen the state that the contents are based on
    * @param alongside changes for the transaction that moves the label

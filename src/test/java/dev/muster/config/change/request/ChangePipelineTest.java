@@ -210,37 +210,10 @@ class ChangePipelineTest extends PipelineFixture {
   }
 
   @Test
-  void beforeTheUpgradeACanaryCoversOnlyChangedContents() {
-    List.of("a", "b", "old").forEach(item -> put(item, "1"));
-    assertBlocked(
-        prepare(Map.of("a", "2", "b", "2", "new", "2"), CANARY),
-        ErrorCode.UNKNOWN_ITEM,
-        ErrorCode.INAPPLICABLE_CHANGE);
-    Submission submission = prepare(Map.of("a", "2", "b", "2", "old", "1"), CANARY);
-
-    assertInstanceOf(WriteResult.RequestUpdated.class, publish(submission.run().join().request()));
-
-    assertEquals(Map.of("a", "1", "b", "1", "old", "1"), contents());
-    assertEquals("2", rollout("a").content().data().utf8());
-    assertEquals(
-        rollout("a").node().stat().createdRevision(),
-        rollout("b").node().stat().createdRevision(),
-        "the same seed targets the same clients");
-  }
-
-  @Test
-  void beforeTheUpgradeACanaryCannotChangeMetadata() {
-    put("a", "1");
-    assertBlocked(prepare(List.of(change("a", "2", OWNED)), CANARY), ErrorCode.INAPPLICABLE_CHANGE);
-  }
-
-  @Test
   void theReleasesOfARequestedRollbackSaySo() {
     put("a", "1");
     put("a", "2");
     List<ItemChange> toFirst = List.of(new ItemChange("a", ItemEdits.rollback(1)));
-    assertBlocked(prepare(toFirst, REVIEWED), ErrorCode.INAPPLICABLE_CHANGE);
-    upgrade();
 
     publish(prepare(toFirst, REVIEWED).run().join().request());
     publish(

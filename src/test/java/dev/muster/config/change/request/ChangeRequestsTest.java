@@ -171,7 +171,7 @@ class ChangeRequestsTest extends ChangeRequestFixture {
   }
 
   @Test
-  void aRejectedRequestIsStoredAsWithdrawnForOlderMembers() {
+  void aRejectionClosesTheRequestAndKeepsItsStoredForm() {
     long number = createRequest(proposal("x", "1"));
     requests.schedule("n", number, System.currentTimeMillis() + HOUR, actor("ann")).join();
     assertRejected(

@@ -26,8 +26,6 @@ class DataBudgetTest extends PipelineFixture {
 
   @BeforeEach
   void evictHistory() {
-    store.submit(new Command.EnableFeature(Feature.BUDGET_RESERVE)).join();
-    store.submit(new Command.EnableFeature(Feature.CONCURRENT_WRITES)).join();
     pipeline = new ChangePipeline(requests).withStore(new EvictingStore(store, Runnable::run));
   }
 
@@ -80,7 +78,6 @@ class DataBudgetTest extends PipelineFixture {
 
   @Test
   void refusesASingleTransactionAndAChangeRequest() {
-    upgrade();
     setBudget(3 * MB);
     assertRefused(FILES, DIRECT);
     assertRefused(FILES, REVIEWED);
@@ -110,7 +107,6 @@ class DataBudgetTest extends PipelineFixture {
 
   @Test
   void countsTheSpaceThatStagingTakes() {
-    upgrade();
     assertPublished(FILES);
     Map<String, String> edited = files(40, 100_000, "y");
     setBudget(size() + 6 * MB);

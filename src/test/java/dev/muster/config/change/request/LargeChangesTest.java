@@ -53,7 +53,6 @@ class LargeChangesTest extends PipelineFixture {
 
   @Test
   void publishesTheLargestRequestInOneRevision() {
-    upgrade();
     prepare(files(1_000, 1, "old"), DIRECT).run().join();
     var longest = new Publication("ann", "語".repeat(ConfigLimits.REQUEST_MESSAGE_BYTES_MAX / 3));
     List<ItemChange> changes = prepare(LARGE, DIRECT).plan().changeSet().changes();
@@ -78,26 +77,12 @@ class LargeChangesTest extends PipelineFixture {
 
   @Test
   void limitsARequest() {
-    assertEquals("request.items", exceededLimit(files(33, 1, "x")));
-    assertEquals("request.bytes", exceededLimit(files(2, 400 << 10, "x")));
-    upgrade();
     assertEquals("request.items", exceededLimit(files(1_001, 1, "x")));
     assertEquals("request.bytes", exceededLimit(files(9, 1_000_000, "x")));
   }
 
   @Test
-  void acceptsTheLargestRequestOfOlderMembersDuringAnUpgrade() {
-    String half = "x".repeat(ConfigLimits.BASELINE_REQUEST_BYTES_MAX / 2);
-    Map<String, String> files = Map.of("a.txt", half, "b.txt", half);
-
-    publish(prepare(files, REVIEWED).run().join().request());
-
-    assertEquals(files, contents());
-  }
-
-  @Test
   void rejectsARequestThatCouldNeverBePublished() {
-    upgrade();
     assertEquals("transaction.bytes", exceededLimit(withLongerNames(600)));
     long number = prepare(withLongerNames(130), REVIEWED).run().join().request();
     assertInstanceOf(WriteResult.RequestUpdated.class, publish(number));
@@ -111,7 +96,6 @@ class LargeChangesTest extends PipelineFixture {
 
   @Test
   void aFailureWhileStagingPublishesNothing() {
-    upgrade();
     Submission submission = prepare(LARGE, DIRECT);
     for (int i = 0; i < 5; i++) {
       concurrentWrites.add(() -> {});
@@ -133,7 +117,6 @@ class LargeChangesTest extends PipelineFixture {
 
   @Test
   void aConflictWhileStagingPublishesNothingAndFreesTheSpace() {
-    upgrade();
     Submission submission = prepare(LARGE, DIRECT);
     concurrentWrites.add(() -> put("app-49/file-999.txt", "concurrent"));
 
@@ -161,7 +144,6 @@ class LargeChangesTest extends PipelineFixture {
 
   @Test
   void closedLargeRequestsDoNotPreventDeletingTheNamespace() {
-    upgrade();
     Actor ann = new Actor("ann", any -> {});
     requests.withdraw("n", prepare(files(32, 1, "x"), REVIEWED).run().join().request(), ann).join();
     for (int i = 0; i < 11; i++) {

@@ -1,5 +1,7 @@
 package dev.muster.config.change.request;
 
+import dev.muster.store.replicated.LocalStore;
+import java.util.EnumSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -38,7 +40,6 @@ class NamespaceDeletionTest extends ChangeRequestFixture {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void changeRequestsDoNotPreventIt(boolean force) {
-    finishUpgrade();
     Proposal[] items =
         IntStream.range(0, 30).mapToObj(i -> proposal("item-" + i, "1")).toArray(Proposal[]::new);
     for (int i = 0; i < 340; i++) {
@@ -51,7 +52,6 @@ class NamespaceDeletionTest extends ChangeRequestFixture {
 
   @Test
   void everythingGoesInOneRevision() {
-    finishUpgrade();
     List<Path> branches =
         List.of(
             NamespaceNodes.configs("n"),
@@ -61,7 +61,7 @@ class NamespaceDeletionTest extends ChangeRequestFixture {
             NamespaceNodes.processes("n"),
             ChangeRecord.path("n"),
             NamespaceNodes.coordination("n").resolve("queues/jobs"));
-    branches.forEach(branch -> fill(branch, 2 * MANY));
+    branches.forEach(branch -> fill(store, branch, 2 * MANY));
     long revision = store.local().revision();
 
     assertEquals(new WriteResult.Deleted(revision + 1), namespaces.delete("n", true, NONE).join());
@@ -73,9 +73,8 @@ class NamespaceDeletionTest extends ChangeRequestFixture {
 
   @Test
   void watchersOfOtherNamespacesKeepWaiting() throws Exception {
-    finishUpgrade();
     namespaces.put("other", "", NONE).join();
-    fill(NamespaceNodes.configs("n"), MANY);
+    fill(store, NamespaceNodes.configs("n"), MANY);
     long revision = store.local().revision();
     var own = store.changes(Scope.NODE, NamespaceNodes.item("n", "c7"), revision);
     var other = store.changes(Scope.SUBTREE, NamespaceNodes.configs("other"), revision);
@@ -88,8 +87,7 @@ class NamespaceDeletionTest extends ChangeRequestFixture {
 
   @Test
   void watchersReadAgainIfThereAreTooManyEvents() throws Exception {
-    finishUpgrade();
-    fill(NamespaceNodes.configs("n"), Limits.DROP_EVENTS_MAX);
+    fill(store, NamespaceNodes.configs("n"), Limits.DROP_EVENTS_MAX);
     long revision = store.local().revision();
     Path item = NamespaceNodes.item("n", "c7");
     var waiting = store.changes(Scope.NODE, item, revision);
@@ -103,8 +101,7 @@ class NamespaceDeletionTest extends ChangeRequestFixture {
 
   @Test
   void concurrentWritesLeaveNothingBehind() {
-    finishUpgrade();
-    fill(NamespaceNodes.configs("n"), MANY);
+    fill(store, NamespaceNodes.configs("n"), MANY);
     concurrentWrites.add(() -> put(configs, "late", "1").join());
 
     WriteResult result = new Namespaces(interleaving).delete("n", true, NONE).join();
@@ -119,29 +116,38 @@ class NamespaceDeletionTest extends ChangeRequestFixture {
   @Test
   void aRefusedDeletionRemovesNothing() {
     createRequest(proposal("a", "1"));
-    fill(NamespaceNodes.configs("n"), MANY);
+    fill(store, NamespaceNodes.configs("n"), MANY);
     State before = store.local();
     assertRejected(ErrorCode.NAMESPACE_NOT_EMPTY, namespaces.delete("n", false, NONE).join());
-    // A member of the previous release could not apply the deletion.
-    assertRejected(ErrorCode.SUBTREE_TOO_LARGE, namespaces.delete("n", true, NONE).join());
     assertEquals(before.revision(), store.local().revision());
   }
 
-  private void finishUpgrade() {
-    store.submit(new Command.EnableFeature(Feature.SAFE_DEFAULTS)).join();
+  /** A member of the previous release could not apply the deletion. */
+  @Test
+  void aLargeNamespaceStaysUntilTheUpgradeIsFinished() {
+    State start = LocalStore.emptyWith(EnumSet.complementOf(EnumSet.of(Feature.SAFE_DEFAULTS)));
+    try (var upgrading = new LocalStore(System::currentTimeMillis, Runnable::run, start)) {
+      var own = new Namespaces(upgrading);
+      own.put("n", "", NONE).join();
+      fill(upgrading, NamespaceNodes.configs("n"), MANY);
+      long revision = upgrading.local().revision();
+
+      assertRejected(ErrorCode.SUBTREE_TOO_LARGE, own.delete("n", true, NONE).join());
+      assertEquals(revision, upgrading.local().revision());
+    }
   }
 
-  private void fill(Path parent, int children) {
-    commit(List.of(new Change.Ensure(parent, NodeLifetime.persistent())));
+  private static void fill(LocalStore store, Path parent, int children) {
+    commit(store, List.of(new Change.Ensure(parent, NodeLifetime.persistent())));
     for (int from = 0; from < children; from += MANY) {
-      commit(
+      commit(store,
           IntStream.range(from, from + MANY)
               .<Change>mapToObj(i -> Change.Create.persistent(parent.child("c" + i), Bytes.EMPTY))
               .toList());
     }
   }
 
-  private void commit(List<Change> changes) {
+  private static void commit(LocalStore store, List<Change> changes) {
     assertInstanceOf(
         Reply.Done.class, store.submit(new Command.Transact(List.of(), changes)).join());
   }

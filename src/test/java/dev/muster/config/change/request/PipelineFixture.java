@@ -70,10 +70,6 @@ abstract class PipelineFixture {
     store.close();
   }
 
-  void upgrade() {
-    store.submit(new Command.EnableFeature(Feature.CHANGE_PIPELINE)).join();
-  }
-
   void configure(NamespaceQuota.Update quota, ChangeRule.Update rule) {
     var update = new Namespaces.NamespaceUpdate("", Retention.Update.NONE, null, quota, rule, null);
     assertInstanceOf(WriteResult.Written.class, new Namespaces(store).put("n", update, ANY).join());

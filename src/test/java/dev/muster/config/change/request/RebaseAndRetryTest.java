@@ -27,12 +27,6 @@ class RebaseAndRetryTest extends ChangeRequestFixture {
   private static final RolloutPlan CANARY =
       RolloutPlan.of(RolloutSteps.parse("10:1h,100"), Selector.all(), 0);
 
-  @BeforeEach
-  void enableFeatures() {
-    Stream.of(Feature.values())
-        .forEach(feature -> store.submit(new Command.EnableFeature(feature)).join());
-  }
-
   private static Proposal withPlan(String item, String text, RolloutPlan plan) {
     return new Proposal(item, content(text), MetadataChange.NONE, null, plan);
   }

@@ -1,5 +1,6 @@
 package dev.muster.config.change.request;
 
+import dev.muster.config.rollout.ChangeRollout;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -214,8 +215,6 @@ class RequestedRolloutsTest {
 
   @Test
   void aForcedPublicationNeedsItsApprovalsAndKeepsItsCanary() {
-    Stream.of(Feature.values())
-        .forEach(feature -> store.submit(new Command.EnableFeature(feature)).join());
     long number = ((WriteResult.RequestUpdated) createRequest("x", MetadataChange.NONE)).number();
     AuditedOperation auditEvent =
         new AuditedOperation("change-request.force-publish", "x", "ann", "", "", Map.of());
@@ -244,16 +243,15 @@ class RequestedRolloutsTest {
   }
 
   @Test
-  void anUpgradeDoesNotChangeWhichVersionsARunningRolloutSelects() {
+  void aRolloutWithoutVersionSpellingsGetsThemOnlyWithAnotherSelector() {
     Map<String, String> snapshot = Map.of("version", "2.1.0-SNAPSHOT");
-    where = Selector.parse("version >= 2");
+    where = Selector.parse("version >= 2.1");
     startApprovedRollout();
     requireApprovals(0);
-    assertFalse(plan().audience().admits(snapshot));
-    select("version >= 2.1");
-    assertFalse(plan().audience().admits(snapshot));
+    RolloutPlan stored = plan().withAudience(plan().audience().withVersionSpellings(false));
+    List<Change> changes = ChangeRollout.find(store.local(), "n", "x").setPlan(stored);
+    store.submit(new Command.Transact(List.of(), changes)).join();
 
-    store.submit(new Command.EnableFeature(Feature.VERSION_SPELLINGS)).join();
     select("version >= 2.1");
     assertFalse(plan().audience().admits(snapshot));
     select("version >= 2");
@@ -263,8 +261,7 @@ class RequestedRolloutsTest {
   }
 
   @Test
-  void aRolloutThatStartsAfterTheUpgradeReadsVersionSpellings() {
-    store.submit(new Command.EnableFeature(Feature.VERSION_SPELLINGS)).join();
+  void aNewRolloutReadsVersionSpellings() {
     where = Selector.parse("version >= 2").withVersionSpellings(false);
     startApprovedRollout();
     assertTrue(plan().audience().admits(Map.of("version", "v2.1.0")));
@@ -273,13 +270,5 @@ class RequestedRolloutsTest {
   private void select(String selector) {
     var audience = new Audience(5, Selector.parse(selector), new TreeSet<>(), List.of());
     rollouts.updatePlan("n", "x", plan -> plan.withAudience(audience), NONE).join();
-  }
-
-  @Test
-  void rejectsRolloutOfMissingItemOrOfMetadata() {
-    assertRejected(ErrorCode.UNKNOWN_ITEM, createRequest("new", MetadataChange.NONE));
-    assertRejected(
-        ErrorCode.INAPPLICABLE_CHANGE,
-        createRequest("x", new MetadataChange("team-web", null, null, null)));
   }
 }

@@ -54,12 +54,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Going back to a revision or a time, and the records that this needs. */
 class RollbackTest extends PipelineFixture {
-  @BeforeEach
-  void enableFeatures() {
-    Stream.of(Feature.values())
-        .forEach(feature -> store.submit(new Command.EnableFeature(feature)).join());
-  }
-
   /** Publishes names and contents as one import. */
   private long publishFiles(String... files) {
     List<ItemChange> changes = new ArrayList<>();

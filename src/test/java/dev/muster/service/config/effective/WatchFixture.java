@@ -80,8 +80,6 @@ final class WatchFixture implements AutoCloseable {
       };
 
   WatchFixture() {
-    Stream.of(Feature.values())
-        .forEach(each -> store.submitFromOtherNode(new Command.EnableFeature(each)));
     new Namespaces(store).put(NS, "", NONE).join();
   }
 
