@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class DataBudgetTest extends PipelineFixture {
   private static final long MB = 1_000_000;
 
-  /** With their releases, these take 8 MB. They need four batches unless they are staged. */
+  /** With their releases, these take 8 MB. */
   private static final Map<String, String> FILES = files(40, 100_000, "x");
 
   @BeforeEach
@@ -70,10 +70,12 @@ class DataBudgetTest extends PipelineFixture {
 
   @Test
   void refusesBatchesThatDoNotFitTogether() {
+    Map<String, String> files = fourBatches(6_000, "x");
     setBudget(8 * MB);
-    assertRefused(FILES, DIRECT);
-    assertTrue(setSmallestBudget(FILES) < 8.1 * MB);
-    assertPublished(FILES);
+    assertRefused(files, DIRECT);
+    long budget = setSmallestBudget(files);
+    assertPublished(files);
+    assertTrue(budget < size() + 2 * MB, budget + " for " + size());
   }
 
   @Test
@@ -97,11 +99,12 @@ class DataBudgetTest extends PipelineFixture {
 
   @Test
   void countsTheReleasesThatEarlierBatchesSupersedeAsFree() {
-    assertPublished(FILES);
-    Map<String, String> edited = files(40, 100_000, "y");
+    assertPublished(fourBatches(6_000, "x"));
+    Map<String, String> edited = fourBatches(6_000, "y");
     setBudget(size() + MB / 2);
     assertRefused(edited, DIRECT);
-    assertTrue(setSmallestBudget(edited) < size() + 2 * MB);
+    long extraBytes = setSmallestBudget(edited) - size();
+    assertTrue(extraBytes < 4 * MB, extraBytes + " bytes");
     assertPublished(edited);
   }
 

@@ -1,5 +1,6 @@
 package dev.muster.config.change.request;
 
+import java.util.SortedMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -128,18 +129,17 @@ class LargeChangesTest extends PipelineFixture {
 
   @Test
   void publishesInBatchesWhatDoesNotFitAndReportsAnInterruption() {
-    Map<String, String> files = files(40, 100_000, "x"); // Older members cannot stage.
+    SortedMap<String, String> files = fourBatches(1, "x");
     Submission submission = prepare(files, DIRECT);
-    concurrentWrites.add(() -> put("app-9/file-9.txt", "concurrent"));
+    concurrentWrites.add(() -> put(files.lastKey(), "concurrent"));
 
     Outcome outcome = submission.run().join();
 
     assertNotNull(outcome.rejection());
-    assertEquals(30, outcome.published().size());
-    assertEquals(31, contents().size());
+    assertEquals(450, outcome.published().size());
+    assertEquals(451, contents().size());
     assertNull(prepare(files, DIRECT).run().join().rejection());
     assertEquals(files, contents());
-    assertNull(store.local().tree().find(STAGED));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.muster.config.change.request;
 
+import java.util.SortedMap;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.muster.config.InterleavingStore;
@@ -131,6 +132,15 @@ abstract class PipelineFixture {
     Map<String, String> files = new TreeMap<>();
     for (int i = 0; i < count; i++) {
       files.put("app-%d/file-%d.txt".formatted(i % 50, i), i + fill.repeat(bytes));
+    }
+    return files;
+  }
+
+  /** Returns 600 files that need four batches, because their long names cannot be staged. */
+  static SortedMap<String, String> fourBatches(int bytes, String fill) {
+    SortedMap<String, String> files = new TreeMap<>();
+    for (int i = 0; i < 600; i++) {
+      files.put("%03d%s.txt".formatted(i, "n".repeat(2_000)), i + fill.repeat(bytes));
     }
     return files;
   }

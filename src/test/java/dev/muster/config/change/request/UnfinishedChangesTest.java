@@ -1,5 +1,6 @@
 package dev.muster.config.change.request;
 
+import java.util.SortedMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -28,7 +29,7 @@ import org.pcollections.TreePMap;
 
 /** Tests changes that stop between their batches. Without staging, ten files fill a batch. */
 class UnfinishedChangesTest extends PipelineFixture {
-  private static final Map<String, String> FILES = files(40, 100_000, "x");
+  private static final SortedMap<String, String> FILES = fourBatches(1, "x");
 
   private List<ChangeTimeline.Entry> timeline() {
     return new ChangeTimeline(store.local(), "n", item -> true, null, null)
@@ -58,7 +59,7 @@ class UnfinishedChangesTest extends PipelineFixture {
           throw new IllegalStateException("the server stopped");
         });
     assertThrows(CompletionException.class, () -> submission.run().join());
-    assertEquals(20, contents().size());
+    assertEquals(300, contents().size());
     return timeline().stream().map(ChangeTimeline.Entry::revision).sorted().toList();
   }
 
@@ -113,12 +114,12 @@ class UnfinishedChangesTest extends PipelineFixture {
     assertEquals(List.of("incomplete", "incomplete"), outcomes());
     List<String> problem =
         List.of(
-            "It has 40 items, and stopped after revisions %d, %d."
+            "It has 600 items, and stopped after revisions %d, %d."
                 .formatted(revisions.get(0), revisions.get(1)));
     assertEquals(problem, problemsAMinuteLater());
 
     put("other.txt", "unrelated");
-    put(new TreeMap<>(FILES).lastKey(), "only one of the remaining items");
+    put(FILES.lastKey(), "only one of the remaining items");
     assertEquals(1, recordsAfterReaping());
     assertEquals(problem, problems());
 
@@ -145,7 +146,7 @@ class UnfinishedChangesTest extends PipelineFixture {
   @Test
   void aRejectedBatchLeavesTheEarlierOnesIncomplete() {
     Submission submission = prepare(FILES, DIRECT);
-    concurrentWrites.add(() -> put("app-9/file-9.txt", "concurrent"));
+    concurrentWrites.add(() -> put(FILES.lastKey(), "concurrent"));
 
     assertNotNull(submission.run().join().rejection());
 
