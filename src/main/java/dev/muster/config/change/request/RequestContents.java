@@ -1,5 +1,6 @@
 package dev.muster.config.change.request;
 
+import dev.muster.error.SuggestedCommand;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.RejectedWriteException;
 import dev.muster.config.WriteResult.Rejected;
@@ -57,7 +58,7 @@ final class RequestContents {
     for (Item item : request.items()) {
       RolloutPlan plan = request.planOf(item);
       changes.add(
-          new ItemChange(item.name(), new RequestedEdit(item))
+          new ItemChange(item.name(), new RequestedEdit(request.number(), item))
               .withCanary(plan == null ? null : plan.withApprovals(request.approvals().size())));
     }
     var publication =
@@ -72,10 +73,10 @@ final class RequestContents {
         .withRequest(request.number());
   }
 
-  private record RequestedEdit(Item item) implements ItemEdit {
+  private record RequestedEdit(long request, Item item) implements ItemEdit {
     @Override
     public @Nullable ItemVersion apply(CurrentItem current) {
-      return requestedVersion(item, current);
+      return requestedVersion(request, item, current);
     }
 
     @Override
@@ -84,9 +85,10 @@ final class RequestContents {
     }
   }
 
-  private static @Nullable ItemVersion requestedVersion(Item item, CurrentItem current) {
+  private static @Nullable ItemVersion requestedVersion(long request, Item item, CurrentItem current) {
     if (item.isOutdated(current.state(), current.namespace())) {
-      throw baseMoved(current, "the change request was made. Review the diff and rebase it.");
+      String rebase = SuggestedCommand.in(current.namespace(), "request rebase " + request);
+      throw baseMoved(current, "the change request was made. Run " + rebase + ", and review the diff.");
     }
     Content content = item.content();
     if (content == null) {

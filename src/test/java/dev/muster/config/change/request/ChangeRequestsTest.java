@@ -189,6 +189,16 @@ class ChangeRequestsTest extends ChangeRequestFixture {
   }
 
   @Test
+  void anOutdatedRequestNamesTheCommandThatRebasesIt() {
+    createRequest(proposal("y", "1"));
+    long number = createRequest(proposal("x", "1"));
+    put(configs, "x", "2").join();
+    var refusal = (WriteResult.Rejected) requests.publish("n", number, actor("ann"), null).join();
+    assertEquals(ErrorCode.BASE_MOVED, refusal.code());
+    assertTrue(refusal.detail().contains("'muster -n n request rebase 2'"), refusal::detail);
+  }
+
+  @Test
   void aReviewerStopsAPublicationInFlight() {
     setReviewPolicy(1);
     long number = createRequest(proposal("x", "1"));
