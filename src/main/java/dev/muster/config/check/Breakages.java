@@ -29,10 +29,23 @@ final class Breakages {
   void add(ClientSpec client, MusterException error, Set<String> items, boolean mayQuoteSecret) {
     Breakage same =
         byError.computeIfAbsent(
-            error.detail(),
+            cause(error),
             first -> new Breakage(error.code(), mayQuoteSecret, new HashSet<>(), new HashSet<>()));
     same.applications.add(client.app());
     same.items.addAll(items);
+  }
+
+  /** The error itself advises creating a missing include, which is wrong if the change deletes it. */
+  private String cause(MusterException error) {
+    if (!(error.member("include") instanceof String deleted && edited.contains(deleted))) {
+      return error.detail();
+    }
+    String source =
+        error.member("item") instanceof String item
+            ? item + ", line " + error.member("line") + ","
+            : "The application's request";
+    return "%s includes '%s'. Remove that include, or write '%s?' to make it optional."
+        .formatted(source, deleted, deleted);
   }
 
   List<HarmFinding> findings() {
@@ -53,7 +66,7 @@ final class Breakages {
         : finding.quoting(MusterException.sentence(error), breakage.items);
   }
 
-  private static String reason(ErrorCode code) {
+  static String reason(ErrorCode code) {
     return switch (code) {
       case UNREADABLE_LAYER -> "a file does not parse.";
       case UNKNOWN_INCLUDE, UNKNOWN_ITEM -> "a file that it needs does not exist.";

@@ -41,6 +41,7 @@ final class LayerSource {
   final WorkBudget budget;
   private final String namespace;
   private final Secrets secrets;
+  private final boolean keepsSecretValues;
 
   /** The secrets that a change writes, which are empty in its preview. */
   private final Map<String, Content> plannedSecrets;
@@ -49,18 +50,25 @@ final class LayerSource {
   private final IdentityHashMap<ParsedItem, Boolean> computesNames = new IdentityHashMap<>();
 
   LayerSource(State state, String namespace, Secrets secrets) {
-    this(state, namespace, secrets, Map.of(), new WorkBudget());
+    this(state, namespace, secrets, false, Map.of(), new WorkBudget());
+  }
+
+  /** Returns the items as processes get them. Never use it to check a change or a dry run. */
+  static LayerSource withSecretValues(State state, String namespace, Secrets secrets) {
+    return new LayerSource(state, namespace, secrets, true, Map.of(), new WorkBudget());
   }
 
   private LayerSource(
       State state,
       String namespace,
       Secrets secrets,
+      boolean keepsSecretValues,
       Map<String, Content> plannedSecrets,
       WorkBudget budget) {
     this.state = state;
     this.namespace = namespace;
     this.secrets = secrets;
+    this.keepsSecretValues = keepsSecretValues;
     this.plannedSecrets = plannedSecrets;
     this.budget = budget;
   }
@@ -84,7 +92,7 @@ final class LayerSource {
       }
       after = result.state();
     }
-    return new LayerSource(after, namespace, secrets, planned, budget);
+    return new LayerSource(after, namespace, secrets, false, planned, budget);
   }
 
   /** Returns a search for the grants that processes lack to read these items. */
@@ -113,8 +121,8 @@ final class LayerSource {
               stored.isEncrypted()
                   ? stored.withData(secrets.decrypt(state, namespace, item, stored.data()), false)
                   : stored;
-          return withoutValues(
-              budget.parsed(ParsedItemCache.SHARED.forClient(client).parse(item, plain)));
+          ParsedItem parsed = budget.parsed(ParsedItemCache.SHARED.forClient(client).parse(item, plain));
+          return keepsSecretValues ? parsed : withoutValues(parsed);
         });
   }
 

@@ -71,7 +71,7 @@ final class Load implements Viewer {
 
   @Override
   public boolean mayReveal(String item) {
-    return true; // The source drops the values.
+    return true; // The source decides about the values.
   }
 
   @Override

@@ -137,7 +137,7 @@ final class RunningReads {
         .filter(process -> requestsOf(process, namespace).anyMatch(request::equals));
   }
 
-  private static Stream<ClientSpec> requestsOf(ClientProcess process, String namespace) {
+  static Stream<ClientSpec> requestsOf(ClientProcess process, String namespace) {
     return process.isEnded()
         ? Stream.empty()
         : process.readings().flatMap(reading -> Stream.ofNullable(reading.spec(namespace)));

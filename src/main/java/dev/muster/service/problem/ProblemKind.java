@@ -43,6 +43,7 @@ public enum ProblemKind {
   APPLICATION_DENIED("applications", Severity.CRITICAL, Scope.APPLICATION),
   ACCESS_UNKNOWN("applications", Severity.ADVICE, Scope.APPLICATION),
   CLIENT_NAME_TAKEN("applications", Severity.NOTICE, Scope.APPLICATION),
+  CONFIG_BROKEN("applications", Severity.CRITICAL, Scope.APPLICATION),
   CONFIG_REJECTED("applications", Severity.CRITICAL, Scope.ITEM),
   RESTART_NEEDED("applications", Severity.NOTICE, Scope.APPLICATION),
   BUILD_NEEDED("applications", Severity.NOTICE, Scope.APPLICATION),

@@ -1,5 +1,6 @@
 package dev.muster.service.problem;
 
+import dev.muster.config.secret.Secrets;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.concurrent.Scheduler;
@@ -37,6 +38,7 @@ public class ProblemService {
   private final EffectiveConfigs configs;
   private final Finding.AddOns addOns;
   private final RequestProblems requests;
+  private final LoadProblems loads;
   private final DisplacedProcesses displaced;
 
   /** Scans one state at a time, however many callers ask. Only it uses {@link #latest}. */
@@ -55,6 +57,7 @@ public class ProblemService {
       BlockingQueries queries,
       ClusterNodes nodes,
       EffectiveConfigs configs,
+      Secrets secrets,
       Finding.AddOns addOns,
       Traffic traffic,
       DisplacedProcesses displaced) {
@@ -65,6 +68,7 @@ public class ProblemService {
     this.addOns = addOns;
     this.displaced = displaced;
     this.requests = new RequestProblems(traffic, store.clock());
+    this.loads = new LoadProblems(secrets);
   }
 
   @PreDestroy
@@ -115,6 +119,7 @@ public class ProblemService {
       var data = new DataProblems(store, state);
       List<Finding> found = data.find(scan == null ? Map.of() : scan.waits);
       found.addAll(new AccessProblems(state, store.clock().millis()).find(configs));
+      found.addAll(loads.find(state));
       found.addAll(requests.find(state));
       found.addAll(RestartProblems.find(state, configs, found));
       found.addAll(addOns.find(state));

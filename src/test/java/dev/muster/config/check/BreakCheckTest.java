@@ -75,6 +75,17 @@ class BreakCheckTest {
   }
 
   @Test
+  void advisesCreatingAMissingIncludeUnlessTheChangeDeletesIt() {
+    runCartWithInclude();
+    String deletion = ((WriteResult.Rejected) fixture.delete("shared/db.yaml")).detail();
+    assertTrue(deletion.contains("cart.yaml, line 1, includes 'shared/db.yaml'. Remove that include"), deletion);
+    assertFalse(deletion.contains("Create it"), deletion);
+
+    String edit = ((WriteResult.Rejected) fixture.put("cart.yaml", "muster.include: mq.yaml")).detail();
+    assertTrue(edit.contains("'mq.yaml', which does not exist. Create it"), edit);
+  }
+
+  @Test
   void protectsWhatOnlyACanaryIncludes() {
     runCartWithInclude();
     fixture.put("shared/mq.yaml", "host: mq1");

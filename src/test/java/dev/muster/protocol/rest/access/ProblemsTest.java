@@ -111,6 +111,21 @@ class ProblemsTest extends AccessFixture {
   }
 
   @Test
+  void anAllowedBreakIsListedUntilItIsRepaired() {
+    grant(REGISTER, "read configs/db.yml");
+    put(admin, "configs/till.yml", INCLUDE);
+    as(admin).delete(base + "/configs/db.yml?allow=break").then().statusCode(200);
+    read(till).statusCode(422);
+    assertEquals(List.of("config-broken"), kinds(till));
+    String other = tokenWithGrant("read", "/namespaces/" + namespace + "/configs/db.yml");
+    assertEquals(List.of(), kinds(other));
+
+    put(admin, "configs/db.yml", "pool: 2");
+    read(till).statusCode(200);
+    assertEquals(List.of(), kinds(admin));
+  }
+
+  @Test
   void aCanaryAndAChangeRequestAreRefusedToo() {
     var named = containsString("configs/db.yml");
     refused(till, "rollouts/till.yml?percent=1", INCLUDE).body("detail", named);
