@@ -24,6 +24,9 @@ record DataBudget(State state, long capacityBytes) {
   /** Allows for the folders of staged data. */
   private static final long MARGIN_BYTES = 4 << 10;
 
+  /** The part of a log entry that is kept free for the store's own guards. */
+  private static final long FENCE_BYTES = 16 << 10;
+
   /** Returns whether the changes fit without any eviction, however they are split. */
   boolean isAmple(List<Change> changes) {
     TransactionCost cost = cost(state, changes);
@@ -84,7 +87,9 @@ record DataBudget(State state, long capacityBytes) {
 
   /** Returns the temporary space of a transaction that is too large for one log entry. */
   private static long stagedBytes(TransactionCost cost, List<Change> changes) {
-    if (cost.payloadBytes() <= Limits.TRANSACTION_BYTES_MAX) {
+    // An entry also holds the path of each change, which its guards may repeat twice.
+    long pathBytes = 3 * changes.stream().mapToLong(change -> change.path().utf8Length()).sum();
+    if (cost.payloadBytes() + pathBytes + FENCE_BYTES <= Limits.TRANSACTION_BYTES_MAX) {
       return 0;
     }
     long nodes = changes.stream().filter(change -> change.data() != null).count();

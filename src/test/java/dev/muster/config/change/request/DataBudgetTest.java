@@ -12,7 +12,6 @@ import dev.muster.config.change.request.ChangePipeline.Route;
 import dev.muster.config.history.EvictingStore;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,9 +52,13 @@ class DataBudgetTest extends PipelineFixture {
 
   /** Sets the smallest budget with which the files pass the check, and returns it. */
   private long setSmallestBudget(Map<String, String> files) {
+    return setSmallestBudget(files, 1_000);
+  }
+
+  private long setSmallestBudget(Map<String, String> files, long precisionBytes) {
     long refused = 2 * MB;
     long accepted = 20 * MB;
-    while (accepted - refused > 1_000) {
+    while (accepted - refused > precisionBytes) {
       long middle = (refused + accepted) / 2;
       setBudget(middle);
       if (Blocker.from(null, prepare(files, DIRECT)::check).isEmpty()) {
@@ -73,7 +76,7 @@ class DataBudgetTest extends PipelineFixture {
     Map<String, String> files = fourBatches(6_000, "x");
     setBudget(8 * MB);
     assertRefused(files, DIRECT);
-    long budget = setSmallestBudget(files);
+    long budget = setSmallestBudget(files, MB / 3);
     assertPublished(files);
     assertTrue(budget < size() + 2 * MB, budget + " for " + size());
   }
@@ -103,7 +106,7 @@ class DataBudgetTest extends PipelineFixture {
     Map<String, String> edited = fourBatches(6_000, "y");
     setBudget(size() + MB / 2);
     assertRefused(edited, DIRECT);
-    long extraBytes = setSmallestBudget(edited) - size();
+    long extraBytes = setSmallestBudget(edited, MB / 3) - size();
     assertTrue(extraBytes < 4 * MB, extraBytes + " bytes");
     assertPublished(edited);
   }
