@@ -124,8 +124,8 @@ public final class ConfigLimits {
   public static final int SMALL_REQUEST_ITEMS_MAX = 32;
 
   /**
-   * The items of a namespace's closed requests that exceed {@link #SMALL_REQUEST_ITEMS_MAX}.
-   * Each is a node, and a namespace must stay small enough to be deleted.
+   * The items of a namespace's closed requests that exceed {@link #SMALL_REQUEST_ITEMS_MAX}. Each
+   * is a node, and a namespace must stay small enough to be deleted.
    */
   public static final int RETAINED_LARGE_REQUEST_ITEMS_MAX = 4_000;
 

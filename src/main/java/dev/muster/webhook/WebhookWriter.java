@@ -18,7 +18,6 @@ import dev.muster.outbox.Webhook.Format;
 import dev.muster.outbox.Webhook.Settings;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;

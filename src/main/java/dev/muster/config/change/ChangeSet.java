@@ -5,8 +5,6 @@ import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
-import dev.muster.store.core.Feature;
-import dev.muster.store.core.State;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

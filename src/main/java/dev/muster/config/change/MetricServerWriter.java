@@ -5,7 +5,6 @@ import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.MetricServer;
-import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.secret.Credentials;
 import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;

@@ -15,7 +15,6 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -272,7 +271,8 @@ public final class Plan {
   public Plan withCanary(RolloutPlan canary) {
     List<Step> delivered = new ArrayList<>();
     for (Step step : steps) {
-      ItemChange change = step.action == Action.UNCHANGED ? step.change : step.change.withCanary(canary);
+      ItemChange change =
+          step.action == Action.UNCHANGED ? step.change : step.change.withCanary(canary);
       delivered.add(new Step(change, step.action, step.before, step.after));
     }
     return new Plan(planner, state, withSteps(delivered).changeSet, delivered, problems);

@@ -5,7 +5,6 @@ import dev.muster.config.application.process.EnvFileReaders;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.Plan.Step;
 import dev.muster.config.item.Content;
-import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.schema.ContentValidator;
@@ -14,17 +13,13 @@ import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
-import dev.muster.format.Format;
-import dev.muster.format.Problem;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -35,7 +35,9 @@ final class Breakages {
     same.items.addAll(items);
   }
 
-  /** The error itself advises creating a missing include, which is wrong if the change deletes it. */
+  /**
+   * The error itself advises creating a missing include, which is wrong if the change deletes it.
+   */
   private String cause(MusterException error) {
     if (!(error.member("include") instanceof String deleted && edited.contains(deleted))) {
       return error.detail();

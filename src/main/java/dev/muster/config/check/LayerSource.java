@@ -121,7 +121,8 @@ final class LayerSource {
               stored.isEncrypted()
                   ? stored.withData(secrets.decrypt(state, namespace, item, stored.data()), false)
                   : stored;
-          ParsedItem parsed = budget.parsed(ParsedItemCache.SHARED.forClient(client).parse(item, plain));
+          ParsedItem parsed =
+              budget.parsed(ParsedItemCache.SHARED.forClient(client).parse(item, plain));
           return keepsSecretValues ? parsed : withoutValues(parsed);
         });
   }

@@ -8,7 +8,6 @@ import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
@@ -152,7 +151,8 @@ public record ChangeRecord(
   }
 
   /**
-   * Returns the changes that store this record. There are none if it might keep a deletion or an abort from passing a full data budget.
+   * Returns the changes that store this record. There are none if it might keep a deletion or an
+   * abort from passing a full data budget.
    */
   public List<Change> put(State state, String namespace) {
     List<String> listed = new ArrayList<>();

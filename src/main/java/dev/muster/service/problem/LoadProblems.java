@@ -42,7 +42,10 @@ final class LoadProblems {
 
   private static Finding problem(ClientSpec request, String reason) {
     String profiles =
-        request.profiles().isEmpty() ? "" : "with --profile " + String.join(",", request.profiles()) + ", ";
-    return ProblemKind.CONFIG_BROKEN.at(request.namespace(), request.app(), profiles + "because " + reason);
+        request.profiles().isEmpty()
+            ? ""
+            : "with --profile " + String.join(",", request.profiles()) + ", ";
+    return ProblemKind.CONFIG_BROKEN.at(
+        request.namespace(), request.app(), profiles + "because " + reason);
   }
 }

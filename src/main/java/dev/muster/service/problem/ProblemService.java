@@ -1,10 +1,10 @@
 package dev.muster.service.problem;
 
-import dev.muster.config.secret.Secrets;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.secret.Secrets;
 import dev.muster.discovery.registration.DisplacedProcesses;
 import dev.muster.service.Action;
 import dev.muster.service.Call;

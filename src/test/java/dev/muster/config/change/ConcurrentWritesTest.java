@@ -1,6 +1,5 @@
 package dev.muster.config.change;
 
-import dev.muster.store.core.Limits;
 import static dev.muster.format.parse.Documents.NO_LINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -34,7 +33,7 @@ import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
+import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
@@ -57,8 +56,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,7 +68,7 @@ class ConcurrentWritesTest {
   private static final Precondition NO_PRECONDITION = new Precondition.None();
 
   /** A write of this size replaces the item without a merge, and so has other guards. */
-  private static final int UNMERGED_BYTES = Limits.TRANSACTION_BYTES_MAX / 2;
+  private static final int UNMERGED_BYTES = Limits.NODE_DATA_BYTES_MAX;
 
   private static final String PORT_SCHEMA =
       "{\"properties\":{\"port\":{\"type\":\"integer\",\"maximum\":65535}}}";

@@ -22,8 +22,6 @@ import dev.muster.outbox.Outbox;
 import dev.muster.outbox.WebhookFixture;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.LocalStore;

@@ -111,7 +111,7 @@ class SecretItemsTest {
 
   /** Otherwise the canary's ciphertext would be served as plain content. */
   @Test
-  void rejectsRequestedRolloutAfterItemBecamePlain() {
+  void aRequestedRolloutStaysSecretAfterTheItemBecamePlain() {
     putSecret("db.yaml", "password: none");
     ChangeRequests requests = new ChangeRequests(store, secrets);
     RolloutPlan plan = RolloutPlan.of(RolloutSteps.parse("5:10m,100"), Selector.all(), 0);
@@ -126,11 +126,18 @@ class SecretItemsTest {
     put(configs.withRevealPermission(), "db.yaml", "password: none", secret(false));
     ChangeRequests.Actor ann = new ChangeRequests.Actor("ann", any -> {});
     assertInstanceOf(WriteResult.RequestUpdated.class, requests.rebase("n", number, ann).join());
-    WriteResult rejected = requests.publish("n", number, ann, null).join();
-    assertEquals(
-        ErrorCode.INAPPLICABLE_CHANGE,
-        assertInstanceOf(WriteResult.Rejected.class, rejected).code(),
-        rejected::toString);
+    assertInstanceOf(
+        WriteResult.RequestUpdated.class, requests.publish("n", number, ann, null).join());
+    assertTrue(Content.of(Rollouts.find(store.local(), "n", "db.yaml").content()).isEncrypted());
+    new RolloutWriter(store, secrets)
+        .promote(
+            "n",
+            "db.yaml",
+            Publication.ANONYMOUS,
+            new Precondition.None(),
+            (state, rollout) -> true)
+        .join();
+    assertEquals("password: " + PASSWORD + "!", decrypt("db.yaml"));
   }
 
   @Test

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
 import dev.muster.config.WriteResult;
+import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.Initiator;
 import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.request.ChangeRequests;
@@ -77,11 +78,27 @@ class BreakCheckTest {
   @Test
   void advisesCreatingAMissingIncludeUnlessTheChangeDeletesIt() {
     runCartWithInclude();
-    String deletion = ((WriteResult.Rejected) fixture.delete("shared/db.yaml")).detail();
-    assertTrue(deletion.contains("cart.yaml, line 1, includes 'shared/db.yaml'. Remove that include"), deletion);
+    Initiator reader =
+        new Initiator() {
+          @Override
+          public boolean showsContent(String item) {
+            return true;
+          }
+        };
+    DirectChanges items = fixture.items.with(changeSet -> changeSet.withInitiator(reader));
+    WriteResult deleted = items.delete("n", "shared/db.yaml", Publication.ANONYMOUS, NONE).join();
+    String deletion = ((WriteResult.Rejected) deleted).detail();
+    assertTrue(
+        deletion.contains("cart.yaml, line 1, includes 'shared/db.yaml'. Remove that include"),
+        deletion);
     assertFalse(deletion.contains("Create it"), deletion);
 
-    String edit = ((WriteResult.Rejected) fixture.put("cart.yaml", "muster.include: mq.yaml")).detail();
+    var content = CheckFixture.content("cart.yaml", "muster.include: mq.yaml");
+    WriteResult edited =
+        items
+            .put("n", "cart.yaml", content, MetadataChange.NONE, Publication.ANONYMOUS, NONE)
+            .join();
+    String edit = ((WriteResult.Rejected) edited).detail();
     assertTrue(edit.contains("'mq.yaml', which does not exist. Create it"), edit);
   }
 

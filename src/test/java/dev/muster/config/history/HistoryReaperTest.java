@@ -14,6 +14,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
@@ -21,6 +22,7 @@ import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.Precondition;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -31,7 +33,14 @@ class HistoryReaperTest {
   private static final long DAY = TimeUnit.DAYS.toMillis(1);
   private long clockMillis = 1_000 * DAY;
   private long termMillis;
-  private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
+
+  /** Only without this feature does a deleted namespace leave histories behind. */
+  private final LocalStore store =
+      new LocalStore(
+          () -> clockMillis,
+          Runnable::run,
+          LocalStore.emptyWith(EnumSet.complementOf(EnumSet.of(Feature.SAFE_DEFAULTS))));
+
   private final Namespaces namespaces = new Namespaces(store);
   private final DirectChanges configs = new DirectChanges(store);
   private final HistoryReaper reaper = new HistoryReaper(store, () -> clockMillis);

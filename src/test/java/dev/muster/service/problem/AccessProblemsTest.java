@@ -16,7 +16,6 @@ import dev.muster.config.secret.Secrets;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.LocalStore;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.muster.config.WriteResult;
-import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.ProcessIndex;
+import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.RunningProcesses;
 import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.NamespaceQuota;
@@ -74,12 +74,16 @@ class LoadProblemsTest {
 
   @Test
   void namesOnlyTheProfilesThatFail() {
-    run(CART, ClientSpec.of("shop", "cart", List.of("prod")), ClientSpec.of("shop", "pay", List.of()));
+    run(
+        CART,
+        ClientSpec.of("shop", "cart", List.of("prod")),
+        ClientSpec.of("shop", "pay", List.of()));
     assertEquals(List.of(), problems());
 
     put("cart-prod.yaml", "a: ${b}\nb: ${a}");
     assertEquals(
-        List.of("cart with --profile prod, because an include or a reference is circular."), problems());
+        List.of("cart with --profile prod, because an include or a reference is circular."),
+        problems());
   }
 
   @Test
@@ -92,7 +96,8 @@ class LoadProblemsTest {
     var process = ProcessIndex.of(store.local(), "shop").all().get(0);
     Change end =
         new Change.SetAttributes(
-            ProcessRecord.path("shop", process.identity()), Change.attributes(Map.of("ended", "true")));
+            ProcessRecord.path("shop", process.identity()),
+            Change.attributes(Map.of("ended", "true")));
     store.submit(new Command.Transact(List.of(), List.of(end))).join();
     assertEquals(List.of(), problems());
   }
@@ -102,7 +107,8 @@ class LoadProblemsTest {
     run(CART);
     RolloutPlan plan = RolloutPlan.of(RolloutSteps.parse("10:1h,100"), Selector.all(), 0);
     Content broken = content("cart.yaml", "muster.include: missing.yaml");
-    assertWritten(new RolloutWriter(store).put("shop", "cart.yaml", broken, plan, 0, BREAKING, ANY));
+    assertWritten(
+        new RolloutWriter(store).put("shop", "cart.yaml", broken, plan, 0, BREAKING, ANY));
     assertEquals(List.of(), problems());
   }
 
@@ -138,7 +144,12 @@ class LoadProblemsTest {
   private void setAppNamedLayers(boolean isOn) {
     var update =
         new Namespaces.NamespaceUpdate(
-            null, Retention.Update.NONE, null, NamespaceQuota.Update.NONE, ChangeRule.Update.NONE, isOn);
+            null,
+            Retention.Update.NONE,
+            null,
+            NamespaceQuota.Update.NONE,
+            ChangeRule.Update.NONE,
+            isOn);
     assertWritten(new Namespaces(store).put("shop", update, ANY));
   }
 

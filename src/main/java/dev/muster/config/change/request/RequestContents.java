@@ -1,6 +1,5 @@
 package dev.muster.config.change.request;
 
-import dev.muster.error.SuggestedCommand;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.RejectedWriteException;
 import dev.muster.config.WriteResult.Rejected;
@@ -28,8 +27,8 @@ import dev.muster.config.review.ChangeRequest.Item;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.error.ErrorCode;
+import dev.muster.error.SuggestedCommand;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
@@ -85,10 +84,12 @@ final class RequestContents {
     }
   }
 
-  private static @Nullable ItemVersion requestedVersion(long request, Item item, CurrentItem current) {
+  private static @Nullable ItemVersion requestedVersion(
+      long request, Item item, CurrentItem current) {
     if (item.isOutdated(current.state(), current.namespace())) {
       String rebase = SuggestedCommand.in(current.namespace(), "request rebase " + request);
-      throw baseMoved(current, "the change request was made. Run " + rebase + ", and review the diff.");
+      throw baseMoved(
+          current, "the change request was made. Run " + rebase + ", and review the diff.");
     }
     Content content = item.content();
     if (content == null) {
@@ -195,8 +196,7 @@ final class RequestContents {
     var own = ChangeScope.of(request.itemNames().toList(), PlanReaders.of(plan).readers());
     // A shared file's canary is published only once the team that has rolled back has tried it.
     boolean needsEvidence =
-        request.origin().source() != null
-            && plan.changeSet().wholeRollout() != null;
+        request.origin().source() != null && plan.changeSet().wholeRollout() != null;
     if (!(needsEvidence ? rollback.stops(own) : rollback.overlaps(own))) {
       return plan;
     }

@@ -1,16 +1,13 @@
 package dev.muster.config.label.write;
 
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.history.Releases;
-import dev.muster.config.history.Retention;
 import dev.muster.config.label.SharedLabel;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.secret.Secrets;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -20,7 +17,6 @@ import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**

@@ -1,7 +1,5 @@
 package dev.muster.config.change.request;
 
-import dev.muster.store.replicated.LocalStore;
-import java.util.EnumSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -24,8 +22,10 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.Scope;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -140,7 +140,8 @@ class NamespaceDeletionTest extends ChangeRequestFixture {
   private static void fill(LocalStore store, Path parent, int children) {
     commit(store, List.of(new Change.Ensure(parent, NodeLifetime.persistent())));
     for (int from = 0; from < children; from += MANY) {
-      commit(store,
+      commit(
+          store,
           IntStream.range(from, from + MANY)
               .<Change>mapToObj(i -> Change.Create.persistent(parent.child("c" + i), Bytes.EMPTY))
               .toList());

@@ -1,6 +1,5 @@
 package dev.muster.config.change.request;
 
-import java.util.SortedMap;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.muster.config.InterleavingStore;
@@ -30,8 +29,6 @@ import dev.muster.config.transfer.archive.ContentTypes;
 import dev.muster.error.ErrorCode;
 import dev.muster.service.Errors;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.Precondition;
@@ -40,6 +37,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,6 +1,5 @@
 package dev.muster.config.change.request;
 
-import dev.muster.config.rollout.ChangeRollout;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -24,6 +23,7 @@ import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Audience;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
@@ -35,7 +35,6 @@ import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
@@ -47,7 +46,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -248,7 +246,8 @@ class RequestedRolloutsTest {
     where = Selector.parse("version >= 2.1");
     startApprovedRollout();
     requireApprovals(0);
-    RolloutPlan stored = plan().withAudience(plan().audience().withVersionSpellings(false));
+    var audience = new Audience(5, where.withVersionSpellings(false), new TreeSet<>(), List.of());
+    RolloutPlan stored = plan().withAudience(audience);
     List<Change> changes = ChangeRollout.find(store.local(), "n", "x").setPlan(stored);
     store.submit(new Command.Transact(List.of(), changes)).join();
 

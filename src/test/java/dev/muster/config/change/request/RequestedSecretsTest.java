@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.DirectChanges;
+import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.harm.Harm;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
-import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.error.ErrorCode;
@@ -99,10 +99,12 @@ class RequestedSecretsTest extends ChangeRequestFixture {
     find(number).items().forEach(item -> assertTrue(item.content().isEncrypted(), item.name()));
     assertInstanceOf(
         WriteResult.RequestUpdated.class, writer.publish("n", number, actor("ann"), null).join());
-    for (String item : List.of("x", "deleted")) {
+    new RolloutWriter(store, secrets)
+        .promote("n", "canary", ANN, NONE, (state, rollout) -> true)
+        .join();
+    for (String item : List.of("x", "deleted", "canary")) {
       Bytes stored = Configs.find(store.local(), "n", item).data();
       assertEquals("clear", secrets.decrypt(store.local(), "n", item, stored).utf8());
     }
-    assertNotNull(Rollouts.find(store.local(), "n", "canary"));
   }
 }

@@ -1,6 +1,5 @@
 package dev.muster.config.change.request;
 
-import java.util.SortedMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -21,8 +20,7 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.SortedMap;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;

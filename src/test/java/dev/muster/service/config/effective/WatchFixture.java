@@ -36,8 +36,6 @@ import dev.muster.service.Policy;
 import dev.muster.service.config.ItemWatches;
 import dev.muster.service.config.Tracking;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
@@ -49,7 +47,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /** The real polls of simulated clients, on nodes that share a store but have their own caches. */
 final class WatchFixture implements AutoCloseable {
