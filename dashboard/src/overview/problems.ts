@@ -20,6 +20,7 @@ export function groupOf({ harm, severity }: Problem): Group {
 /** The status label of some kinds, and the tab of an application's page that has their remedy. */
 export const APPLICATION_KINDS: Readonly<Record<string, { status: string; tab?: string }>> = {
   "application-denied": { status: "denied", tab: "instances" },
+  "config-broken": { status: "failing", tab: "timeline" },
   "config-rejected": { status: "rejecting", tab: "timeline" },
   "requests-failing": { status: "failing", tab: "timeline" },
   "bake-failed": { status: "unhealthy", tab: "timeline" },
