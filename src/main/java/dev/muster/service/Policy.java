@@ -65,8 +65,13 @@ public class Policy {
 
   MusterException denial(Identity identity, Permission permission) {
     Verb verb = permission.verb();
-    return new MusterException(
-            ErrorCode.NOT_ALLOWED, explainDenial(identity, verb, permission.resource()))
+    String detail = explainDenial(identity, verb, permission.resource());
+    if (identity.hasUnknownGroups()) {
+      detail +=
+          " The provider's token has _claim_names instead of your groups, as happens with too many"
+              + " groups. Let the provider send only the groups that are assigned to Muster.";
+    }
+    return new MusterException(ErrorCode.NOT_ALLOWED, detail)
         .with("verb", verb == null ? "anything" : verb.text())
         .with("on", permission.resource().toString());
   }

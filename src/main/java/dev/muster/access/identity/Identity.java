@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param name identifies the caller in audit events and release histories
  * @param roles role names; a role that does not exist grants nothing
  * @param unassigned the principals from the identity provider, set only if none has a role
+ * @param hasUnknownGroups whether the identity provider has left the groups out of its token
  * @param certificate the validity of the client certificate, if that has identified an HTTP caller
  */
 public record Identity(
@@ -19,6 +20,7 @@ public record Identity(
     String name,
     List<String> roles,
     List<Principal> unassigned,
+    boolean hasUnknownGroups,
     @Nullable Validity certificate) {
   public static final String ADMIN_ROLE = "admin";
 
@@ -59,10 +61,14 @@ public record Identity(
   }
 
   public Identity(Kind kind, String name, List<String> roles) {
-    this(kind, name, roles, List.of(), null);
+    this(kind, name, roles, List.of(), false, null);
   }
 
   public Identity withCertificate(X509Certificate own) {
-    return new Identity(kind, name, roles, unassigned, Validity.of(own));
+    return new Identity(kind, name, roles, unassigned, hasUnknownGroups, Validity.of(own));
+  }
+
+  public Identity withUnknownGroups() {
+    return new Identity(kind, name, roles, unassigned, true, certificate);
   }
 }

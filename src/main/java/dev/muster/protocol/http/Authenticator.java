@@ -55,9 +55,7 @@ public class Authenticator {
                 && singleSignOn.isProviderToken(secret)
                 && !authentication.isServiceAccountToken(secret);
     if (fromProvider) {
-      return singleSignOn
-          .verify(context)
-          .map(names -> () -> authentication.bySingleSignOn(names.get()));
+      return singleSignOn.verify(context).map(account -> () -> byAccount(account.get()));
     }
     return secret == null
         ? toUni(() -> byCertificate(context.request()))
@@ -131,6 +129,11 @@ public class Authenticator {
               + " /api/v1/access/session. For programs, create a token.");
     }
     return header.substring(BEARER.length()).trim();
+  }
+
+  private Identity byAccount(ProviderClaims.Account account) {
+    Identity identity = authentication.bySingleSignOn(account.names());
+    return account.omitsGroups() ? identity.withUnknownGroups() : identity;
   }
 
   private Identity byCertificate(HttpServerRequest request) {

@@ -17,12 +17,13 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.jwt.JsonWebToken;
 import org.jboss.logging.Logger;
 import org.jose4j.jwt.consumer.ErrorCodes;
 import org.jose4j.jwt.consumer.InvalidJwtException;
+import org.jose4j.lang.InvalidAlgorithmException;
+import org.jose4j.lang.UnresolvableKeyException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,18 +45,24 @@ public class SingleSignOn {
   private final IdentityProviderManager identities;
   private final SsoTokenStore store;
   private final ClusterClock clock;
+  private final int clockToleranceSeconds;
+  private final ProviderClaims claims;
 
   SingleSignOn(
       @ConfigProperty(name = "quarkus.oidc.tenant-enabled") boolean enabled,
       OidcAuthenticationMechanism oidc,
       IdentityProviderManager identities,
       SsoTokenStore store,
-      ClusterClock clock) {
+      ClusterClock clock,
+      @ConfigProperty(name = "quarkus.oidc.token.lifespan-grace") int clockToleranceSeconds,
+      ProviderClaims claims) {
     this.enabled = enabled;
     this.oidc = oidc;
     this.identities = identities;
     this.store = store;
     this.clock = clock;
+    this.clockToleranceSeconds = clockToleranceSeconds;
+    this.claims = claims;
   }
 
   /**
@@ -78,7 +85,7 @@ public class SingleSignOn {
   }
 
   /** Verifies the token or session. The supplier returns the user and groups until expiry. */
-  Uni<Supplier<List<Principal>>> verify(RoutingContext context) {
+  Uni<Supplier<ProviderClaims.Account>> verify(RoutingContext context) {
     return authenticate(context)
         .onItem()
         .ifNull()
@@ -87,16 +94,16 @@ public class SingleSignOn {
         .transform(SingleSignOn::error)
         .map(
             identity -> {
-              List<Principal> names = names(identity);
+              ProviderClaims.Account account = claims.account(identity);
               long expiresSeconds =
                   identity.getPrincipal() instanceof JsonWebToken token
                       ? token.getExpirationTime()
                       : 0;
               return () -> {
-                if (expiresSeconds <= clock.millis() / 1_000) {
+                if (expiresSeconds <= clock.millis() / 1_000 - clockToleranceSeconds) {
                   throw expired();
                 }
-                return names;
+                return account;
               };
             });
   }
@@ -116,7 +123,7 @@ public class SingleSignOn {
                 identity == null
                     ? oidc.getChallenge(Forwarding.clientView(context))
                         .map(SingleSignOn::toProvider)
-                    : Uni.createFrom().item(toDashboard(context, identity)))
+                    : complete(context, identity))
         .onFailure()
         .transform(SingleSignOn::error);
   }
@@ -144,20 +151,19 @@ public class SingleSignOn {
     return new Step(redirect.withHeaders(challenge.getHeaders()), List.of());
   }
 
-  private static Step toDashboard(RoutingContext context, SecurityIdentity identity) {
+  /** Ends the session if its token is refused, so that the next sign-on asks for a new token. */
+  private Uni<Step> complete(RoutingContext context, SecurityIdentity identity) {
+    return Uni.createFrom()
+        .item(() -> toDashboard(context, claims.account(identity).names()))
+        .onFailure()
+        .call(() -> signOut(context));
+  }
+
+  private static Step toDashboard(RoutingContext context, List<Principal> names) {
     Cookies.clearSession(context); // Muster's own session cookie would take precedence.
     // A relative location keeps a proxy's path prefix.
     HttpResult redirect = HttpResult.of(303).withHeader("Location", "../../../");
-    return new Step(redirect.withHeader("Cache-Control", "no-store"), names(identity));
-  }
-
-  private static List<Principal> names(SecurityIdentity identity) {
-    return Stream.concat(
-            Stream.of(new Principal(Principal.Kind.SSO, identity.getPrincipal().getName())),
-            identity.getRoles().stream()
-                .sorted()
-                .map(group -> new Principal(Principal.Kind.GROUP, group)))
-        .toList();
+    return new Step(redirect.withHeader("Cache-Control", "no-store"), names);
   }
 
   private static List<String> cookieNames(RoutingContext context) {
@@ -197,6 +203,15 @@ public class SingleSignOn {
     if (invalid.hasErrorCode(ErrorCodes.EXPIRED)) {
       return "The token has expired.";
     }
+    if (invalid.hasErrorCode(ErrorCodes.NOT_YET_VALID)) {
+      return "The token is not valid yet (nbf). Compare the clocks of the provider and this node.";
+    }
+    if (invalid.hasErrorCode(ErrorCodes.EXPIRATION_MISSING)) {
+      return "The token has no expiry (exp).";
+    }
+    if (invalid.hasErrorCode(ErrorCodes.ISSUED_AT_MISSING)) {
+      return "The token has no time of issue (iat).";
+    }
     if (invalid.hasErrorCode(ErrorCodes.AUDIENCE_INVALID)
         || invalid.hasErrorCode(ErrorCodes.AUDIENCE_MISSING)) {
       return "The token's audience (aud) does not include Muster.";
@@ -205,6 +220,13 @@ public class SingleSignOn {
         || invalid.hasErrorCode(ErrorCodes.ISSUER_MISSING)) {
       return "The token's issuer (iss) is not the configured provider.";
     }
-    return "The token is not signed by the provider.";
+    if (invalid.hasErrorCode(ErrorCodes.SIGNATURE_INVALID)
+        || invalid.getCause() instanceof UnresolvableKeyException) {
+      return "The token is not signed by the provider.";
+    }
+    if (invalid.getCause() instanceof InvalidAlgorithmException) {
+      return "The token's signature algorithm (alg) is not accepted.";
+    }
+    return "The token is malformed, or one of its claims is missing or invalid.";
   }
 }

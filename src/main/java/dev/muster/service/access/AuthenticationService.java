@@ -168,6 +168,7 @@ public class AuthenticationService {
         principals.get(0).toString(),
         roles,
         roles.isEmpty() ? principals : List.of(),
+        false,
         null);
   }
 

@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,6 +20,7 @@ import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
+import io.vertx.core.json.JsonObject;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.URI;
@@ -32,19 +34,23 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.NullAndEmptySource;
 
 @QuarkusTest
 @TestProfile(SingleSignOnTest.Profile.class)
 class SingleSignOnTest {
   private static final String ACCESS = "/api/v1/access";
   private static final String GROUPS = "[\"shop-devs\",\"all\"]";
+  private static final int CLOCK_TOLERANCE_SECONDS = 60;
 
   public static class Profile implements QuarkusTestProfile {
     @Override
@@ -52,6 +58,8 @@ class SingleSignOnTest {
       return Map.of(
           "muster.access.tokens-on-loopback",
           "true",
+          "quarkus.oidc.token.principal-claim",
+          "preferred_username",
           "muster.data.dir",
           "target/test-data/${test.fork:0}/single-sign-on");
     }
@@ -101,7 +109,7 @@ class SingleSignOnTest {
   private String claims(String issuer, String audience, long seconds, String more) {
     long now = Instant.now().getEpochSecond();
     return "{\"iss\":\"%s\",\"aud\":\"%s\",\"sub\":\"1\",\"preferred_username\":\"jane\",\"iat\":%d,\"exp\":%d%s}"
-        .formatted(issuer, audience, now, now + seconds, more);
+        .formatted(issuer, audience, now - 3_600, now + seconds, more);
   }
 
   private String token(String endpoint, String claims) {
@@ -111,6 +119,17 @@ class SingleSignOnTest {
   private String token(long seconds, String groups) {
     return token(
         "/sign", claims(provider, OpenIdProvider.CLIENT, seconds, ",\"groups\":" + groups));
+  }
+
+  /** Returns valid claims with some replaced. A null value removes a claim. */
+  private JsonObject claimsWith(JsonObject changes) {
+    var claims = new JsonObject(claims(provider, OpenIdProvider.CLIENT, 300, "")).mergeIn(changes);
+    claims.getMap().values().removeIf(Objects::isNull);
+    return claims;
+  }
+
+  private RequestSpecification withClaims(JsonObject changes) {
+    return as(token("/sign", claimsWith(changes).encode()));
   }
 
   // Bearer tokens
@@ -136,7 +155,7 @@ class SingleSignOnTest {
 
   @ParameterizedTest
   @CsvSource({
-    "/sign,  PROVIDER,               muster-test, -1,  expired",
+    "/sign,  PROVIDER,               muster-test, -61, expired",
     "/sign,  PROVIDER,               others,      300, (aud)",
     "/sign,  http://elsewhere.test,  muster-test, 300, (iss)",
     "/forge, PROVIDER,               muster-test, 300, signed",
@@ -151,6 +170,81 @@ class SingleSignOnTest {
         .contentType("application/problem+json")
         .body("code", equalTo("invalid-token"))
         .body("detail", containsString(reason));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Printer Admins,   Admins,         403",
+    "'Printer,Admins', Admins,         403",
+    "Printer Admins,   Printer Admins, 200",
+    "Admins,           Admins,         200"
+  })
+  void aStringIsOneGroup(String claim, String holder, int status) {
+    bindRole("group:" + holder);
+    withClaims(JsonObject.of("groups", claim)).get("/api/v1/namespaces").then().statusCode(status);
+  }
+
+  @ParameterizedTest
+  @NullAndEmptySource
+  void rejectsTokenWithoutUser(@Nullable String user) {
+    withClaims(JsonObject.of("preferred_username", user, "groups", "shop-devs"))
+        .get(ACCESS + "/me")
+        .then()
+        .statusCode(401)
+        .body("code", equalTo("invalid-token"))
+        .body("detail", containsString("preferred_username"), "detail", containsString("profile"));
+  }
+
+  @Test
+  void toleratesASmallDifferenceOfClocks() {
+    long now = Instant.now().getEpochSecond();
+    for (JsonObject times :
+        List.of(JsonObject.of("iat", now + 3, "nbf", now + 3), JsonObject.of("exp", now - 3))) {
+      withClaims(times).get(ACCESS + "/me").then().statusCode(200);
+    }
+    withClaims(JsonObject.of("nbf", now + 200))
+        .get(ACCESS + "/me")
+        .then()
+        .statusCode(401)
+        .body("detail", containsString("(nbf)"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"exp, , (exp)", "iat, , (iat)", "nbf, soon, malformed"})
+  void namesAnInvalidClaim(String claim, @Nullable String value, String reason) {
+    withClaims(JsonObject.of(claim, value))
+        .get(ACCESS + "/me")
+        .then()
+        .statusCode(401)
+        .body("detail", containsString(reason));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"RS256, another-key, signed", "HS256, the-key, (alg)"})
+  void namesAnInvalidKeyOrAlgorithm(String algorithm, String key, String reason) {
+    byte[] header = JsonObject.of("alg", algorithm, "kid", key).toBuffer().getBytes();
+    String encoded = Base64.getUrlEncoder().withoutPadding().encodeToString(header);
+    as(token(300, GROUPS).replaceFirst("[^.]+", encoded))
+        .get(ACCESS + "/me")
+        .then()
+        .statusCode(401)
+        .body("detail", containsString(reason));
+  }
+
+  @Test
+  void denialSaysThatTheProviderHasOmittedTheGroups() {
+    JsonObject overage = JsonObject.of("_claim_names", JsonObject.of("groups", "src1"));
+    var hint = containsString("_claim_names");
+    withClaims(overage).get("/api/v1/namespaces").then().statusCode(403).body("detail", hint);
+    withClaims(JsonObject.of("_claim_names", JsonObject.of("address", "src1")))
+        .get("/api/v1/namespaces")
+        .then()
+        .statusCode(403)
+        .body("detail", not(hint));
+
+    bindRole("sso:jane");
+    withClaims(overage).get("/api/v1/namespaces").then().statusCode(200);
+    withClaims(overage).get("/api/v1/cluster").then().statusCode(403).body("detail", hint);
   }
 
   @Test
@@ -191,14 +285,17 @@ class SingleSignOnTest {
     assertEquals(401, waiting.get().statusCode());
   }
 
-  /** Starts a long poll, and returns once it is waiting or has completed. */
+  /**
+   * Starts a long poll whose token is accepted for some seconds, and returns once it is waiting or
+   * has completed.
+   */
   private CompletableFuture<HttpResponse<String>> startLongPoll(int seconds, String namespace) {
     as(admin).put("/api/v1/namespaces/" + namespace);
     change(namespace);
     String item = Http.itemPath(namespace, "a");
     String etag = as(admin).get(item).getHeader("ETag");
     Await.until("earlier polls have ended", () -> watchers.count() == 0);
-    String token = "Bearer " + token(seconds, GROUPS);
+    String token = "Bearer " + token(seconds - CLOCK_TOLERANCE_SECONDS, GROUPS);
     var waiting =
         Http.getAsync(item, "Authorization", token, "If-None-Match", etag, "Prefer", "wait=30");
     Await.until("the poll is waiting", () -> watchers.count() > 0 || waiting.isDone());
@@ -263,6 +360,19 @@ class SingleSignOnTest {
         .delete(ACCESS + "/session")
         .then()
         .statusCode(200)
+        .cookie("q_session", equalTo(""));
+  }
+
+  @Test
+  void signOnWithoutUserLeavesNoSession() {
+    Response redirect = given().redirects().follow(false).get(SingleSignOn.PATH);
+    Map<String, String> parameters = query(redirect.getHeader("Location"));
+    JsonObject claims =
+        claimsWith(JsonObject.of("preferred_username", null, "nonce", parameters.get("nonce")));
+    sendCallback(redirect.getCookies(), parameters.get("state"), claims.encode())
+        .then()
+        .statusCode(401)
+        .body("detail", containsString("'openid profile'"))
         .cookie("q_session", equalTo(""));
   }
 

@@ -134,7 +134,7 @@ class AccessProblemsTest {
     team.start(
         "pay",
         new dev.muster.access.identity.Identity(
-            Kind.CERTIFICATE, "cn:pay", List.of("reader"), List.of(), validity),
+            Kind.CERTIFICATE, "cn:pay", List.of("reader"), List.of(), false, validity),
         true);
   }
 
