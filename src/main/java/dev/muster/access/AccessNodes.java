@@ -17,6 +17,8 @@ public final class AccessNodes {
   // The names of attributes of token, user and session nodes.
   public static final String ROLES = "roles";
   public static final String CREATED_BY = "created-by";
+  public static final String EXPIRES = "expires";
+  public static final String DISABLED = "disabled";
   public static final String LAST_USED = "last-used";
   public static final String LAST_SIGN_IN = "last-sign-in";
   public static final String DEVICES = "browsers";

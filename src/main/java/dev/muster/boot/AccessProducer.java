@@ -1,8 +1,10 @@
 package dev.muster.boot;
 
 import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.access.identity.Principal;
 import dev.muster.access.ratelimit.ClusterSettings;
 import dev.muster.access.ratelimit.RateLimiter;
+import dev.muster.access.role.Administrators;
 import dev.muster.access.role.Authorizer;
 import dev.muster.access.role.RoleBindings;
 import dev.muster.access.role.Roles;
@@ -13,10 +15,14 @@ import dev.muster.access.user.Users;
 import dev.muster.protocol.http.TrustedProxies;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
+import io.vertx.core.http.ClientAuth;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.eclipse.microprofile.config.ConfigProvider;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
 /** Creates the authentication, authorization and rate limiting components. */
@@ -42,14 +48,38 @@ class AccessProducer {
 
   @Produces
   @Singleton
-  Tokens tokens(ReplicatedStore store, OptimisticWriter writer) {
-    return new Tokens(store, writer, store.clock());
+  Administrators administrators(
+      AuthenticationMode mode,
+      MusterConfig config,
+      KubernetesConfig kubernetes,
+      @ConfigProperty(name = "quarkus.oidc.tenant-enabled") boolean hasSingleSignOn,
+      ReplicatedStore store) {
+    if (mode != AuthenticationMode.TOKENS) {
+      return Administrators.EVERY_CALLER;
+    }
+    Set<Principal.Kind> holderKinds = EnumSet.noneOf(Principal.Kind.class);
+    if (hasSingleSignOn) {
+      holderKinds.addAll(List.of(Principal.Kind.SSO, Principal.Kind.GROUP));
+    }
+    if (config.access().clientCertificates() != ClientAuth.NONE) {
+      holderKinds.addAll(List.of(Principal.Kind.URI, Principal.Kind.DNS, Principal.Kind.CN));
+    }
+    if (kubernetes.audience().isPresent()) {
+      holderKinds.add(Principal.Kind.SERVICEACCOUNT);
+    }
+    return Administrators.authenticated(holderKinds, store.clock());
   }
 
   @Produces
   @Singleton
-  Users users(ReplicatedStore store, OptimisticWriter writer) {
-    return new Users(store, writer);
+  Tokens tokens(ReplicatedStore store, OptimisticWriter writer, Administrators administrators) {
+    return new Tokens(store, writer, store.clock(), administrators);
+  }
+
+  @Produces
+  @Singleton
+  Users users(ReplicatedStore store, OptimisticWriter writer, Administrators administrators) {
+    return new Users(store, writer, administrators);
   }
 
   @Produces
@@ -76,8 +106,8 @@ class AccessProducer {
 
   @Produces
   @Singleton
-  Roles roles(OptimisticWriter writer) {
-    return new Roles(writer);
+  Roles roles(OptimisticWriter writer, Administrators administrators) {
+    return new Roles(writer, administrators);
   }
 
   @Produces

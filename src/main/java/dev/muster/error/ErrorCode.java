@@ -88,6 +88,7 @@ public enum ErrorCode {
   FOREIGN_ORIGIN(403, "Origin not allowed"),
   BUILT_IN_ROLE(403, "Built-in role"),
   ROLE_IN_USE(409, "Role in use"),
+  LAST_ADMINISTRATOR(409, "Last administrator"),
   WRONG_PASSWORD(403, "Incorrect username or password"),
   INVALID_SIGNATURE(403, "Invalid signature"),
   WEAK_PASSWORD(400, "Weak password"),

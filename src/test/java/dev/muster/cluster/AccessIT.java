@@ -62,6 +62,9 @@ class AccessIT {
       cluster.start();
       awaitStatus(cluster, token, 200);
 
+      assertEquals(409, send(cluster.nodes().get(0), "DELETE", "access/tokens/admin", token));
+      String next = "{\"name\": \"next\", \"roles\": [\"admin\"]}";
+      call(cluster.uris().get(1), "POST", "/api/v1/access/tokens", next, token).expect(201);
       assertEquals(200, send(cluster.nodes().get(0), "DELETE", "access/tokens/admin", token));
       awaitStatus(cluster, token, 401);
     }

@@ -30,9 +30,15 @@ public final class Roles {
   public static final Path PATH = Path.of("/muster/access/roles");
 
   private final OptimisticWriter writer;
+  private final Administrators administrators;
 
   public Roles(OptimisticWriter writer) {
+    this(writer, Administrators.EVERY_CALLER);
+  }
+
+  public Roles(OptimisticWriter writer, Administrators administrators) {
     this.writer = writer;
+    this.administrators = administrators;
   }
 
   public record Written(Role role, boolean created, long revision) {}
@@ -54,6 +60,8 @@ public final class Roles {
           if (existing == null) {
             AccessLimits.checkCount("roles", nodes(state).size(), AccessLimits.ROLES_MAX);
           }
+          List<Guard> guards = new ArrayList<>(List.of(unchanged));
+          guards.addAll(administrators.requireAfterReplacing(state, role));
           List<Change> changes = new ArrayList<>();
           changes.add(new Change.Ensure(PATH, NodeLifetime.persistent()));
           changes.add(
@@ -66,7 +74,7 @@ public final class Roles {
                       false)
                   : new Change.Put(path, role.encodeGrants(), role.attributes()));
           return new WriteDecision.Submit<>(
-              AccessWrites.audited(state, event, List.of(unchanged), changes),
+              AccessWrites.audited(state, event, guards, changes),
               done -> new Written(role, existing == null, done.revision()));
         });
   }
@@ -87,6 +95,7 @@ public final class Roles {
                   precondition, "the role '" + name + "'", path, state.tree().find(path)));
           requireUnassigned(state, AccessNodes.TOKENS, "token", name, guards);
           requireUnassigned(state, AccessNodes.USERS, "user", name, guards);
+          guards.addAll(administrators.requireAfterReplacing(state, new Role(name, "", List.of())));
           List<Change> changes = List.of(new Change.Delete(path));
           return new WriteDecision.Submit<>(
               AccessWrites.audited(state, event, guards, changes), Reply.Done::revision);

@@ -24,8 +24,6 @@ public record Token(
     @Nullable Long expiresMillis,
     @Nullable Long lastUsedMillis) {
 
-  static final String EXPIRES = "expires";
-
   public static Token of(String name, Node node) {
     PSortedMap<String, String> attributes = node.attributes();
     return new Token(
@@ -33,7 +31,7 @@ public record Token(
         AccessNodes.roles(node),
         node.stat().createdMillis(),
         attributes.getOrDefault(AccessNodes.CREATED_BY, ""),
-        parseMillis(attributes.get(EXPIRES)),
+        parseMillis(attributes.get(AccessNodes.EXPIRES)),
         parseMillis(attributes.get(AccessNodes.LAST_USED)));
   }
 

@@ -3,6 +3,7 @@ package dev.muster.access.token;
 import dev.muster.access.AccessLimits;
 import dev.muster.access.AccessNodes;
 import dev.muster.access.AccessWrites;
+import dev.muster.access.role.Administrators;
 import dev.muster.access.role.Role;
 import dev.muster.access.role.Roles;
 import dev.muster.audit.AuditedOperation;
@@ -47,11 +48,21 @@ public final class Tokens {
   private final ReplicatedStore store;
   private final OptimisticWriter writer;
   private final ClusterClock clock;
+  private final Administrators administrators;
   private final SecureRandom random = new SecureRandom();
 
   private final LastUseRecorder lastUse;
 
   public Tokens(ReplicatedStore store, OptimisticWriter writer, ClusterClock clock) {
+    this(store, writer, clock, Administrators.EVERY_CALLER);
+  }
+
+  public Tokens(
+      ReplicatedStore store,
+      OptimisticWriter writer,
+      ClusterClock clock,
+      Administrators administrators) {
+    this.administrators = administrators;
     this.store = store;
     this.writer = writer;
     this.clock = clock;
@@ -191,7 +202,7 @@ public final class Tokens {
             .plus(AccessNodes.ROLES, String.join(",", roles))
             .plus(AccessNodes.CREATED_BY, createdBy);
     if (expiresMillis != null) {
-      attributes = attributes.plus(Token.EXPIRES, expiresMillis.toString());
+      attributes = attributes.plus(AccessNodes.EXPIRES, expiresMillis.toString());
     }
     return List.of(
         new Change.Ensure(PATH, NodeLifetime.persistent()),
@@ -261,15 +272,17 @@ public final class Tokens {
         });
   }
 
-  /** Deletes a token, which revokes it at once. */
+  /** Deletes a token, which revokes it at once. Fails if it is the last administrator. */
   public CompletableFuture<Long> delete(String name, AuditedOperation event) {
     return writer.run(
         PATH,
         state -> {
           get(state, name);
-          List<Change> changes = List.of(new Change.Delete(PATH.child(name)));
+          Path path = PATH.child(name);
+          List<Guard> guards = administrators.requireAfterAssigning(state, path, List.of());
+          List<Change> changes = List.of(new Change.Delete(path));
           return new WriteDecision.Submit<>(
-              AccessWrites.audited(state, event, List.of(), changes), Reply.Done::revision);
+              AccessWrites.audited(state, event, guards, changes), Reply.Done::revision);
         });
   }
 

@@ -134,7 +134,7 @@ public final class SignIns {
               Node user = Users.node(state, attempt.name());
               Optional<String> storedHash =
                   Optional.ofNullable(user)
-                      .filter(node -> !node.attributes().containsKey(User.DISABLED))
+                      .filter(node -> !node.attributes().containsKey(AccessNodes.DISABLED))
                       .map(node -> node.attributes().get(Users.PASSWORD));
               return passwords
                   .matches(storedHash.orElse(null), attempt.password())
@@ -213,7 +213,7 @@ public final class SignIns {
           Node user = Users.node(state, attempt.name());
           if (user == null
               || !storedHash.equals(user.attributes().get(Users.PASSWORD))
-              || user.attributes().containsKey(User.DISABLED)) {
+              || user.attributes().containsKey(AccessNodes.DISABLED)) {
             throw wrongPassword();
           }
           long now = clock.millis();

@@ -22,15 +22,13 @@ public record User(
     String createdBy,
     @Nullable Long lastSignInMillis,
     long revision) {
-  static final String DISABLED = "disabled";
-
   public static User of(String name, Node node) {
     PSortedMap<String, String> attributes = node.attributes();
     String lastSignIn = attributes.get(AccessNodes.LAST_SIGN_IN);
     return new User(
         name,
         AccessNodes.roles(node),
-        attributes.containsKey(DISABLED),
+        attributes.containsKey(AccessNodes.DISABLED),
         node.stat().createdMillis(),
         attributes.getOrDefault(AccessNodes.CREATED_BY, ""),
         lastSignIn == null ? null : Long.valueOf(lastSignIn),

@@ -3,6 +3,7 @@ package dev.muster.access.user;
 import dev.muster.access.AccessLimits;
 import dev.muster.access.AccessNodes;
 import dev.muster.access.AccessWrites;
+import dev.muster.access.role.Administrators;
 import dev.muster.access.role.Role;
 import dev.muster.access.role.Roles;
 import dev.muster.audit.AuditedOperation;
@@ -42,11 +43,17 @@ public final class Users {
 
   private final ReplicatedStore store;
   private final OptimisticWriter writer;
+  private final Administrators administrators;
   final Passwords passwords = new Passwords();
 
   public Users(ReplicatedStore store, OptimisticWriter writer) {
+    this(store, writer, Administrators.EVERY_CALLER);
+  }
+
+  public Users(ReplicatedStore store, OptimisticWriter writer, Administrators administrators) {
     this.store = store;
     this.writer = writer;
+    this.administrators = administrators;
   }
 
   /**
@@ -148,11 +155,16 @@ public final class Users {
           Boolean disabled = spec.disabled();
           if (disabled != null) {
             attributes =
-                disabled ? attributes.plus(User.DISABLED, "true") : attributes.minus(User.DISABLED);
+                disabled
+                    ? attributes.plus(AccessNodes.DISABLED, "true")
+                    : attributes.minus(AccessNodes.DISABLED);
           }
           if (hash != null) {
             attributes = attributes.plus(PASSWORD, hash);
           }
+          List<String> usableRoles =
+              attributes.containsKey(AccessNodes.DISABLED) ? List.of() : spec.roles();
+          guards.addAll(administrators.requireAfterAssigning(state, path, usableRoles));
           List<Change> changes = new ArrayList<>();
           if (existing == null) {
             AccessLimits.checkCount("users", nodes(state).size(), AccessLimits.USERS_MAX);
@@ -188,10 +200,11 @@ public final class Users {
           Path path = PATH.child(name);
           Guard unchanged =
               AccessWrites.guard(precondition, "the user '" + name + "'", path, node(state, name));
+          List<Guard> guards = new ArrayList<>(List.of(unchanged));
+          guards.addAll(administrators.requireAfterAssigning(state, path, List.of()));
           List<Change> changes = List.of(new Change.DeleteSubtree(path));
           return new WriteDecision.Submit<>(
-              AccessWrites.audited(state, event, List.of(unchanged), changes),
-              Reply.Done::revision);
+              AccessWrites.audited(state, event, guards, changes), Reply.Done::revision);
         });
   }
 

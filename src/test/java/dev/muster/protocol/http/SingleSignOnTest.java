@@ -262,6 +262,15 @@ class SingleSignOnTest {
   }
 
   @Test
+  void aGroupWithoutAdminDoesNotReplaceTheLastAdministrator() {
+    as(admin)
+        .delete(ACCESS + "/tokens/admin")
+        .then()
+        .statusCode(409)
+        .body("code", equalTo("last-administrator"));
+  }
+
+  @Test
   void longPollFailsAfterRoleIsRebound() throws Exception {
     var waiting = startLongPoll(300, "renamed");
     assertFalse(waiting.isDone());
