@@ -11,6 +11,7 @@ import dev.muster.service.Policy;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.subscription.ClientIdentity;
+import io.netty.util.AsciiString;
 import io.quarkus.arc.All;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.vertx.http.runtime.filters.Filters;
@@ -43,6 +44,15 @@ public class RequestGate {
 
   /** The key under which Quarkus looks up the {@code uri} tag of its request metrics. */
   private static final String URI_TEMPLATE = "UrlPathTemplate";
+
+  /**
+   * Keeps other sites from loading a response as a script, style sheet or image. Browsers do not
+   * apply it to CORS requests.
+   */
+  private static final AsciiString RESOURCE_POLICY =
+      AsciiString.cached("Cross-Origin-Resource-Policy");
+
+  private static final AsciiString SAME_ORIGIN = AsciiString.cached("same-origin");
 
   /** Runs before all of Quarkus' own routes. */
   private static final int PRIORITY = 1_000_000;
@@ -86,6 +96,7 @@ public class RequestGate {
     if (HttpResultWriter.isClosing(request)) {
       return; // After a framing error, this may be leftover bytes of the rejected body.
     }
+    context.response().putHeader(RESOURCE_POLICY, SAME_ORIGIN);
     try {
       RequestChecks.checkFraming(request);
     } catch (MusterException error) {

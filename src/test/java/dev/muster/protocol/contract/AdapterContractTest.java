@@ -11,8 +11,10 @@ import dev.muster.cluster.Await;
 import dev.muster.protocol.contract.ContractProtocol.Capability;
 import dev.muster.protocol.contract.ProtocolClient.Reason;
 import dev.muster.protocol.contract.ProtocolClient.RejectedException;
+import dev.muster.protocol.http.HttpProtocol;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
+import io.quarkus.arc.All;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
@@ -54,6 +56,7 @@ class AdapterContractTest {
   Path data;
 
   @Inject AuditLog auditLog;
+  @Inject @All List<HttpProtocol> httpProtocols;
 
   private final List<ProtocolClient> clients = new ArrayList<>();
   private String adminToken;
@@ -249,6 +252,24 @@ class AdapterContractTest {
     JsonPath page = admin("GET", records, "");
     assertEquals(List.of("done"), page.getList("records.outcome"));
     assertEquals(base.substring(1) + "/configs/" + ITEM, page.getString("records[0].subject"));
+  }
+
+  @Test
+  void otherSitesCannotEmbedAResponse() {
+    String script = Http.API + base + "/configs/app.js";
+    String[] headers = {"Authorization", "Bearer " + adminToken, "Content-Type", "text/javascript"};
+    assertEquals(201, Http.sendAsync("PUT", script, "key = 1", headers).join().statusCode());
+    List<String> paths = new ArrayList<>(List.of(script, "/q/metrics", "/unknown"));
+    httpProtocols.forEach(protocol -> paths.add(protocol.basePath()));
+    for (String path : paths) {
+      for (var response :
+          List.of(Http.getAsync(path, headers), Http.getAsync(path, "Accept", "*/*"))) {
+        assertEquals(
+            List.of("same-origin"),
+            response.join().headers().allValues("Cross-Origin-Resource-Policy"),
+            path);
+      }
+    }
   }
 
   @Test

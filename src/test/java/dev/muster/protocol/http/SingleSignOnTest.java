@@ -50,6 +50,7 @@ import org.junit.jupiter.params.provider.NullAndEmptySource;
 class SingleSignOnTest {
   private static final String ACCESS = "/api/v1/access";
   private static final String GROUPS = "[\"shop-devs\",\"all\"]";
+  private static final String PORTAL = "https://portal.test";
   private static final int CLOCK_TOLERANCE_SECONDS = 60;
 
   public static class Profile implements QuarkusTestProfile {
@@ -60,6 +61,10 @@ class SingleSignOnTest {
           "true",
           "quarkus.oidc.token.principal-claim",
           "preferred_username",
+          "quarkus.http.cors.enabled",
+          "true",
+          "quarkus.http.cors.origins",
+          PORTAL,
           "muster.data.dir",
           "target/test-data/${test.fork:0}/single-sign-on");
     }
@@ -245,6 +250,18 @@ class SingleSignOnTest {
     bindRole("sso:jane");
     withClaims(overage).get("/api/v1/namespaces").then().statusCode(200);
     withClaims(overage).get("/api/v1/cluster").then().statusCode(403).body("detail", hint);
+  }
+
+  @Test
+  void aPageOnAnAllowedOriginReadsWithCors() {
+    given()
+        .cookie(Authenticator.COOKIE, admin)
+        .header("Origin", PORTAL)
+        .get(ACCESS + "/me")
+        .then()
+        .statusCode(200)
+        .header("Access-Control-Allow-Origin", PORTAL)
+        .header("Cross-Origin-Resource-Policy", "same-origin");
   }
 
   @Test
