@@ -49,7 +49,9 @@ final class Exposure {
     if (muster.insecure().noTokens()) {
       return AuthenticationMode.EVERYBODY;
     }
-    return loopback && !muster.access().tokensOnLoopback()
+    MusterConfig.Access access = muster.access();
+    boolean hasFirstToken = access.firstToken().isPresent() || access.firstTokenFile().isPresent();
+    return loopback && !access.tokensOnLoopback().orElse(hasFirstToken)
         ? AuthenticationMode.THIS_MACHINE
         : AuthenticationMode.TOKENS;
   }

@@ -130,11 +130,10 @@ public interface MusterConfig {
 
   interface Access {
     /**
-     * Whether a node on loopback requires tokens. Other nodes always do, unless {@link
-     * Insecure#noTokens} is set.
+     * Whether a node on loopback requires tokens. By default, it does if a first token is set.
+     * Other nodes always do, unless {@link Insecure#noTokens} is set.
      */
-    @WithDefault("false")
-    boolean tokensOnLoopback();
+    Optional<Boolean> tokensOnLoopback();
 
     /**
      * Whether the HTTPS server asks for client certificates: {@code none}, {@code request}

@@ -43,21 +43,30 @@ final class UnknownVariables {
    */
   private static final Pattern OTHER_USES =
       Pattern.compile(
-          "MUSTER_(URL|TOKEN|NAMESPACE|CA_FILE|CERT|KEY|FENCING_TOKEN|WITH_CREDENTIALS|JAR"
-              + "|(.*_)?(SERVICE_HOST|SERVICE_PORT(_.*)?|PORT_\\d+_(TCP|UDP)(_.*)?))");
+          "MUSTER_(URL|TOKEN|NAMESPACE|CA_FILE|CERT|KEY|FENCING_(TOKEN|CLUSTER)|WITH_CREDENTIALS"
+              + "|JAR|JAVA_OPTS"
+              + "|(.*_)?(SERVICE_HOST|SERVICE_PORT(_.*)?|PORT_\\d+_(TCP|UDP|SCTP)(_.*)?))");
 
-  private static final String CLUSTER = "MUSTER_CLUSTER_";
+  /**
+   * Muster's prefix, also with swapped, doubled or missing letters. Other letters would match other
+   * programs' variables, such as {@code MASTER_NODE_NAME}.
+   */
+  private static final Pattern PREFIX = Pattern.compile("M[MUSTER]{4,6}_");
 
-  /** A name this close to a cluster setting is a misspelling of it, also if the prefix is wrong. */
+  /** A name this close to a setting is a misspelling of it. */
   private static final int TYPO_EDITS_MAX = 2;
 
   private static final Logger LOG = Logger.getLogger("muster");
 
   /** An unknown variable, and the known one with the most similar name. */
   record Unknown(String name, String nearest) {
-    boolean concernsCluster() {
-      return name.startsWith(CLUSTER)
-          || (nearest.startsWith(CLUSTER) && EditDistance.between(name, nearest) <= TYPO_EDITS_MAX);
+    boolean isNearMiss() {
+      return distance(name, nearest) <= TYPO_EDITS_MAX;
+    }
+
+    /** A node without data would found a cluster of its own if it missed a cluster setting. */
+    boolean stopsStart(boolean hasData) {
+      return isNearMiss() || (!hasData && name.startsWith("MUSTER_CLUSTER_"));
     }
 
     String describe() {
@@ -71,8 +80,8 @@ final class UnknownVariables {
   /**
    * Logs a warning for each unknown variable, also in a {@code .env} file.
    *
-   * @throws CannotStartException for a cluster variable if the node has no data, because it would
-   *     found a cluster of its own
+   * @throws CannotStartException for a misspelled setting, and for any unknown cluster variable if
+   *     the node has no data
    */
   static void check(Config config, Path raftDirectory) {
     Map<String, String> environment = new HashMap<>();
@@ -82,9 +91,9 @@ final class UnknownVariables {
       }
     }
     String[] files = raftDirectory.toFile().list();
-    boolean isEmpty = files == null || files.length == 0;
+    boolean hasData = files != null && files.length > 0;
     for (Unknown unknown : find(environment)) {
-      if (isEmpty && unknown.concernsCluster()) {
+      if (unknown.stopsStart(hasData)) {
         throw StartFailures.invalidConfiguration(unknown.describe());
       }
       LOG.warn(unknown.describe());
@@ -99,14 +108,15 @@ final class UnknownVariables {
             .sorted()
             .toList();
     return environment.entrySet().stream()
-        .filter(entry -> !entry.getValue().matches("(tcp|udp)://.*")) // A Kubernetes service.
+        .filter(entry -> !entry.getValue().matches("(tcp|udp|sctp)://.*")) // A Kubernetes service.
         .map(entry -> variable(entry.getKey()))
-        .filter(name -> name.startsWith("MUSTER_") && !OTHER_USES.matcher(name).matches())
+        .filter(name -> PREFIX.matcher(name).lookingAt() && !OTHER_USES.matcher(name).matches())
         .filter(
             name -> known.stream().noneMatch(setting -> name.matches(setting.replace("*", ".+"))))
         .distinct()
         .sorted()
         .map(name -> new Unknown(name, nearest(name, known)))
+        .filter(unknown -> unknown.name().startsWith("MUSTER_") || unknown.isNearMiss())
         .toList();
   }
 
@@ -116,7 +126,18 @@ final class UnknownVariables {
   }
 
   private static String nearest(String name, List<String> known) {
-    return Collections.min(
-        known, Comparator.comparingInt(setting -> EditDistance.between(name, setting)));
+    return Collections.min(known, Comparator.comparingInt(setting -> distance(name, setting)));
+  }
+
+  /** Counts the edits between a name and a setting, without those in a map's key. */
+  private static int distance(String name, String setting) {
+    if (setting.endsWith("*")) {
+      int key = setting.length() - 1;
+      return EditDistance.between(
+          name.substring(0, Math.min(key, name.length())), setting.substring(0, key));
+    }
+    // Leaving out this word counts as one edit, because the node would run without authentication.
+    boolean lacksAccess = name.equals(setting.replace("_ACCESS_", "_"));
+    return lacksAccess ? 1 : EditDistance.between(name, setting);
   }
 }

@@ -38,6 +38,11 @@ class ExposureTest {
     "quarkus.http.host=localhost, THIS_MACHINE",
     "quarkus.http.host=::1, THIS_MACHINE",
     "quarkus.http.host=127.0.0.1 muster.access.tokens-on-loopback=true, TOKENS",
+    "quarkus.http.host=127.0.0.1 muster.access.first-token=t, TOKENS",
+    "quarkus.http.host=127.0.0.1 muster.access.first-token-file=t, TOKENS",
+    "quarkus.http.host=127.0.0.1 muster.access.first-token=, THIS_MACHINE",
+    "quarkus.http.host=::1 muster.access.first-token=t muster.access.tokens-on-loopback=false,"
+        + " THIS_MACHINE",
     "quarkus.http.host=127.0.0.1 muster.insecure.no-tokens=true, EVERYBODY",
     "quarkus.http.host=0.0.0.0 muster.insecure.plain-http=true, TOKENS",
     "quarkus.http.host=0.0.0.0 quarkus.http.insecure-requests=disabled, TOKENS",
