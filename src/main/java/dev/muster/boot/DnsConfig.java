@@ -34,6 +34,6 @@ public interface DnsConfig {
   int udpPayloadMax();
 
   /** Whether TXT queries return instance and node metadata. DNS clients are not authenticated. */
-  @WithDefault("true")
+  @WithDefault("false")
   boolean txtRecords();
 }

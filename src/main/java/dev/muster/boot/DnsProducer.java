@@ -1,6 +1,5 @@
 package dev.muster.boot;
 
-import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.protocol.consul.ConsulConfig;
 import dev.muster.protocol.dns.DnsListener;
 import dev.muster.protocol.dns.DnsServer;
@@ -73,18 +72,11 @@ class DnsProducer {
     }
   }
 
-  void start(
-      @Observes StartupEvent event, OptionalDnsServer dns, AuthenticationMode authenticationMode)
-      throws InterruptedException {
+  void start(@Observes StartupEvent event, OptionalDnsServer dns) throws InterruptedException {
     DnsServer server = dns.server;
     DnsSettings settings = dns.settings;
     if (server == null || settings == null) {
       return;
-    }
-    if (settings.txtRecords()
-        && !Exposure.trustsAnonymousClientsAt(settings.address(), authenticationMode)) {
-      LOG.warn(
-          "The API requires authentication, but DNS TXT records give instance metadata to anyone who can reach the DNS port. Set muster.dns.txt-records=false unless the metadata is public.");
     }
     String endpoint = settings.address() + " port " + settings.port();
     try {

@@ -47,7 +47,7 @@ public record DnsSettings(
   public static DnsSettings of(
       String address, int port, String domain, int ttlSeconds, int udpPayloadMax) {
     return new DnsSettings(
-        address, port, domain("domain", domain), ttlSeconds, udpPayloadMax, true, null);
+        address, port, domain("domain", domain), ttlSeconds, udpPayloadMax, false, null);
   }
 
   public DnsSettings withTxtRecords(boolean enabled) {

@@ -31,6 +31,7 @@ class ConsulZoneTest {
   private final DnsFixture fixture = new DnsFixture();
   private DnsSettings settings =
       DnsSettings.of("127.0.0.1", 0, "muster.", 1, 1232)
+          .withTxtRecords(true)
           .withConsul("consul.", DnsFixture.NAMESPACE, "dc1");
 
   @BeforeEach

@@ -27,7 +27,7 @@ class DigTest {
       new DnsServer(
           vertx,
           fixture.catalog,
-          DnsSettings.of("127.0.0.1", 0, "muster.", 1, 1_232),
+          DnsSettings.of("127.0.0.1", 0, "muster.", 1, 1_232).withTxtRecords(true),
           new Random(1)::nextDouble,
           new DnsListener() {
             @Override

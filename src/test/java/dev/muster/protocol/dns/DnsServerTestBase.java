@@ -62,7 +62,8 @@ abstract class DnsServerTestBase {
     return new DnsServer(
         vertx,
         fixture.catalog,
-        DnsSettings.of("127.0.0.1", requestedPort, "muster.", TTL_SECONDS, UDP_MAX),
+        DnsSettings.of("127.0.0.1", requestedPort, "muster.", TTL_SECONDS, UDP_MAX)
+            .withTxtRecords(true),
         new Random(1)::nextDouble,
         listener,
         idleSeconds);

@@ -41,7 +41,9 @@ class MusterZoneTest {
   private final DnsFixture fixture = new DnsFixture();
   private final Random random = new Random(7);
   private final MusterZone zone =
-      new MusterZone(DnsSettings.of("127.0.0.1", 0, "muster.", 1, 1232), random::nextDouble);
+      new MusterZone(
+          DnsSettings.of("127.0.0.1", 0, "muster.", 1, 1232).withTxtRecords(true),
+          random::nextDouble);
 
   @AfterEach
   void close() {

@@ -12,6 +12,8 @@ public class TokensOnly implements QuarkusTestProfile {
     return Map.of(
         "muster.dns.enabled",
         "true",
+        "muster.dns.txt-records",
+        "true",
         "muster.dns.port",
         Integer.toString(Ports.free()),
         "muster.zookeeper.port",
