@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Refuses a write after which nobody could administer the cluster. An administrator is a valid
+ * Refuses a write that removes the cluster's last administrator. An administrator is a valid
  * token, an enabled user or a role's holder with {@code admin} on {@code /access}, which is enough
  * to grant every other permission.
  *
@@ -69,7 +69,7 @@ public final class Administrators {
       return List.of();
     }
     List<Path> remaining = findOne(roles, assigned);
-    if (remaining.isEmpty()) {
+    if (remaining.isEmpty() && !findOne(Roles.all(state), assignedRoles(state)).isEmpty()) {
       throw new MusterException(
           ErrorCode.LAST_ADMINISTRATOR,
           "Nobody could administer the cluster after this change. First create another token or"

@@ -32,10 +32,6 @@ public final class Roles {
   private final OptimisticWriter writer;
   private final Administrators administrators;
 
-  public Roles(OptimisticWriter writer) {
-    this(writer, Administrators.EVERY_CALLER);
-  }
-
   public Roles(OptimisticWriter writer, Administrators administrators) {
     this.writer = writer;
     this.administrators = administrators;

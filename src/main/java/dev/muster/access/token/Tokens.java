@@ -53,10 +53,6 @@ public final class Tokens {
 
   private final LastUseRecorder lastUse;
 
-  public Tokens(ReplicatedStore store, OptimisticWriter writer, ClusterClock clock) {
-    this(store, writer, clock, Administrators.EVERY_CALLER);
-  }
-
   public Tokens(
       ReplicatedStore store,
       OptimisticWriter writer,

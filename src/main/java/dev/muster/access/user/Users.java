@@ -46,10 +46,6 @@ public final class Users {
   private final Administrators administrators;
   final Passwords passwords = new Passwords();
 
-  public Users(ReplicatedStore store, OptimisticWriter writer) {
-    this(store, writer, Administrators.EVERY_CALLER);
-  }
-
   public Users(ReplicatedStore store, OptimisticWriter writer, Administrators administrators) {
     this.store = store;
     this.writer = writer;

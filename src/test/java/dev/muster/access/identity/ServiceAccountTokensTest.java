@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.access.role.Administrators;
 import dev.muster.access.role.Role;
 import dev.muster.access.role.Roles;
 import dev.muster.audit.AuditedOperation;
@@ -111,7 +112,7 @@ class ServiceAccountTokensTest {
   @Test
   void aRoleKeepsItsServiceAccount() {
     try (LocalStore store = new LocalStore()) {
-      Roles roles = new Roles(new OptimisticWriter(store, new WriteQueues()));
+      Roles roles = new Roles(new OptimisticWriter(store, new WriteQueues()), Administrators.EVERY_CALLER);
       Role role = new Role("payment", "", List.of(), List.of(PAYMENT));
       AuditedOperation event = new AuditedOperation("test", "access", "", "", "", Map.of());
       roles.put(role, new Precondition.None(), event).join();

@@ -125,6 +125,17 @@ class AdministratorsTest {
     assertRefused(revoke("first"));
   }
 
+    @Test
+  void otherWritesGoOnAfterTheLastAdministratorHasExpired() {
+    createToken("second", "admin", 60L);
+    createToken("ci", "reader", null);
+    revoke("first").join();
+    now += 60_000;
+
+    revoke("ci").join();
+    assertEquals(Set.of("second"), Tokens.nodes(store.local()).keySet());
+  }
+
   @Test
   void aNodeWithoutAuthenticationRevokesTheLastToken() {
     new Tokens(store, writer, () -> now, Administrators.EVERY_CALLER).delete("first", EVENT).join();

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.access.role.Administrators;
 import dev.muster.access.AccessLimits;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Address;
@@ -49,8 +50,8 @@ class TokensTest {
   private final LocalStore store = new LocalStore();
   private final OptimisticWriter writer = new OptimisticWriter(store, new WriteQueues());
   private long now = 1_000_000;
-  private final Tokens tokens = new Tokens(store, writer, () -> now);
-  private final Roles roles = new Roles(writer);
+  private final Tokens tokens = new Tokens(store, writer, () -> now, Administrators.EVERY_CALLER);
+  private final Roles roles = new Roles(writer, Administrators.EVERY_CALLER);
   private final Authorizer authorizer = new Authorizer();
 
   @AfterEach

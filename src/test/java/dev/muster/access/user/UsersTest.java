@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.access.role.Administrators;
 import dev.muster.access.AccessLimits;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.role.Role;
@@ -48,9 +49,9 @@ class UsersTest {
   private final LocalStore store = new LocalStore();
   private final OptimisticWriter writer = new OptimisticWriter(store, new WriteQueues());
   private long now = 1_000_000;
-  private final Users users = new Users(store, writer);
+  private final Users users = new Users(store, writer, Administrators.EVERY_CALLER);
   private final SignIns signIns = new SignIns(users, store, writer, () -> now);
-  private final Roles roles = new Roles(writer);
+  private final Roles roles = new Roles(writer, Administrators.EVERY_CALLER);
 
   @AfterEach
   void close() {

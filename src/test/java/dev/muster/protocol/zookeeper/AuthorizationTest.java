@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.access.role.Administrators;
 import dev.muster.access.identity.Principal;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Grant;
@@ -60,7 +61,7 @@ class AuthorizationTest {
   @BeforeEach
   void open() throws Exception {
     server = new LocalZooKeeperAdapter(new ZooKeeperSettingsBuilder().words("dump").build(), false);
-    roles = new Roles(server.writer);
+    roles = new Roles(server.writer, Administrators.EVERY_CALLER);
     publish(SHOP, "1");
     publish(BANK, "1");
   }

@@ -1,5 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
+import dev.muster.access.role.Administrators;
 import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.access.ratelimit.RateLimiter;
 import dev.muster.access.role.Authorizer;
@@ -57,7 +58,7 @@ final class LocalZooKeeperAdapter implements ProtocolServer {
   final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
   final OptimisticWriter writer = new OptimisticWriter(store, new WriteQueues());
   final AtomicLong now = new AtomicLong(System.currentTimeMillis());
-  final Tokens tokens = new Tokens(store, writer, now::get);
+  final Tokens tokens = new Tokens(store, writer, now::get, Administrators.EVERY_CALLER);
 
   private final Path auditDirectory = Files.createTempDirectory(Path.of("target"), "audit");
   private final AuditLog auditLog =
@@ -90,7 +91,7 @@ final class LocalZooKeeperAdapter implements ProtocolServer {
     var authorizer = new Authorizer();
     var rateLimits =
         new RateLimits(AuthenticationMode.TOKENS, new RateLimiter(), new SimpleMeterRegistry());
-    var signIns = new SignIns(new Users(store, writer), store, writer, now::get);
+    var signIns = new SignIns(new Users(store, writer, Administrators.EVERY_CALLER), store, writer, now::get);
     var authenticator =
         new ZnodeAuthenticator(
             new Policy(store, authorizer, rateLimits, auditLog),

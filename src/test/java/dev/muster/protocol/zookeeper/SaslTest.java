@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.access.role.Administrators;
 import dev.muster.access.identity.Principal;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Grant;
@@ -275,7 +276,7 @@ class SaslTest {
 
       var grant = new Grant(EnumSet.of(Verb.READ, Verb.WRITE), Address.of("tree", "kafka"));
       var role = new Role("kafka", "", List.of(grant), List.of(Principal.parse("sasl:" + id)));
-      new Roles(server.writer)
+      new Roles(server.writer, Administrators.EVERY_CALLER)
           .put(
               role,
               new Precondition.None(),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.access.role.Administrators;
 import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.access.identity.Principal;
 import dev.muster.access.role.Authorizer;
@@ -41,7 +42,7 @@ class AuthenticationServiceTest {
         }
       };
   private final OptimisticWriter writer = new OptimisticWriter(store, new WriteQueues());
-  private final Tokens tokens = new Tokens(store, writer, () -> 0);
+  private final Tokens tokens = new Tokens(store, writer, () -> 0, Administrators.EVERY_CALLER);
   private final AuthenticationService service = service(AuthenticationMode.TOKENS);
 
   @Test
@@ -78,7 +79,7 @@ class AuthenticationServiceTest {
   }
 
   private AuthenticationService service(AuthenticationMode mode) {
-    var signIns = new SignIns(new Users(store, writer), store, writer, () -> 0);
+    var signIns = new SignIns(new Users(store, writer, Administrators.EVERY_CALLER), store, writer, () -> 0);
     return new AuthenticationService(
         store, mode, tokens, signIns, new RoleBindings(), new Authorizer(), Optional.empty());
   }

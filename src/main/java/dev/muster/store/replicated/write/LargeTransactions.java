@@ -57,18 +57,18 @@ public final class LargeTransactions {
    *
    * @throws LimitExceededException if it is too large even with staging
    */
-  public static void check(State state, Command.Transact transaction) {
-    var unused = stageIfNeeded(state, transaction);
+  public static void check(Command.Transact transaction) {
+    var unused = stageIfNeeded(transaction);
   }
 
   /**
-   * Submits a transaction, staging its data if necessary and every member supports it.
+   * Submits a transaction, staging its data if necessary.
    *
    * @return the transaction's reply, or the rejection of a staging command
    */
   public static CompletableFuture<Reply> submit(
-      ReplicatedStore store, State state, Command.Transact transaction, WhenFull whenFull) {
-    Staging staging = stageIfNeeded(state, transaction);
+      ReplicatedStore store, Command.Transact transaction, WhenFull whenFull) {
+    Staging staging = stageIfNeeded(transaction);
     if (staging == null) {
       return store.submit(transaction, whenFull);
     }
@@ -90,7 +90,7 @@ public final class LargeTransactions {
     return reply.thenCompose(last -> store.submit(discard).handle((done, failure) -> last));
   }
 
-  private static @Nullable Staging stageIfNeeded(State state, Command.Transact transaction) {
+  private static @Nullable Staging stageIfNeeded( Command.Transact transaction) {
     try {
       checkLimits(transaction);
       return null;

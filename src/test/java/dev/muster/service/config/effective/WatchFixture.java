@@ -1,5 +1,6 @@
 package dev.muster.service.config.effective;
 
+import dev.muster.access.role.Administrators;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Grant;
 import dev.muster.access.permission.Verb;
@@ -158,7 +159,7 @@ final class WatchFixture implements AutoCloseable {
 
     void grant(Verb... verbs) {
       var role = new Role(name, "", List.of(Grant.of(List.of(verbs), Addresses.configs(NS))));
-      new Roles(new OptimisticWriter(store, new WriteQueues()))
+      new Roles(new OptimisticWriter(store, new WriteQueues()), Administrators.EVERY_CALLER)
           .put(role, NONE, new AuditedOperation("role.put", name, "", "", "", Map.of()))
           .join();
     }
