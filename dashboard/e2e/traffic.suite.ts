@@ -124,13 +124,19 @@ test("a deletion names its lost keys, takes the required canary, and leaves its 
   await page.getByRole("listitem", { name: /^Canary 10%/ }).waitFor();
   expect(await shop("GET", "/configs/gate.yml")).toContain("url: /pay");
 
-  // A halt for failed requests, as release 0.6.0 has stored it.
-  const why = "Failed. If that is intended, run: muster rollout resume gate.yml --requests ignore";
-  await shop("POST", `/rollouts/gate.yml?state=halted&message=${encodeURIComponent(why)}`);
+  // A real halt for failed requests takes minutes, so an operator's halt stands in for it.
+  await page.route(/\/namespaces\/shop\/rollouts/, async (route) => {
+    const response = await route.fetch();
+    const halted = '"state":"halted"';
+    const body = (await response.text()).replace(halted, `${halted},"mayBeIntended":true`);
+    await route.fulfill({ response, body });
+  });
+  await shop("POST", "/rollouts/gate.yml?state=halted&message=Failed");
   await page.getByRole("button", { name: "Resume and ignore requests" }).click();
   await expect
     .poll(() => shop("GET", "/rollouts/gate.yml"))
     .toMatchObject({ rollout: { state: "running", requests: "ignore" } });
+  await page.unrouteAll({ behavior: "wait" });
 
   await shop("POST", "/rollouts/gate.yml?state=halted&message=Still+needed");
   await browser.go("/ns/shop/applications");

@@ -26,7 +26,7 @@ ApplicationRestarts:
   name: The application's name
   profiles: The profiles that the processes request
   state: "`idle`, `running`, `waiting` for something that may end by itself, `paused`, `stopped` if a person must look, or `manual` if a person must restart the only process"
-  hold: "The rule that holds the next restart: `successor`, `capacity`, `spare`, `consent`, `other-applications`, `failed-elsewhere`, `confirmation`, `rollout`, `freeze`, `pause` or `upgrade`"
+  hold: "The rule that holds the next restart: `successor`, `capacity`, `spare`, `consent`, `other-applications`, `failed-elsewhere`, `confirmation`, `rollout`, `freeze` or `pause`"
   restarting: The processes that are restarting, or whose successors have yet to pass
   left: The number of processes that wait for their turn
   updated: The number of processes that run what the restarts are for; absent while none are under way

@@ -232,7 +232,8 @@ class ArchitectureTest {
   void onlyServicesAndEntryPointsUseSupervision() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(in("supervision"), in("service"), in("protocol"), in("boot"))
+        .resideOutsideOfPackages(
+            in("supervision"), in("service"), in("protocol"), in("boot"), in("upgrade"))
         .should()
         .dependOnClassesThat()
         .resideInAPackage(in("supervision"))

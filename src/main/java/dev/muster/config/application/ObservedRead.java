@@ -58,7 +58,7 @@ public sealed interface ObservedRead {
               client.sharedApps(),
               rules == null ? List.of() : rules.searchPaths(),
               client.envFiles());
-      // Without env files, a read keeps the text and the hash that earlier releases gave it.
+      // Without env files, their line is left out. Stored records depend on this text.
       return lines(client.envFiles().isEmpty() ? fields.subList(0, 7) : fields);
     }
   }

@@ -6,7 +6,6 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.Map;
@@ -37,10 +36,10 @@ public final class CanaryDiffs {
 
   /**
    * Returns the diffs for the record of a rollout that ends unpublished, without those that exceed
-   * the limits. Returns null if the cluster cannot store any.
+   * the limits. Returns null if the data budget has no room for them.
    */
   static @Nullable Map<String, ItemDiff> toKeep(State state, ChangeRollout rollout) {
-    if (!state.settings().has(Feature.SIGNALS) || !ChangeRecord.hasRoom(state, KEPT_BYTES_MAX)) {
+    if (!ChangeRecord.hasRoom(state, KEPT_BYTES_MAX)) {
       return null;
     }
     Map<String, ItemDiff> diffs = new TreeMap<>();

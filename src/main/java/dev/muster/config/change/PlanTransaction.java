@@ -309,7 +309,7 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
             step.item(),
             content,
             version.origin(),
-            canary.startingIn(state),
+            canary.starting(),
             changeSet.publication(),
             changes);
         return;

@@ -20,7 +20,6 @@ import dev.muster.config.rollout.RolloutCondition;
 import dev.muster.config.rollout.Roster;
 import dev.muster.config.write.PlannedWrite;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -121,9 +120,7 @@ public final class RolloutEnd {
         new ChangeRecord.Canary(
             end,
             first.revision(),
-            state.settings().has(Feature.ROLLING_RESTARTS)
-                ? first.content().stat().modifiedMillis()
-                : null,
+            first.content().stat().modifiedMillis(),
             why.text(),
             why.evidence(),
             List.copyOf(rollout.suspects()),

@@ -17,7 +17,6 @@ import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
-import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutNotes;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
@@ -30,7 +29,6 @@ import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
@@ -146,7 +144,7 @@ public class RolloutWriter {
         precondition,
         (state, rollout) -> {
           rollout.itemNames().forEach(authorizer);
-          RolloutPlan plan = change.apply(rollout.plan()).replacing(rollout.plan(), state);
+          RolloutPlan plan = change.apply(rollout.plan()).replacing(rollout.plan());
           PlannedWrite write =
               PlannedWrite.put(
                       List.of(rollout.unchanged()),
@@ -215,7 +213,7 @@ public class RolloutWriter {
     // The files around a canary may have changed since its start, above all while it was halted.
     ChangeSet promotion = promotion(state, rollout, publication).withInitiator(initiator);
     // The approved steps of such a rollout are over, and only an operator can end it.
-    if (!wasTried && rollout.plan().isPausedForLackOfClients()) {
+    if (!wasTried && rollout.plan().waitsBeforePromotion()) {
       promotion =
           promotion.withReviewStatus(
               ChangeRule.reviewStatus(state, rollout.namespace(), rollout.plan()));
@@ -299,7 +297,7 @@ public class RolloutWriter {
     Path history = Releases.path(rollout.namespace(), item);
     return CheckedPlan.forPublication(planner.plan(state, changeSet))
         .toWrite()
-        .with(List.of(), notePromotion(state, rollout))
+        .with(List.of(), notePromotion(rollout))
         .with(List.of(), RolloutNotes.ofBaselines(state, rollout))
         .with(
             List.of(),
@@ -308,10 +306,10 @@ public class RolloutWriter {
   }
 
   /** Stores each canary's revision with its history, for {@link Releases#withContentOf}. */
-  private static List<Change> notePromotion(State state, ChangeRollout rollout) {
+  private static List<Change> notePromotion(ChangeRollout rollout) {
     List<Change> changes = new ArrayList<>();
     for (Rollout part : rollout.items()) {
-      if (state.settings().has(Feature.PROCESSES) && !part.isDeletion()) {
+      if (!part.isDeletion()) {
         Path history = Releases.path(rollout.namespace(), part.item());
         changes.add(new Change.Ensure(history, NodeLifetime.persistent()));
         changes.add(new Change.SetData(history, Bytes.utf8(Long.toString(part.revision()))));
@@ -340,7 +338,6 @@ public class RolloutWriter {
   }
 
   private PlannedWrite planBakeEnd(State state, String namespace, long revision, String author) {
-    RolloutChecks.requireRetests(state, "Ending a bake time");
     Map<String, Release> releases = Releases.createdBy(state, namespace, revision);
     releases.keySet().forEach(authorizer);
     Bake bake =

@@ -94,8 +94,8 @@ public final class Deliveries {
       UnusedKeys keys,
       long millis) {
     /**
-     * Precedes the time in the line of a failed start. Version 0.7.0 allows no further field, but
-     * reads this as the number's sign. A line that it has written is classified by its reason.
+     * Precedes the time in the line of a failed start, where it parses as the number's sign. A line
+     * without it is classified by its reason.
      */
     private static final String FAILED_START_MARK = "+";
 

@@ -9,8 +9,6 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;
-import dev.muster.error.ErrorCode;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.replicated.ClusterClock;
@@ -258,8 +256,7 @@ public final class DeliveryRecorder implements AutoCloseable {
 
   /**
    * Records a client's report that a revision is valid, with the keys that it does not use.
-   * Completes like {@link #recordReport}, and rejects a needed restart until all members can read
-   * that result.
+   * Completes like {@link #recordReport}.
    */
   public CompletableFuture<WriteResult> recordValid(
       String namespace,
@@ -268,18 +265,10 @@ public final class DeliveryRecorder implements AutoCloseable {
       long revision,
       boolean needsRestart,
       UnusedKeys keys) {
-    if (needsRestart && !store.local().settings().has(Feature.WHOLE_CHANGES)) {
-      return CompletableFuture.completedFuture(
-          new WriteResult.Rejected(
-              ErrorCode.INAPPLICABLE_CHANGE,
-              "Reporting a needed restart requires all members of the cluster to be upgraded."));
-    }
     Result result = needsRestart ? Result.NEEDS_RESTART : Result.APPLIED;
-    // An older member would show the keys as the reason of a failure.
-    UnusedKeys stored = store.local().settings().has(Feature.RETESTS) ? keys : UnusedKeys.NONE;
     return record(
         new Item(namespace, item),
-        new DeliveryRecord(client, revision, result, "", stored, clock.millis()));
+        new DeliveryRecord(client, revision, result, "", keys, clock.millis()));
   }
 
   private CompletableFuture<WriteResult> record(Item item, DeliveryRecord report) {

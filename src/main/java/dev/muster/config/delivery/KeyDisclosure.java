@@ -16,10 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which keys in the reports on one item may be stored and shown. Not thread-safe.
  *
- * <p>A typing error can make a secret's value part of a key, and clients of version 0.5.0 may
- * report that key on any of their items. The secret may be gone by then. In a namespace that has
- * had a secret, a key therefore passes only if the item's own text already shows it to the same
- * readers.
+ * <p>A typing error can make a secret's value part of a key, and a client may report that key on
+ * any of its items. The secret may be gone by then. In a namespace that has had a secret, a key
+ * therefore passes only if the item's own text already shows it to the same readers.
  */
 public final class KeyDisclosure {
   /** The releases to search, so that a key that was just removed is still named. */

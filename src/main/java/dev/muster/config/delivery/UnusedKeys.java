@@ -168,7 +168,7 @@ public record UnusedKeys(
     return PUNCTUATION.matcher(key).replaceAll("");
   }
 
-  /** Versions 0.5.0 and 0.6.0 write the first three fields, and ignore any others. */
+  /** New fields go at the end: {@link #parse} defaults missing ones, and ignores unknown ones. */
   String encode() {
     return equals(NONE)
         ? ""

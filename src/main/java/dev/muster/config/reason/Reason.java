@@ -66,7 +66,7 @@ public record Reason(List<Statement> statements) {
   }
 
   public boolean has(ReasonKind kind) {
-    return !without(kind).equals(this);
+    return kinds().contains(kind);
   }
 
   /** Returns whether a statement of a kind has a subject as its first value. */
@@ -76,11 +76,7 @@ public record Reason(List<Statement> statements) {
   }
 
   public Reason without(ReasonKind kind) {
-    return new Reason(
-        statements.stream()
-            .filter(each -> each.kind != kind)
-            .map(each -> ReleasedText.without(kind, each))
-            .toList());
+    return filter(each -> each.kind != kind);
   }
 
   /** Removes the statements that name processes to restart, which the next restart makes untrue. */

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * the values are stored, but the wording may change.
  */
 public enum ReasonKind {
-  /** An operator's message, an error, or a reason that release 0.6.0 has stored. */
+  /** Words without values, such as an operator's message or an error. */
   TEXT("%s"),
   /** Introduces a cohort. A reason is hidden from other teams only if it names its application. */
   ABOUT("%s:"),
@@ -142,10 +142,7 @@ public enum ReasonKind {
   RESTARTING("Muster is restarting %s."),
   SETTLING("Muster waits for %s to stay healthy."),
   AWAITS_PERMIT("The change is being tried in other applications first."),
-  AWAITS_UPGRADE("Muster restarts nothing until all members of the cluster are upgraded."),
-
   AWAITS_RETEST("Restarts wait while Muster finds out whether the change is at fault."),
-
   AWAITS_NEWER("The other processes restart once the rollout of a newer change reaches them."),
   ROLLOUT_PAUSED("Restarts wait while the rollout is paused."),
   FROZEN("Restarts wait until the namespace's freeze ends."),
@@ -221,7 +218,7 @@ public enum ReasonKind {
   }
 
   String word(List<String> values) {
-    // A command's namespace follows its operand. Releases up to 0.8.0 have stored none.
+    // A command's namespace follows its operand, if the statement has one.
     int operands = format.contains("%s") ? 1 : 0;
     String own =
         values.size() > operands && format.contains(COMMAND_START)

@@ -60,8 +60,4 @@ public record Consent(
     return new Consent(
         run, single, ready, holdsLocks, startedWithCanary, losesKeys, false, checkOutput);
   }
-
-  Consent withoutCheckOutput() {
-    return new Consent(run, single, ready, holdsLocks, startedWithCanary, losesKeys, exiting, null);
-  }
 }

@@ -21,9 +21,7 @@ public enum Hold {
   /** The change's rollout is paused, or its trial has yet to decide about a failure. */
   ROLLOUT,
   FREEZE,
-  PAUSE,
-  /** A member of the cluster does not know these rules yet. */
-  UPGRADE;
+  PAUSE;
 
   /** Returns whether {@code continue} overrides it. */
   public boolean yieldsToContinue() {

@@ -1,5 +1,6 @@
 package dev.muster.config.restart;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.restart.RestartRecord.Stage;
 import java.util.SortedSet;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * What operators and trials see of an application's restarts. Code decides by its stage and its
  * hold, and never by its reason.
  *
- * @param hold null if nothing holds the next restart, or if release 0.7.0 has written this
+ * @param hold null if nothing holds the next restart, or if the stored name is unknown
  * @param inconclusive whether a doubt about a successor has lasted too long
  * @param account the text of the {@link #reason}
  * @param left how many processes still wait for a permit
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Progress(
     Stage stage,
-    @Nullable Hold hold,
+    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) @Nullable Hold hold,
     boolean inconclusive,
     String account,
     @Nullable String evidence,

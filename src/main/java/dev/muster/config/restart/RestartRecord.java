@@ -2,7 +2,6 @@ package dev.muster.config.restart;
 
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Roster;
-import dev.muster.store.core.Feature;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param update null until the leader has taken the application as it is
  * @param past null while no process needs a restart
  * @param confirmedRevision a person has agreed to restarts for the changes up to this revision
- * @param permit that of release 0.7.0, until {@link Feature#ROLLING_RESTARTS} is enabled
- * @param misses only a leader of release 0.7.0 reads this
  * @param excusedMillis when a person last continued the restarts
  * @param acceptedRevision the {@link Target#revision} of the latest change if a person has
  *     continued it despite a doubt, or else 0
@@ -31,8 +28,6 @@ public record RestartRecord(
     @Nullable Update update,
     @Nullable Past past,
     long confirmedRevision,
-    @Nullable ReleasedPermit permit,
-    List<Long> misses,
     long excusedMillis,
     long acceptedRevision) {
 
@@ -63,27 +58,22 @@ public record RestartRecord(
 
   public static RestartRecord first(String application, String profiles) {
     Progress idle = Progress.of(Stage.IDLE, new TreeSet<>(), 0);
-    return new RestartRecord(application, profiles, idle, null, null, 0, null, List.of(), 0, 0);
+    return new RestartRecord(application, profiles, idle, null, null, 0, 0, 0);
   }
 
   public Cohort cohort() {
     return new Cohort(application, profiles, "");
   }
 
-  /** Returns the open permits and the pending exits, whichever release has granted them. */
+  /** Returns the open permits and the pending exits. */
   public List<Permit> permits() {
-    if (update != null) {
-      return update.permits();
-    }
-    return permit == null ? List.of() : permit.toPermits();
+    return update == null ? List.of() : update.permits();
   }
 
   /** Returns what the {@link #permits} were granted for, or null if there are none. */
   public @Nullable Target target() {
-    if (update != null) {
-      return update.goal() == null || update.permits().isEmpty() ? null : update.goal().target();
-    }
-    return permit == null ? null : permit.target();
+    Update.Goal goal = update == null ? null : update.goal();
+    return goal == null || permits().isEmpty() ? null : goal.target();
   }
 
   /** Returns how many of the permits' successors have yet to take their seat in a rollout. */
@@ -100,9 +90,7 @@ public record RestartRecord(
     return permits.size() - (int) taken;
   }
 
-  /**
-   * Returns the record after a round of the rolling update, which has taken over any old permit.
-   */
+  /** Returns the record after a round of the rolling update. */
   public RestartRecord with(Progress next, Update nextUpdate, @Nullable Past nextPast) {
     Update.Goal goal = nextUpdate.goal();
     return new RestartRecord(
@@ -112,25 +100,8 @@ public record RestartRecord(
         nextUpdate,
         nextPast,
         confirmedRevision,
-        null,
-        List.of(),
         excusedMillis,
         goal == null || goal.target().revision() == acceptedRevision ? acceptedRevision : 0);
-  }
-
-  /** Returns the record after a round in which a member of release 0.7.0 may still read it. */
-  public RestartRecord with(Progress next, @Nullable ReleasedPermit kept) {
-    return new RestartRecord(
-        application,
-        profiles,
-        next,
-        null,
-        past,
-        confirmedRevision,
-        kept,
-        misses,
-        excusedMillis,
-        acceptedRevision);
   }
 
   /**
@@ -147,8 +118,6 @@ public record RestartRecord(
         null,
         null,
         revision,
-        null,
-        List.of(),
         nowMillis,
         doubted == null ? acceptedRevision : doubted.revision());
   }

@@ -6,11 +6,9 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
-import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Attempt;
 import dev.muster.store.replicated.write.RetryLoop;
@@ -47,11 +45,8 @@ public final class RestartWriter {
 
   private Planned<Boolean> plan(
       Restarts restarts, String application, String client, Consent claim) {
-    State state = restarts.state();
-    if (!state.settings().has(Feature.RESTARTS)
-        || ProcessRecord.nodesOf(state, restarts.namespace(), client)
-            .noneMatch(
-                node -> ProcessRecord.of(node).identity().application().equals(application))) {
+    if (ProcessRecord.nodesOf(restarts.state(), restarts.namespace(), client)
+        .noneMatch(node -> ProcessRecord.of(node).identity().application().equals(application))) {
       return new Planned<>(List.of(), false);
     }
     Consent.Stored known = restarts.consent(application, client);
@@ -61,9 +56,6 @@ public final class RestartWriter {
             && restarts.permits(application, client, claim.run())
             && (known.consent().losesKeys() || !claim.losesKeys());
     Consent consent = isPermitted ? claim : claim.withoutExit();
-    if (!state.settings().has(Feature.ROLLING_RESTARTS)) {
-      consent = consent.withoutCheckOutput();
-    }
     if (known != null && known.consent().equals(consent)) {
       return new Planned<>(List.of(), isPermitted);
     }

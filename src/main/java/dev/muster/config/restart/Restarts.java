@@ -11,7 +11,6 @@ import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
@@ -101,11 +100,9 @@ public record Restarts(State state, String namespace) {
     return node == null ? null : Pause.valueOf(node.data().utf8());
   }
 
-  /** Returns the changes that pause the restarts; none until all members support restarts. */
+  /** Returns the changes that pause the restarts. */
   public List<Change> pause(Pause cause) {
-    return state.settings().has(Feature.RESTARTS)
-        ? put(pausePath(), Bytes.utf8(cause.name()))
-        : List.of();
+    return put(pausePath(), Bytes.utf8(cause.name()));
   }
 
   public Consent.@Nullable Stored consent(String application, String client) {

@@ -7,7 +7,6 @@ import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
@@ -116,7 +115,7 @@ public record Bake(
     }
     // A record this young would still exist if a leader had watched the change.
     boolean isYoung = ageMillis < plan.checks().bakeMillis() + OVERTIME_MILLIS;
-    return (isYoung || isBeyondMark(state, revision)) && state.settings().has(Feature.RETESTS)
+    return isYoung || isBeyondMark(state, revision)
         ? new Bake(
             namespace,
             revision,
@@ -140,7 +139,7 @@ public record Bake(
 
   /** Returns whether the leader has yet to set the first mark. */
   public static boolean lacksMark(State state) {
-    return state.settings().has(Feature.SIGNALS) && state.tree().find(MARK) == null;
+    return state.tree().find(MARK) == null;
   }
 
   /** Returns the change that says that all bake times up to a revision have got their records. */
@@ -185,7 +184,7 @@ public record Bake(
 
   /** Returns the changes that store a roster, and serve the previous content to its clients. */
   public List<Change> setRoster(State state, Roster next) {
-    List<Change> changes = put(state, Outcome.BAKING, Reason.NONE, next);
+    List<Change> changes = put(Outcome.BAKING, Reason.NONE, next);
     changes.addAll(
         next.has(Phase.WITHDRAWN)
             ? Withdrawals.put(state, this, next.canaries().keySet())
@@ -195,18 +194,15 @@ public record Bake(
 
   /** Returns the changes that end the bake time, and give all clients the published content. */
   public List<Change> end(State state, Outcome result, Reason reason) {
-    List<Change> changes = put(state, result, reason, Roster.EMPTY);
+    List<Change> changes = put(result, reason, Roster.EMPTY);
     if (result != Outcome.ROLLED_BACK) { // Like any write, a rollback ends the withdrawal itself.
       changes.addAll(Withdrawals.end(state, namespace, revision));
     }
     return changes;
   }
 
-  private List<Change> put(State state, Outcome result, Reason reason, Roster next) {
+  private List<Change> put(Outcome result, Reason reason, Roster next) {
     List<Change> changes = new ArrayList<>();
-    if (!state.settings().has(Feature.RETESTS)) {
-      return changes;
-    }
     // Writes can be frequent, so a record with nothing to explain is kept only briefly.
     boolean isBrief = result != Outcome.BAKING && reason.isEmpty();
     int days = result == Outcome.PASSED && roster.retests().isEmpty() ? 1 : 7;

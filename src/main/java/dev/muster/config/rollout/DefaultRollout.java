@@ -1,8 +1,5 @@
 package dev.muster.config.rollout;
 
-import dev.muster.config.WriteResult.Rejected;
-import dev.muster.error.ErrorCode;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -47,31 +44,6 @@ public final class DefaultRollout {
       }
     }
     return RolloutPlan.find(own);
-  }
-
-  /** Throws if a member of the cluster would ignore the requested setting. */
-  public static void requireSupported(State state, @Nullable RolloutPlan requested) {
-    if (requested != null && !requested.equals(RolloutPlan.NONE)) {
-      requireFeature(state);
-      requested.requireSupported(state);
-    }
-  }
-
-  /** Throws if a member of the cluster would misread the plan of a source or a region. */
-  public static void requireOverrideSupported(State state, RolloutPlan own) {
-    own.requireSupported(state);
-    if (!own.hasSteps()) {
-      requireFeature(state);
-    }
-  }
-
-  private static void requireFeature(State state) {
-    if (!state.settings().has(Feature.CANARY_EVIDENCE)) {
-      throw new Rejected(
-              ErrorCode.INAPPLICABLE_CHANGE,
-              "Default rollouts need all members of the cluster to be upgraded.")
-          .toException();
-    }
   }
 
   /**

@@ -2,8 +2,6 @@ package dev.muster.config.rollout;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.muster.config.reason.Reason;
-import dev.muster.store.core.Feature;
-import dev.muster.store.core.State;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -67,16 +65,6 @@ public record Retest(
     /** Returns whether a change may cause the failure on purpose, as a kill switch does. */
     public boolean mayBeIntended() {
       return this == REQUESTS || this == SOURCES;
-    }
-
-    /** Returns whether all members of the cluster can read the name. */
-    public boolean isSupported(State state) {
-      return switch (this) {
-        case REQUESTS -> state.settings().has(Feature.SIGNALS);
-        case SOURCES -> state.settings().has(Feature.STARTUP_VALUES);
-        case TOPICS -> state.settings().has(Feature.ROLLING_RESTARTS);
-        default -> true;
-      };
     }
   }
 

@@ -2,11 +2,7 @@ package dev.muster.config.rollout;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.WriteResult.Rejected;
-import dev.muster.error.ErrorCode;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Limits;
-import dev.muster.store.core.State;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -45,20 +41,6 @@ public record RolloutChecks(
 
   public RolloutChecks(boolean publishesUntried, @Nullable MetricCheck metric, long bakeMillis) {
     this(publishesUntried, metric, bakeMillis, false, false, false);
-  }
-
-  /** Throws if a member of the cluster would ignore the named option. */
-  public static void requireRetests(State state, String option) {
-    require(state, Feature.RETESTS, option);
-  }
-
-  static void require(State state, Feature feature, String option) {
-    if (!state.settings().has(feature)) {
-      throw new Rejected(
-              ErrorCode.INAPPLICABLE_CHANGE,
-              option + " needs all members of the cluster to be upgraded.")
-          .toException();
-    }
   }
 
   /** Returns these checks with {@code bake=0s}. */

@@ -2,8 +2,6 @@ package dev.muster.config.rollout;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.config.reason.Reason;
-import dev.muster.config.reason.ReasonKind;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.HashSet;
@@ -59,32 +57,6 @@ public record RolloutCondition(Type type, String subject) {
           conditions.add(new RolloutCondition(type, URLDecoder.decode(subject, UTF_8)));
         }
       }
-    }
-    return Set.copyOf(conditions);
-  }
-
-  /** Derives the conditions where only a reason exists: from an operator, or up to 0.7.0. */
-  static Set<RolloutCondition> ofReason(boolean isRunning, Reason reason) {
-    Set<RolloutCondition> conditions = new HashSet<>();
-    for (Reason.Statement each : reason.statements()) {
-      ReasonKind kind = each.kind();
-      if (isRunning) {
-        boolean isTurn = kind == ReasonKind.EARLIER_STEP || kind == ReasonKind.PROCESSES_BUSY;
-        conditions.add(isTurn ? QUEUED : BLOCKED);
-      }
-      switch (kind) {
-        case CANNOT_OVERTAKE ->
-            conditions.add(new RolloutCondition(Type.CANNOT_OVERTAKE, each.values().get(0)));
-        case CLIENT_MESSAGE ->
-            conditions.add(new RolloutCondition(Type.REJECTED_BY, each.values().get(0)));
-        case RESTART_WITHOUT, MUSTER_RESTARTS -> conditions.add(START_WITHOUT);
-
-        default -> {}
-      }
-    }
-    // Release 0.6.0 has stored this advice only as words, which "has" recognizes.
-    if (reason.has(ReasonKind.IGNORE_REQUESTS)) {
-      conditions.add(MAY_BE_INTENDED);
     }
     return Set.copyOf(conditions);
   }

@@ -1,14 +1,10 @@
 package dev.muster.config.rollout;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.reason.Intervention;
 import dev.muster.config.reason.Reason;
-import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Limits;
-import dev.muster.store.core.State;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -135,8 +131,7 @@ public record RolloutPlan(
 
   /** Returns a copy with the status and the message of an operator. A long one is truncated. */
   public RolloutPlan withStatus(RolloutStatus other, String message) {
-    Reason reason = Reason.of(message);
-    return withStatus(other, reason, RolloutCondition.ofReason(false, reason));
+    return withStatus(other, Reason.of(message), Set.of());
   }
 
   public RolloutPlan withStatus(RolloutStatus other, Reason reason, Set<RolloutCondition> facts) {
@@ -165,44 +160,20 @@ public record RolloutPlan(
 
   /**
    * Returns the plan to store for a rollout that starts now. How it selects clients is decided here
-   * and never changes, so that an upgrade does not move a canary.
+   * and never changes, so that later steps do not move a canary.
    */
-  public RolloutPlan startingIn(State state) {
-    requireSupported(state);
-    return with(approvals, isForced, hasSteps() && state.settings().has(Feature.CANARY_EVIDENCE))
-        .withAudience(
-            audience.withVersionSpellings(state.settings().has(Feature.VERSION_SPELLINGS)));
+  public RolloutPlan starting() {
+    return with(approvals, isForced, hasSteps()).withAudience(audience.withVersionSpellings(true));
   }
 
   /**
    * Returns the plan to store in place of a running rollout's. An unchanged selector keeps its
-   * meaning, as {@link #startingIn} has decided it.
+   * meaning.
    */
-  public RolloutPlan replacing(RolloutPlan before, State state) {
-    requireSupported(state);
+  public RolloutPlan replacing(RolloutPlan before) {
     Selector previous = before.audience.where();
-    return inheritApprovals(before)
-        .withAudience(
-            audience.withVersionSpellings(
-                previous.equals(audience.where())
-                    ? previous.hasVersionSpellings()
-                    : state.settings().has(Feature.VERSION_SPELLINGS)));
-  }
-
-  /** Throws if a member of the cluster would ignore the plan's checks. */
-  public void requireSupported(State state) {
-    if (checks.ignoresRequests()) {
-      RolloutChecks.require(state, Feature.SIGNALS, "'requests=ignore'");
-    }
-    if (checks.skipsBake() || checks.skipsRetest()) {
-      RolloutChecks.requireRetests(state, checks.skipsBake() ? "'bake=0s'" : "'retest=false'");
-    }
-    if (!checks.equals(RolloutChecks.NONE) && !state.settings().has(Feature.CANARY_EVIDENCE)) {
-      throw new Rejected(
-              ErrorCode.INAPPLICABLE_CHANGE,
-              "'untried', 'metric' and 'bake' need all members of the cluster to be upgraded.")
-          .toException();
-    }
+    boolean hasSpellings = !previous.equals(audience.where()) || previous.hasVersionSpellings();
+    return inheritApprovals(before).withAudience(audience.withVersionSpellings(hasSpellings));
   }
 
   /** Returns this plan with the previous one's approvals, or none if any setting differs. */
@@ -276,13 +247,9 @@ public record RolloutPlan(
         && approvals <= before.approvals;
   }
 
-  /**
-   * Returns whether only the promotion is left, and evidence for it is missing. Release 0.3.0
-   * paused such a rollout at 99 percent.
-   */
-  public boolean isPausedForLackOfClients() {
-    return (isWaiting() && promotesNext())
-        || (status == RolloutStatus.PAUSED && audience.percent() >= 99);
+  /** Returns whether only the promotion is left, and evidence for it is missing. */
+  public boolean waitsBeforePromotion() {
+    return isWaiting() && promotesNext();
   }
 
   /**
@@ -303,22 +270,16 @@ public record RolloutPlan(
   }
 
   public static RolloutPlan of(PSortedMap<String, String> attributes) {
-    var status =
-        RolloutStatus.valueOf(
-            attributes.getOrDefault(STATUS_ATTRIBUTE, RolloutStatus.RUNNING.name()));
-    Reason why = Reason.read(attributes, REASON_ATTRIBUTE);
-    String conditions = attributes.get(CONDITIONS);
     return new RolloutPlan(
         Audience.of(attributes),
         RolloutSteps.parse(attributes.getOrDefault(STEPS, "")),
         Integer.parseInt(attributes.getOrDefault(FAILURES, "0")),
         attributes.getOrDefault(SERVICE, ""),
         RolloutChecks.of(attributes),
-        status,
-        why,
-        conditions == null
-            ? RolloutCondition.ofReason(status == RolloutStatus.RUNNING, why)
-            : RolloutCondition.decode(conditions),
+        RolloutStatus.valueOf(
+            attributes.getOrDefault(STATUS_ATTRIBUTE, RolloutStatus.RUNNING.name())),
+        Reason.read(attributes, REASON_ATTRIBUTE),
+        RolloutCondition.decode(attributes.getOrDefault(CONDITIONS, "")),
         Integer.parseInt(attributes.getOrDefault(APPROVALS, "0")),
         attributes.containsKey(FORCED),
         attributes.containsKey(COUNTED));

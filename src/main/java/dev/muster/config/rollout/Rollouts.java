@@ -11,7 +11,6 @@ import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
@@ -48,11 +47,6 @@ public final class Rollouts {
   private static final String REQUEST = "request";
 
   private Rollouts() {}
-
-  /** Returns whether the items of a change request with these plans get one rollout. */
-  public static boolean isWholeChange(State state, List<RolloutPlan> plans) {
-    return state.settings().has(Feature.WHOLE_CHANGES) && plans.stream().distinct().count() == 1;
-  }
 
   /** Returns the revision of an item's canary, or 0 if there is none or it is halted. */
   public static long revision(State state, Path item) {
@@ -140,15 +134,10 @@ public final class Rollouts {
       @Nullable Node namespaceRollouts, String name, @Nullable Node item, Recipient recipient) {
     Rollout rollout = find(namespaceRollouts, name);
     Node served =
-        rollout != null && applies(rollout, item) && rollout.evaluate(recipient).isTargeted()
+        rollout != null && rollout.evaluate(recipient).isTargeted()
             ? rollout.content()
             : Withdrawals.find(namespaceRollouts, name, recipient.client());
     return served == null ? item : Configs.asItem(served);
-  }
-
-  /** Returns false for the rollout of an item that a member on an older version has deleted. */
-  private static boolean applies(Rollout rollout, @Nullable Node item) {
-    return item != null || rollout.isWholeChange();
   }
 
   /**
@@ -230,9 +219,7 @@ public final class Rollouts {
    */
   public static @Nullable Rejected findBlocker(State state, String namespace, String item) {
     Rollout rollout = find(state, namespace, item);
-    return rollout == null
-            || rollout.isHalted()
-            || !applies(rollout, Configs.find(state, namespace, item))
+    return rollout == null || rollout.isHalted()
         ? null
         : new Rejected(
             ErrorCode.ROLLOUT_UNDER_WAY,
@@ -259,14 +246,8 @@ public final class Rollouts {
         new Change.SetData(path(namespace), Bytes.EMPTY));
   }
 
-  /** Returns a guard that no rollout has started since a state. Older members mark no start. */
+  /** Returns a guard that no rollout has started since a state. */
   public static Guard noneStarted(State state, String namespace) {
-    Node all = state.tree().find(path(namespace));
-    if (all == null) {
-      return new Guard.Absent(path(namespace));
-    }
-    return state.settings().has(Feature.RETESTS)
-        ? new Guard.Modified(path(namespace), all.stat().modifiedRevision())
-        : new Guard.Unchanged(path(namespace), state.revision());
+    return Guard.asRead(path(namespace), state.tree().find(path(namespace)));
   }
 }

@@ -6,9 +6,7 @@ import dev.muster.config.NodeCache;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.State;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Set;
@@ -115,21 +113,16 @@ public record Roster(
     return new Roster(EMPTY.canaries, EMPTY.seats, EMPTY.retests, baselines);
   }
 
-  /** Returns the part of the roster that fits in a node, and that all members can read. */
-  public Roster storableIn(State state) {
-    if (state.settings().has(Feature.SIGNALS)) {
-      int chars = 0;
-      for (var each : baselines.entrySet()) {
-        chars += line(each.getKey(), each.getValue()).length();
-        if (chars > BASELINE_CHARS_MAX) {
-          return new Roster(canaries, seats, retests, baselines.headMap(each.getKey()));
-        }
+  /** Returns the part of the roster that fits in a node. */
+  public Roster storable() {
+    int chars = 0;
+    for (var each : baselines.entrySet()) {
+      chars += line(each.getKey(), each.getValue()).length();
+      if (chars > BASELINE_CHARS_MAX) {
+        return new Roster(canaries, seats, retests, baselines.headMap(each.getKey()));
       }
-      return this;
     }
-    SortedMap<Cohort, Retest> plain = new TreeMap<>(retests);
-    plain.replaceAll((cohort, retest) -> retest.with(retest.clients(), false));
-    return new Roster(canaries, seats, plain, EMPTY.baselines);
+    return this;
   }
 
   public boolean has(Phase phase) {

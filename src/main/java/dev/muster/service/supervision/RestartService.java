@@ -9,8 +9,6 @@ import dev.muster.config.restart.Consent;
 import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.RestartWriter;
 import dev.muster.config.restart.Restarts;
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -20,7 +18,6 @@ import dev.muster.service.Workers;
 import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
@@ -89,17 +86,11 @@ public class RestartService {
     return call.list(configs).run(() -> queries.readOnWorker(call, options, reader));
   }
 
-  /** Pauses all of a namespace's restarts. Fails until all members support restarts. */
+  /** Pauses all of a namespace's restarts. */
   public Uni<Versioned<RestartsChanged>> pause(Call call, String namespace) {
     return call.perform(
             Action.RESTART_PAUSE, Addresses.configs(NamespaceChecks.requireName(namespace)))
-        .run(
-            () ->
-                write(
-                    namespace,
-                    RestartService::requireSupport,
-                    () -> writer.pause(namespace),
-                    state -> null));
+        .run(() -> write(namespace, state -> {}, () -> writer.pause(namespace), state -> null));
   }
 
   /** Ends a namespace's pause. Applications whose restarts have stopped stay stopped. */
@@ -148,14 +139,6 @@ public class RestartService {
     }
     if (application == null && new Restarts(state, namespace).records(name).isEmpty()) {
       throw ApplicationService.unknown(namespace, name);
-    }
-  }
-
-  private static void requireSupport(State state) {
-    if (!state.settings().has(Feature.RESTARTS)) {
-      throw new MusterException(
-          ErrorCode.INAPPLICABLE_CHANGE,
-          "Restarts need all members of the cluster to be upgraded.");
     }
   }
 

@@ -168,12 +168,7 @@ final class BakeProgress {
     Findings findings =
         policy.requireControl(
             watched.watch.observe(
-                state,
-                trial,
-                policy,
-                evidence,
-                client -> false,
-                Math.min(elapsedMillis, ageMillis)));
+                trial, policy, evidence, client -> false, Math.min(elapsedMillis, ageMillis)));
     Reason proof = policy.proof(evidence, findings);
     if (proof != null) {
       return rollback.run(fence, trial, bake, proof);
@@ -181,7 +176,7 @@ final class BakeProgress {
     Roster roster =
         RetestSelection.next(trial, findings, clock.millis())
             .withBaseline(watched.ranBefore, RAN_BEFORE)
-            .storableIn(state);
+            .storable();
     boolean isWithdrawn = roster.has(Phase.WITHDRAWN);
     String obstacle = isWithdrawn ? Withdrawals.obstacle(state, bake.namespace(), releases) : null;
     if (obstacle != null) {

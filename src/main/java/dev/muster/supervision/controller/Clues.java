@@ -51,9 +51,6 @@ final class Clues {
   }
 
   private static Reason of(Verdict verdict, Run run, long onsetMillis) {
-    if (!verdict.trial().storesDetails()) {
-      return Reason.NONE;
-    }
     // A failed start is reported on all items, so a plain one has the words that a secret lacks.
     Optional<Failure> report =
         run.items().values().stream()

@@ -208,7 +208,7 @@ record Passing(Trial trial, Policy policy, long stepMillis, List<Verdict> verdic
                     each ->
                         each.omitted().without(ReasonKind.NEW_FAILURES).without(ReasonKind.NO_WORK))
                 .reduce(Reason.NONE, Reason::and))
-        .and(trial.storesDetails() ? gaps() : Reason.NONE);
+        .and(gaps());
   }
 
   /** Lists the failures that no signal could judge, and the applications that showed little. */

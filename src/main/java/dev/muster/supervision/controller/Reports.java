@@ -54,10 +54,7 @@ final class Reports {
         ReasonKind.REJECTED
             .of(Wording.processes(clients.size()))
             .and(policy.describe(first, items))
-            .and(
-                trial.storesDetails()
-                    ? Clues.log(first.client(), first.firstMillis())
-                    : Reason.NONE),
+            .and(Clues.log(first.client(), first.firstMillis())),
         Reason.NONE,
         suspects,
         Set.of(new RolloutCondition(RolloutCondition.Type.REJECTED_BY, first.client())));

@@ -269,7 +269,7 @@ public final class RolloutProgress implements LeaderTask {
 
       Findings findings =
           canaries.observe(
-              state, trial, policy, evidence, claims.busyFor(rollout, pace, spare), elapsedMillis);
+              trial, policy, evidence, claims.busyFor(rollout, pace, spare), elapsedMillis);
       Decision.Wait obstacle =
           plan.promotesNext() && claims.isReserved(applications)
               ? Decision.Wait.forTurn(ReasonKind.EARLIER_STEP.of(), Pace.STALLED)
@@ -285,8 +285,7 @@ public final class RolloutProgress implements LeaderTask {
       } else if (decision instanceof Decision.Step step) {
         return updates.step(fence, state, rollout, step.percent());
       } else if (decision instanceof Decision.Wait wait) {
-        Roster roster =
-            CanarySelection.next(trial, findings, seed, clock.millis()).storableIn(state);
+        Roster roster = CanarySelection.next(trial, findings, seed, clock.millis()).storable();
         queuedRevision = pace == Pace.QUEUED ? queuedRevision : state.revision();
         pace = wait.pace();
 
@@ -297,8 +296,7 @@ public final class RolloutProgress implements LeaderTask {
           claims.reserve(applications);
         }
         isOverdue =
-            trial.storesDetails()
-                && !plan.isWaiting()
+            !plan.isWaiting()
                 && wait.equals(Decision.Wait.FOR_TIME)
                 && (isOverdue
                     || rollout.first().remainingMillis(clock::ageMillis) < -USUAL_DELAY_MILLIS);

@@ -9,7 +9,6 @@ import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.change.ConfigEvents;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.RolloutWriter;
-import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.review.ChangeRule;
@@ -23,7 +22,6 @@ import dev.muster.outbox.Notification;
 import dev.muster.outbox.Outbox;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
@@ -71,14 +69,10 @@ public final class RolloutUpdates {
     if (rollout == null || rollout.first().isHalted()) {
       return CompletableFuture.completedFuture(null);
     }
-    boolean isSlow =
-        rollout.items().size() > 1
-            || Deliveries.isExpensiveToScan(state, namespace, item)
-            || state.settings().has(Feature.PROCESSES);
     Trial trial = Trial.of(state, rollout);
     var policy = new CanaryPolicy(trial);
     return ParseExecutor.run(
-            isSlow,
+            true,
             () -> {
               var reader = new EvidenceReader(state, trial, policy, registry, state::ageMillis);
               return Optional.ofNullable(Reports.halt(trial, policy, reader.read()))
@@ -98,9 +92,6 @@ public final class RolloutUpdates {
   }
 
   private static Decision.Halt withKeys(State state, ChangeRollout rollout, Decision.Halt halt) {
-    if (!state.settings().has(Feature.ROLLING_RESTARTS)) {
-      return halt;
-    }
     Reason reason = halt.reason().and(Clues.changedKeys(state, rollout, halt.suspects()));
     return new Decision.Halt(reason, halt.advice(), halt.suspects(), halt.conditions());
   }
@@ -147,13 +138,13 @@ public final class RolloutUpdates {
       Decision.Wait wait,
       boolean announces) {
     List<Change> changes = new ArrayList<>();
-    if (state.settings().has(Feature.CANARY_EVIDENCE) && !roster.equals(rollout.first().roster())) {
+    if (!roster.equals(rollout.first().roster())) {
       changes.addAll(rollout.setRoster(roster));
     }
     RolloutPlan plan =
         rollout.plan().withStatus(RolloutStatus.RUNNING, wait.reason(), wait.conditions());
     if (rollout.plan().status() == RolloutStatus.RUNNING && !plan.equals(rollout.plan())) {
-      if (announces && plan.isWaiting() && state.settings().has(Feature.CANARY_EVIDENCE)) {
+      if (announces && plan.isWaiting()) {
         changes.addAll(Outbox.emit(state, RolloutEvents.waiting(rollout, plan)));
       }
       changes.addAll(rollout.setPlan(plan));
@@ -180,9 +171,7 @@ public final class RolloutUpdates {
     Map<String, String> facts = wasTried ? Map.of() : Map.of("tried", "false");
     List<Change> changes =
         new ArrayList<>(AuditOutbox.recordSuccess(auditEvent(rollout, "promote", facts)));
-    if (state.settings().has(Feature.CANARY_EVIDENCE)) {
-      changes.addAll(RolloutNotes.ofUntried(rollout.namespace(), untried));
-    }
+    changes.addAll(RolloutNotes.ofUntried(rollout.namespace(), untried));
     if (PlanReaders.names(rollout.applications().readers()).size() > 1) {
       // A team's rollback does not end a shared file's rollout, but makes its evidence obsolete.
       changes.add(0, new Change.Require(ChangeRecord.noneAdded(state, rollout.namespace())));

@@ -13,7 +13,6 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the signals of one cohort from round to round. Not thread-safe. */
@@ -38,19 +37,15 @@ final class SignalWatch {
     }
   }
 
-  /**
-   * Returns the trend of each signal that the trial uses.
-   *
-   * @param isSupported whether all members of the cluster know a cause
-   */
-  List<Trend> measure(Signal.Round round, Predicate<Cause> isSupported) {
+  /** Returns the trend of each signal that the trial uses. */
+  List<Trend> measure(Signal.Round round) {
     Retest current = round.openRetest();
     if (current != null && !current.equals(retest) && !round.rules().othersKeepChange()) {
       trends.clear(); // The retest decides about the failures so far.
     }
     retest = current;
     for (Signal signal : signals) {
-      Measurement latest = isSupported.test(signal.cause()) ? signal.measure(round) : null;
+      Measurement latest = signal.measure(round);
       trends.compute(
           signal.cause(),
           (cause, before) -> latest == null ? null : Trend.of(before, cause, latest, round));

@@ -4,8 +4,6 @@ import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Roster;
-import dev.muster.store.core.Feature;
-import dev.muster.store.core.State;
 import dev.muster.supervision.controller.evidence.CohortFindings;
 import dev.muster.supervision.controller.evidence.Evidence;
 import dev.muster.supervision.controller.evidence.Member;
@@ -72,19 +70,13 @@ final class TrialWatch {
 
   /** Takes one round's evidence, which stands for the time since the previous round. */
   Findings observe(
-      State state,
-      Trial trial,
-      Policy policy,
-      Evidence evidence,
-      Predicate<String> isBusy,
-      long elapsedMillis) {
+      Trial trial, Policy policy, Evidence evidence, Predicate<String> isBusy, long elapsedMillis) {
     RolloutPlan plan = trial.plan();
     Map<Cohort, List<Member>> members =
         evidence.members().stream().collect(Collectors.groupingBy(Member::cohort));
     addCohorts(trial, policy, members, evidence.deserted());
     stepMillis += elapsedMillis;
-    // Older members would serve the change to the clients that it is taken from.
-    boolean mayRetest = state.settings().has(Feature.RETESTS) && !plan.checks().skipsRetest();
+    boolean mayRetest = !plan.checks().skipsRetest();
     List<Verdict> verdicts = new ArrayList<>();
     SortedMap<Cohort, Retest> retests = new TreeMap<>(trial.roster().retests());
     SortedMap<Roster.BaselineKey, String> baselines = new TreeMap<>();
@@ -102,11 +94,7 @@ final class TrialWatch {
                 new Signal.Round(trial, policy, found, own, policy.isDue(found), elapsedMillis);
             var verdict =
                 new Verdict(
-                    trial,
-                    policy,
-                    found,
-                    signalWatch.measure(round, cause -> cause.isSupported(state)),
-                    signals.clock().millis());
+                    trial, policy, found, signalWatch.measure(round), signals.clock().millis());
             verdicts.add(verdict);
 
             retests.compute(cohort, (key, before) -> verdict.next(mayRetest));

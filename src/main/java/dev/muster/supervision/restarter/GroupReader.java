@@ -3,6 +3,7 @@ package dev.muster.supervision.restarter;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.Restarts;
+import dev.muster.config.restart.Target;
 import dev.muster.config.restart.Update;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.supervision.run.Run;
@@ -12,16 +13,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Groups the runs of the applications that have opted in by application and profile. Use it on a
  * worker, and for one state only.
  */
-final class GroupReader {
+public final class GroupReader {
   private final Restarts restarts;
   private final Runs runs;
   private final Needs needs;
@@ -47,12 +51,21 @@ final class GroupReader {
           .allMatch(each -> each.run().isEnded() || each.result() == Uptake.Result.CURRENT);
     }
 
+    /** Returns the most urgent need of a living process, or null. */
+    @Nullable Need urgent() {
+      return uptakes.stream()
+          .filter(each -> each.run().isAlive())
+          .flatMap(each -> Stream.ofNullable(each.need()))
+          .min(Need.ORDER)
+          .orElse(null);
+    }
+
     boolean hasConsents() {
       return uptakes.stream().anyMatch(each -> each.run().consent() != null);
     }
   }
 
-  GroupReader(Restarts restarts, Runs runs) {
+  public GroupReader(Restarts restarts, Runs runs) {
     this.restarts = restarts;
     this.runs = runs;
     this.needs = new Needs(restarts, runs);
@@ -76,6 +89,17 @@ final class GroupReader {
         .entrySet()
         .removeIf(each -> restarts.find(each.getKey()) == null && !each.getValue().hasConsents());
     return readings;
+  }
+
+  /**
+   * Returns the goal of a recorded group's restarts for a target. It has no values if the group
+   * needs another change by now.
+   */
+  public Update.Goal goal(Cohort cohort, Target target) {
+    Reading reading = Objects.requireNonNull(read(cohort.application()).get(cohort));
+    Need urgent = reading.urgent();
+    boolean isCurrent = urgent == null || urgent.target().revision() == target.revision();
+    return new Update.Goal(target, isCurrent ? reading.values() : new TreeMap<>(), true);
   }
 
   private Reading reading(Cohort cohort, List<Uptake> uptakes) {

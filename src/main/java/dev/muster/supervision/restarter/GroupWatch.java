@@ -1,7 +1,6 @@
 package dev.muster.supervision.restarter;
 
 import dev.muster.config.application.process.Contacts;
-import dev.muster.config.restart.ReleasedPermit;
 import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.RestartRecord.Past;
 import dev.muster.config.restart.Target;
@@ -13,7 +12,6 @@ import dev.muster.supervision.controller.evidence.TrialTimes;
 import dev.muster.supervision.controller.signal.Signals;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,12 +46,7 @@ final class GroupWatch {
   /** Takes the runs of one round, which stands for the time since the previous one. */
   Ledger observe(RestartRecord record, GroupReader.Reading reading, long elapsedMillis) {
     Goal stored = record.update() == null ? null : record.update().goal();
-    Need urgent =
-        reading.uptakes().stream()
-            .filter(each -> each.run().isAlive())
-            .flatMap(each -> Stream.ofNullable(each.need()))
-            .min(Need.ORDER)
-            .orElse(null);
+    Need urgent = reading.urgent();
     boolean judgesRequests =
         urgent != null ? urgent.judgesRequests() : stored == null || stored.judgesRequests();
     // No later state shows who has left, so that counts again if the round's write was lost.
@@ -64,7 +57,7 @@ final class GroupWatch {
 
     Update update =
         record.update() == null
-            ? takeOver(record, reading, urgent)
+            ? Update.ofSize(service.serving())
             : record.update().withSize(service.size(record.update().size()));
     boolean isOutdated = service.runs().stream().anyMatch(each -> each.need() != null);
     Goal goal =
@@ -95,20 +88,6 @@ final class GroupWatch {
         && service.runs().stream()
             .anyMatch(
                 each -> each.isRunning() && each.uptake().result() == Uptake.Result.UNREPORTED);
-  }
-
-  /** Takes the application as it is, but counts a permit of release 0.7.0 against the budget. */
-  private Update takeOver(
-      RestartRecord record, GroupReader.Reading reading, @Nullable Need urgent) {
-    ReleasedPermit permit = record.permit();
-    if (permit == null) {
-      return Update.ofSize(service.serving());
-    }
-    boolean isCurrent = urgent == null || urgent.target().revision() == permit.target().revision();
-    return Update.ofSize(Math.max(service.serving(), permit.wellBefore()))
-        .withPermits(
-            new Goal(permit.target(), isCurrent ? reading.values() : new TreeMap<>(), true),
-            permit.toPermits());
   }
 
   /**

@@ -10,7 +10,6 @@ import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import dev.muster.supervision.controller.signal.Signals;
 import dev.muster.supervision.run.RunChanges;
@@ -168,10 +167,6 @@ final class NamespaceWatch {
             changes.add(updates.create(cohort));
           } else if (!reading.hasConsents() && record.permits().isEmpty()) {
             changes.add(updates.delete(cohort));
-          } else if (!restarts.state().settings().has(Feature.ROLLING_RESTARTS)) {
-            RestartRecord held =
-                UpgradeHold.next(record, reading.uptakes(), signals.clock().millis());
-            changes.add(updates.of(new Restarter.Step(held, List.of(), null)));
           } else {
             ledgers.add(
                 application

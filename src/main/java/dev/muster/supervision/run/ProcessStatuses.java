@@ -232,7 +232,7 @@ public final class ProcessStatuses {
         // A client that reads an item directly has nothing to load once it is deleted.
         if (reading.isEffective() || published(item) != 0 || canary(item) != null) {
           RunItem own = Objects.requireNonNull(run.items().get(item));
-          items.putIfAbsent(item, item(run, instance, reading, own));
+          items.putIfAbsent(item, item(run, instance, own));
         }
       }
       if (reading.isEffective()) {
@@ -250,8 +250,7 @@ public final class ProcessStatuses {
     return List.copyOf(items.values());
   }
 
-  private ItemStatus item(
-      Run run, @Nullable RegisteredInstance instance, Reading reading, RunItem own) {
+  private ItemStatus item(Run run, @Nullable RegisteredInstance instance, RunItem own) {
     String item = own.name();
     RunItem.Receipt last = own.last();
     long revision = last.revision();
@@ -269,7 +268,7 @@ public final class ProcessStatuses {
       status = Status.ROLLING_OUT;
     } else if (last.use() == Use.NEEDS_RESTART) {
       status = own.needsBuild() ? Status.NEEDS_BUILD : Status.NEEDS_RESTART;
-    } else if (last.use() == Use.UNCONFIRMED && (own.hasReported() || applies(reading, item))) {
+    } else if (last.use() == Use.UNCONFIRMED) {
       status = Status.UNKNOWN;
     } else if (run.readsOnce()
         && run.health().instanceCount() > 1
@@ -282,17 +281,6 @@ public final class ProcessStatuses {
     String failure = last.failure() == null ? null : last.failure().detail();
     UnusedKeys keys = disclosure(item).filter(last.keys());
     return new ItemStatus(item, revision, own.inUse(), published, failure, keys, status);
-  }
-
-  /**
-   * Returns whether a document of an item applies to an effective configuration. Servers up to
-   * 0.6.0 listed only such items, so a process that is older than the upgrade has reported on no
-   * others.
-   */
-  private boolean applies(Reading reading, String item) {
-    // A process may also read one of its layers as a single item.
-    return !reading.isEffective()
-        || expected(reading).map(items -> items.contains(item)).orElse(true);
   }
 
   /** A client that compares contents does not load a release that repeats what it has. */

@@ -10,7 +10,6 @@ import dev.muster.outbox.Outbox;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
@@ -75,7 +74,7 @@ public final class RejectionMonitor implements LeaderTask {
   @Override
   public void tick(long termMillis) {
     State state = store.local();
-    if (!scan.isDone() || termMillis < nextScanMillis || !state.settings().has(Feature.PROCESSES)) {
+    if (!scan.isDone() || termMillis < nextScanMillis) {
       return;
     }
     long revision =

@@ -5,7 +5,6 @@ import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.item.Configs;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
@@ -38,9 +37,7 @@ public final class Rejections {
   public static List<Rejection> find(
       ReplicatedStore store, State state, RegisteredInstance.Decoder decoder) {
     // A client without a record has ended long ago, unless it could not get one.
-    boolean recordsAll =
-        state.settings().has(Feature.PROCESSES)
-            && Processes.freeBytes(state, store.capacityBytes()) > 0;
+    boolean recordsAll = Processes.freeBytes(state, store.capacityBytes()) > 0;
     List<Rejection> found = new ArrayList<>();
     for (String namespace : state.tree().children(Deliveries.ALL).keySet()) {
       List<String> items = Runs.mayBeRejected(state, namespace);

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * trial. Immutable.
  *
  * @param client its name or, for an instance without a known client, the instance's id
- * @param process null if it has no record: an instance without a known client, a client whose
- *     record is still being written, or any client while a member is too old for such records
+ * @param process null if it has no record: an instance without a known client, or a client whose
+ *     record is still being written
  * @param spec its request for an effective configuration, or null if it reads single items
  * @param consent null unless it has opted in to restarts
  * @param items what it has of each item that it has received

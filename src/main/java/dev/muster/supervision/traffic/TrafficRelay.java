@@ -1,7 +1,6 @@
 package dev.muster.supervision.traffic;
 
 import dev.muster.concurrent.Scheduler;
-import dev.muster.store.core.Feature;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.peer.PeerCodec;
@@ -26,21 +25,15 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
 /**
  * Copies the reports that this node receives to all other nodes, so that a new leader already has
- * the history. Nothing is retried, because the counts are cumulative. A member of an earlier
- * release refuses the unknown topic, which is just another lost batch. Thread-safe.
+ * the history. Nothing is retried, because the counts are cumulative. Thread-safe.
  */
 public final class TrafficRelay implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger(TrafficRelay.class);
-  private static final int VERSION = 1;
-
-  /** Adds the sources to each report. Members up to 0.6.0 would refuse the whole batch. */
-  private static final int SOURCES_VERSION = 2;
-
+  private static final int VERSION = 2;
   private static final int SNAPSHOT_BYTES = RequestReport.NUMBERS * Long.BYTES;
   private static final Duration FLUSH_INTERVAL = Duration.ofMillis(500);
   private static final Duration EXPIRY_INTERVAL = Duration.ofSeconds(10);
@@ -51,7 +44,6 @@ public final class TrafficRelay implements AutoCloseable {
 
   private final Traffic traffic;
   private final Peers peers;
-  private final BooleanSupplier allReadSources;
   private final Scheduler timer = new Scheduler("muster-traffic");
 
   /** The latest unsent report of each process, so that a busy client cannot displace others. */
@@ -61,18 +53,15 @@ public final class TrafficRelay implements AutoCloseable {
   private final Map<String, CompletableFuture<?>> inFlight = new HashMap<>();
 
   /** Creates a relay that sends only when it is {@linkplain #flush flushed}. */
-  TrafficRelay(Traffic traffic, Peers peers, BooleanSupplier allReadSources) {
+  TrafficRelay(Traffic traffic, Peers peers) {
     this.traffic = traffic;
     this.peers = peers;
-    this.allReadSources = allReadSources;
     peers.onRequest(Topic.TRAFFIC, this::receive);
   }
 
   /** Creates a relay that flushes itself and expires old counts until it is closed. */
   public static TrafficRelay open(Traffic traffic, Peers peers, ReplicatedStore store) {
-    var relay =
-        new TrafficRelay(
-            traffic, peers, () -> store.local().settings().has(Feature.STARTUP_VALUES));
+    var relay = new TrafficRelay(traffic, peers);
     relay.timer.repeat(FLUSH_INTERVAL, relay::flush);
     relay.timer.repeat(
         EXPIRY_INTERVAL, () -> traffic.expire(name -> NamespaceNodes.exists(store.local(), name)));
@@ -110,16 +99,15 @@ public final class TrafficRelay implements AutoCloseable {
   }
 
   private List<byte[]> takeBatches() {
-    int version = allReadSources.getAsBoolean() ? SOURCES_VERSION : VERSION;
     List<byte[]> batches = new ArrayList<>();
     Iterator<List<String>> processes = Set.copyOf(pending.keySet()).iterator();
     while (processes.hasNext()) {
       batches.add(
           PeerCodec.write(
-              version,
+              VERSION,
               out -> {
                 while (processes.hasNext() && out.size() < BATCH_BYTES) {
-                  write(Objects.requireNonNull(pending.remove(processes.next())), version, out);
+                  write(Objects.requireNonNull(pending.remove(processes.next())), out);
                 }
               }));
     }
@@ -127,8 +115,7 @@ public final class TrafficRelay implements AutoCloseable {
   }
 
   private CompletableFuture<byte[]> receive(byte[] batch) {
-    int version = batch.length > 0 && batch[0] == VERSION ? VERSION : SOURCES_VERSION;
-    for (Arrival arrival : PeerCodec.read(version, batch, in -> readAll(version, in))) {
+    for (Arrival arrival : PeerCodec.read(VERSION, batch, TrafficRelay::readAll)) {
       try {
         traffic.record(arrival);
       } catch (IgnoredCountsException e) {
@@ -138,7 +125,7 @@ public final class TrafficRelay implements AutoCloseable {
     return CompletableFuture.completedFuture(new byte[0]);
   }
 
-  private static void write(Arrival arrival, int version, DataOutputStream out) throws IOException {
+  private static void write(Arrival arrival, DataOutputStream out) throws IOException {
     out.writeUTF(arrival.application());
     out.writeUTF(arrival.client());
     out.writeUTF(arrival.sender().name());
@@ -153,13 +140,11 @@ public final class TrafficRelay implements AutoCloseable {
     snapshots.forEach(snapshot -> numbers.put(snapshot.numbers));
     out.writeByte(snapshots.size());
     out.write(bytes.array());
-    if (version == SOURCES_VERSION) {
-      SourceReport sources = arrival.report().sources();
-      out.writeUTF(sources == null ? "" : sources.header());
-    }
+    SourceReport sources = arrival.report().sources();
+    out.writeUTF(sources == null ? "" : sources.header());
   }
 
-  private static List<Arrival> readAll(int version, DataInputStream in) throws IOException {
+  private static List<Arrival> readAll(DataInputStream in) throws IOException {
     List<Arrival> arrivals = new ArrayList<>();
     while (in.available() > 0) {
       arrivals.add(
@@ -169,14 +154,14 @@ public final class TrafficRelay implements AutoCloseable {
               new Sender(in.readUTF(), in.readBoolean()),
               Role.valueOf(in.readUTF()),
               in.readLong(),
-              readReport(version, in)));
+              readReport(in)));
     }
     return arrivals;
   }
 
-  private static RequestReport readReport(int version, DataInputStream in) throws IOException {
+  private static RequestReport readReport(DataInputStream in) throws IOException {
     var report = new RequestReport(in.readUTF(), in.readLong(), readSnapshots(in));
-    String sources = version == SOURCES_VERSION ? in.readUTF() : "";
+    String sources = in.readUTF();
     return sources.isEmpty() ? report : report.withSources(sources);
   }
 

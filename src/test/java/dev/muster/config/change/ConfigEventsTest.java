@@ -9,6 +9,7 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
+import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.RolloutSteps;
@@ -27,6 +28,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -146,10 +148,17 @@ class ConfigEventsTest {
     rollouts
         .put("shop", "web/a", new Content("text/plain", Bytes.utf8("new")), plan, 0, ANN, any)
         .join();
-    String reason = "1 process(es) failed to apply the new content. pod-1: bad password 'hunter2'";
+    var reason =
+        ReasonKind.REJECTED
+            .of("1 process(es)")
+            .and(ReasonKind.CLIENT_MESSAGE.of("pod-1", "pod-1", "bad password 'hunter2'"));
     for (int i = 0; i < 2; i++) {
       rollouts
-          .updatePlan("shop", "web/a", before -> plan.withStatus(RolloutStatus.HALTED, reason), any)
+          .updatePlan(
+              "shop",
+              "web/a",
+              before -> plan.withStatus(RolloutStatus.HALTED, reason, Set.of()),
+              any)
           .join();
     }
     assertEquals(

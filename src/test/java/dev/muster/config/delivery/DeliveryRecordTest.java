@@ -21,7 +21,7 @@ class DeliveryRecordTest {
     String line = Deliveries.encode(List.of(record)).strip();
 
     assertEquals(record, DeliveryRecord.parse(line));
-    assertEquals("7 +1000 failed web other", line, "version 0.7.0 must be able to read the line");
+    assertEquals("7 +1000 failed web other", line);
   }
 
   @ParameterizedTest
@@ -30,7 +30,7 @@ class DeliveryRecordTest {
     "7 1000 failed web no pool, REJECTED",
     "'7 1000 applied web ', NONE"
   })
-  void aLineOfAnEarlierReleaseIsClassifiedByItsReason(String line, FailureKind kind) {
+  void aLineWithoutTheMarkIsClassifiedByItsReason(String line, FailureKind kind) {
     assertEquals(kind, DeliveryRecord.parse(line).failureKind());
   }
 }

@@ -23,8 +23,6 @@ import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.UnavailableException;
@@ -51,12 +49,7 @@ class DeliveryRecorderTest extends DeliveryFixture {
   }
 
   @Test
-  void storesANeededRestartOnlyOnceAllMembersCanReadIt() {
-    assertInstanceOf(
-        WriteResult.Rejected.class,
-        one.recordValid("n", "a/x", "cart", 7, true, UnusedKeys.NONE).join());
-
-    store.submit(new Command.EnableFeature(Feature.WHOLE_CHANGES)).join();
+  void aNeededRestartIsNoFailure() {
     one.recordValid("n", "a/x", "cart", 7, true, UnusedKeys.NONE);
     runScheduled();
     assertEquals(List.of("cart: 7 needs-restart"), statusLines());
@@ -64,21 +57,18 @@ class DeliveryRecorderTest extends DeliveryFixture {
   }
 
   @Test
-  void storesABoundedListOfKeysOnceAllMembersCanReadIt() {
+  void storesABoundedListOfKeys() {
     UnusedKeys keys =
         UnusedKeys.of(null, Arrays.asList("a, b\nü", null, "x".repeat(400), "z"), true);
-    one.recordValid("n", "a/x", "before", 7, false, keys);
-    store.submit(new Command.EnableFeature(Feature.RETESTS)).join();
-    one.recordValid("n", "a/x", "later", 7, false, keys);
+    one.recordValid("n", "a/x", "cart", 7, false, keys);
     runScheduled();
     assertEquals(
-        List.of(UnusedKeys.NONE, new UnusedKeys(List.of(), List.of("a, b ü", "…"), true)),
+        List.of(new UnusedKeys(List.of(), List.of("a, b ü", "…"), true)),
         Deliveries.of(store.local(), "n", "a/x", 7).stream().map(each -> each.keys()).toList());
   }
 
   @Test
   void besideASecretStoresOnlyKeysThatTheItemShows() {
-    store.submit(new Command.EnableFeature(Feature.RETESTS)).join();
     new DirectChanges(store, new Secrets(TestMasterKeys.of("a")))
         .put(
             "n",

@@ -1,7 +1,6 @@
 package dev.muster.config.reason;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
@@ -29,21 +28,5 @@ class ReasonTest {
     assertEquals(failure.text(), quoted.addTo(TreePMap.empty(), "why").get("why"));
     assertEquals(failure.text(), quoted.text(each -> !each.values().contains("cart")));
     assertTrue(quoted.text(any -> true).endsWith("\"bad password hunter2\"."));
-  }
-
-  @Test
-  void theTextsOfTheLastReleaseAreUnderstood() {
-    String failure =
-        "cart: cart-1 failed 41 of 44 requests with the change, and 0 of 310 without it.";
-    Reason halt =
-        Reason.decode(
-            failure + " If that is intended, run: muster rollout resume cart.yml --requests ignore",
-            null);
-    assertTrue(halt.has(ReasonKind.IGNORE_REQUESTS));
-    assertFalse(halt.has(ReasonKind.REQUEST_TOTAL));
-    assertEquals(failure, halt.without(ReasonKind.IGNORE_REQUESTS).text());
-    assertEquals(
-        "It rests on their requests.",
-        Reason.of("It rests on 310 requests.").without(ReasonKind.REQUEST_TOTAL).text());
   }
 }

@@ -2,26 +2,16 @@ package dev.muster.config.rollout;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
 
 class RolloutConditionTest {
-  private static final String ADVICE =
-      "Failed. If that is intended, run: muster rollout resume gate.yml --requests ignore";
-
-  /** Returns a halted plan as releases up to 0.7.0 have stored it. */
-  private static RolloutPlan released(Reason reason) {
-    RolloutPlan plan = RolloutPlan.of(TreePMap.empty());
-    var attributes =
-        plan.withStatus(RolloutStatus.HALTED, reason, Set.of()).addTo(TreePMap.empty());
-    return RolloutPlan.of(attributes.minus("conditions"));
-  }
-
   @Test
   void aWaitThatMayEndByItselfNeedsNoAction() {
     RolloutPlan plan =
@@ -35,10 +25,14 @@ class RolloutConditionTest {
   }
 
   @Test
-  void theHaltsOfEarlierReleasesKeepTheirOverride() {
-    var expected = Set.of(RolloutCondition.MAY_BE_INTENDED);
-    assertEquals(expected, released(ReasonKind.IGNORE_REQUESTS.of("gate.yml")).conditions());
-    assertEquals(expected, released(Reason.of(ADVICE)).conditions());
-    assertEquals(Set.of(), released(Reason.of("Failed.")).conditions());
+  void aWaitForAConfirmationNeedsAction() {
+    RolloutPlan plan =
+        RolloutPlan.of(TreePMap.empty())
+            .withStatus(
+                RolloutStatus.RUNNING,
+                ReasonKind.NOT_CONFIRMED.of("cart"),
+                Set.of(RolloutCondition.BLOCKED));
+    assertTrue(plan.needsAction());
+    assertEquals(List.of(ReasonKind.NOT_CONFIRMED, ReasonKind.TEXT), plan.explanation().kinds());
   }
 }

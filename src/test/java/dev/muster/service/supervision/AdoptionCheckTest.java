@@ -36,7 +36,7 @@ class AdoptionCheckTest {
   void restartsForTheChangeOrALaterOneMustFinish(Stage stage, long revision, String expected) {
     var progress = Progress.of(stage, new TreeSet<>(Set.of(revision)), 0);
     List<RestartRecord> unfinished =
-        Stream.of(RestartRecord.first("cart", "").with(progress, null))
+        Stream.of(new RestartRecord("cart", "", progress, null, null, 0, 0, 0))
             .filter(each -> AdoptionCheck.isUnfinished(each, 5))
             .toList();
     var process = new ProcessStatus(null, null, List.of(), List.of(), Status.CURRENT);

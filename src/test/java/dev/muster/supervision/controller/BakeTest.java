@@ -2,7 +2,6 @@ package dev.muster.supervision.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.change.DirectChanges;
@@ -16,7 +15,6 @@ import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Withdrawals;
 import dev.muster.discovery.instance.Health;
-import dev.muster.store.core.Feature;
 import dev.muster.supervision.controller.Pod.Effect;
 import dev.muster.supervision.controller.Pod.Style;
 import java.io.IOException;
@@ -278,26 +276,6 @@ class BakeTest {
     fleet.run(10_000);
     fleet.author.publish("cart.yml", Effect.WRONG_TYPE);
     assertStays();
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aBakeTimeFromBeforeAnUpgradeStillRollsBack(boolean upgrades) {
-    try (var old = new Fleet(5_000, Feature.RETESTS)) {
-      old.deploy("cart", Style.OWN, 3);
-      old.run(MINUTE);
-      old.author.configure(ChangeRule.Update.NONE, RolloutPlan.NONE.withChecks(BAKE));
-      old.author.publish("cart.yml", Effect.WRONG_PASSWORD);
-      old.run(5_000);
-      assertNull(old.bake("cart.yml").node());
-      if (upgrades) {
-        old.enable(Feature.RETESTS);
-        old.electLeader();
-      }
-      old.run(2 * MINUTE);
-      assertEquals(1, old.rollbacks.completed());
-      assertEquals(upgrades ? 1 : 0, old.exposed.size());
-    }
   }
 
   @Test

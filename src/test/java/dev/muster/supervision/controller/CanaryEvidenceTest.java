@@ -1,11 +1,9 @@
 package dev.muster.supervision.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.history.Releases;
-import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Audience;
@@ -16,7 +14,7 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.discovery.instance.Health;
 import dev.muster.format.selector.Selector;
-import dev.muster.store.core.Feature;
+import dev.muster.store.core.Change;
 import dev.muster.store.core.State;
 import dev.muster.supervision.controller.Pod.Effect;
 import dev.muster.supervision.controller.Pod.Style;
@@ -481,46 +479,43 @@ class CanaryEvidenceTest {
     assertOutcome("published");
   }
 
-  @Test
-  void aCanaryKeepsItsClientsDuringAnUpgrade() {
-    try (var old =
-        new Fleet(2 * SECOND, Feature.PROCESSES, Feature.CANARY_EVIDENCE, Feature.RETESTS)) {
-      old.deploy("cart", Style.OWN, 20);
-      assertThrows(
-          AssertionError.class, () -> old.author.commit(withMetric(), Effect.GOOD, "cart.yml"));
-      old.author.commit(Fleet.plan("30:2m,60:10m,100"), Effect.GOOD, "cart.yml");
-      old.run(3 * MINUTE);
-      assertEquals("running: 60%", old.outcome());
-      long seed = old.rollout().first().seed();
-      List<Pod> byHash =
-          old.pods.stream().filter(pod -> Audience.bucket(pod.client(), seed) < 60).toList();
-      assertEquals(byHash, old.canaries());
+  /** Starts a rollout that selects by a hash, as one does that has got its steps later. */
+  private static void commitUncounted(Fleet fleet, String steps, Effect effect) {
+    fleet.author.commit(Fleet.plan(steps), effect, "cart.yml");
+    var rollout = fleet.rollout();
+    var attributes = rollout.first().node().attributes().minus("counted");
+    fleet.submit(new Change.SetAttributes(rollout.path(), attributes));
+  }
 
-      old.enable(Feature.PROCESSES);
-      old.enable(Feature.CANARY_EVIDENCE);
-      old.electLeader();
-      old.pods.forEach(pod -> pod.revisions.clear()); // Their next polls are recorded.
-      old.run(5 * MINUTE);
-      assertEquals(byHash, old.canaries());
-      old.run(6 * MINUTE);
-      assertEquals("published", old.outcome());
+  @Test
+  void aRolloutThatSelectsByHashKeepsItsClients() {
+    try (var own = new Fleet(2 * SECOND)) {
+      own.deploy("cart", Style.OWN, 20);
+      commitUncounted(own, "30:2m,60:10m,100", Effect.GOOD);
+      own.run(3 * MINUTE);
+      assertEquals("running: 60%", own.outcome());
+      long seed = own.rollout().first().seed();
+      List<Pod> byHash =
+          own.pods.stream().filter(pod -> Audience.bucket(pod.client(), seed) < 60).toList();
+      assertEquals(byHash, own.canaries());
+
+      own.electLeader();
+      own.run(5 * MINUTE);
+      assertEquals(byHash, own.canaries());
+      own.run(6 * MINUTE);
+      assertEquals("published", own.outcome());
     }
   }
 
   @Test
-  void aRolloutFromBeforeAnUpgradeFindsAMissingCanary() {
-    try (var old = new Fleet(2 * SECOND, Feature.CANARY_EVIDENCE, Feature.RETESTS)) {
-      old.deploy("cart", Style.OWN, 2);
-      old.author.commit(Fleet.plan("1:1m,100"), Effect.WRONG_TYPE, "cart.yml");
-      old.run(5 * MINUTE);
-      assertEquals("running: No process of cart (prod) has confirmed the change.", old.outcome());
-      RolloutPlan waiting = old.rollout().plan();
-      assertTrue(waiting.needsAction());
-      assertEquals(
-          List.of(ReasonKind.NOT_CONFIRMED, ReasonKind.TEXT), waiting.explanation().kinds());
-      old.enable(Feature.CANARY_EVIDENCE);
-      old.run(MINUTE);
-      assertTrue(old.outcome().startsWith("halted"), old.outcome());
+  void aRolloutThatSelectsByHashFindsAMissingCanary() {
+    try (var own = new Fleet(2 * SECOND)) {
+      own.deploy("cart", Style.OWN, 2);
+      commitUncounted(own, "1:1m,100", Effect.WRONG_TYPE);
+      own.run(30 * SECOND);
+      assertEquals(List.of(), own.canaries());
+      own.run(2 * MINUTE);
+      assertTrue(own.outcome().startsWith("halted"), own.outcome());
     }
   }
 }

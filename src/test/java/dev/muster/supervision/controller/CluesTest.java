@@ -8,7 +8,6 @@ import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.RolloutCondition;
-import dev.muster.store.core.Feature;
 import dev.muster.supervision.controller.Pod.Effect;
 import dev.muster.supervision.controller.Pod.Style;
 import java.time.Instant;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A halt names its cause, a late step its reason, and a pass what it has not judged. */
@@ -78,18 +76,6 @@ class CluesTest extends SupervisedFleet {
     deploy(2, "cart");
     getsNoTraffic = commit("cart.yml");
     assertHalt("Almost no requests");
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"WRONG_TYPE", "WRONG_PASSWORD"})
-  void noCluesAreStoredUntilAllMembersAreUpgraded(Effect effect) {
-    try (var old = new Fleet(5_000, Feature.ROLLING_RESTARTS)) {
-      old.deploy("cart", Style.OWN, 3);
-      old.run(MINUTE);
-      old.author.commit(PLAN, effect, "cart.yml");
-      old.run(2 * MINUTE);
-      assertTrue(old.outcome().matches("halted(?!.*(See the log|edits)).*"), old.outcome());
-    }
   }
 
   @Test

@@ -24,7 +24,6 @@ import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
@@ -136,12 +135,8 @@ final class Fleet implements AutoCloseable {
           rollbacks,
           Runnable::run);
 
-  /** Creates a cluster that has all features but the given ones. */
-  Fleet(long tickMillis, Feature... missing) {
+  Fleet(long tickMillis) {
     this.tickMillis = tickMillis;
-    Stream.of(Feature.values())
-        .filter(each -> !List.of(missing).contains(each))
-        .forEach(this::enable);
     new Namespaces(store).put(NS, "", NONE).join();
     electLeader();
     author.publish("application.yml", Effect.GOOD);
@@ -181,10 +176,6 @@ final class Fleet implements AutoCloseable {
             .filter(release -> !release.isRollback())
             .findFirst()
             .orElseThrow());
-  }
-
-  void enable(Feature feature) {
-    store.submitFromOtherNode(new Command.EnableFeature(feature));
   }
 
   private CompletableFuture<OptionalDouble> query(

@@ -14,13 +14,11 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.format.selector.Selector;
-import dev.muster.store.core.Feature;
 import dev.muster.supervision.controller.Pod.Effect;
 import dev.muster.supervision.controller.Pod.Style;
 import dev.muster.supervision.traffic.Regression;
 import dev.muster.supervision.traffic.Traffic;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -484,17 +482,5 @@ class RequestSignalTest {
     assertEquals(
         before.get(before.firstKey()),
         fleet.bake("cart.yml").roster().baselines().get(before.firstKey()));
-  }
-
-  @Test
-  void nothingNewIsStoredUntilAllMembersAreUpgraded() {
-    fleet.close();
-    fleet = new Fleet(SECOND, Feature.SIGNALS);
-    deploy(3);
-    commit(Effect.ERRORS);
-    assertOutcome(MINUTE, "running: 10%");
-    assertEquals(Map.of(), fleet.rollout().first().roster().baselines());
-    fleet.enable(Feature.SIGNALS);
-    assertOutcome(MINUTE, "halted");
   }
 }

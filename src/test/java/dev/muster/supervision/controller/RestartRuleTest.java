@@ -4,7 +4,6 @@ import static dev.muster.supervision.controller.HostileWorld.MINUTE;
 import static dev.muster.supervision.controller.HostileWorld.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.item.Content;
@@ -16,8 +15,6 @@ import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Feature;
-import dev.muster.supervision.controller.Pod.Effect;
 import dev.muster.supervision.controller.Pod.Style;
 import java.util.Comparator;
 import java.util.List;
@@ -453,15 +450,5 @@ class RestartRuleTest extends SupervisedFleet {
     run(20 * MINUTE);
     assertEquals(List.of(), fleet.optIns.restarts().records());
     assertEquals(List.of(), fleet.optIns.restarts().applications());
-  }
-
-  @Test
-  void nothingIsStoredUntilAllMembersSupportRestarts() {
-    try (var old = new Fleet(5 * SECOND, Feature.RESTARTS)) {
-      old.deploy("cart", Style.OWN, 2).forEach(pod -> pod.optsIn = true);
-      old.author.publish("cart.yml", Effect.RESTART);
-      old.run(2 * MINUTE);
-      assertNull(old.store.local().tree().find(Restarts.ALL));
-    }
   }
 }

@@ -32,12 +32,14 @@ import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.CapacityReserve;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;
@@ -170,9 +172,9 @@ class RolloutProgressTest {
             new RolloutUpdates(store, new RegisteredInstances(), this::recordEvent)::haltIfFailed);
     startRollout("5:10m,100", 1);
     long canary = rollout().revision();
-    assertTrue(follower.recordReport("n", "x", "a", canary, "tolerated").isDone());
+    follower.recordReport("n", "x", "a", canary, "tolerated").join();
     assertFalse(rollout().isHalted());
-    assertTrue(follower.recordReport("n", "x", "b", canary, "one too many").isDone());
+    follower.recordReport("n", "x", "b", canary, "one too many").join();
     assertTrue(rollout().isHalted());
 
     follower.recordReport("n", "x", "c", canary, "late").join();
@@ -274,11 +276,12 @@ class RolloutProgressTest {
 
   /** Halting must not depend on there being space for the audit event. */
   @Test
-  void haltsAndAuditsWhenDataBudgetIsFull() {
+  void haltsAndAuditsWhenDataBudgetAndReserveAreFull() {
     startRollout("50:10m,100", 0);
     deliveries.recordReport("n", "x", "a", rollout().revision(), "no port").join();
     store.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_MIN)).join();
     fillDataBudget();
+    exhaustReserve();
     advanceTime(0);
     assertEquals(RolloutStatus.HALTED, rollout().plan().status());
     assertEquals("", rollout().plan().reason());
@@ -294,6 +297,21 @@ class RolloutProgressTest {
     Change.SetData all = new Change.SetData(path, Bytes.utf8("x".repeat((int) left)));
     Reply reply = store.submit(new Command.Transact(List.of(), List.of(all))).join();
     assertInstanceOf(Reply.Done.class, reply, reply::toString);
+  }
+
+  /** The reserve starts at the size at which a leader task first finds the budget exceeded. */
+  private void exhaustReserve() {
+    for (int i = 0; i < 2; i++) {
+      Change mark = Change.Create.persistent(Path.of("/mark-" + i), Bytes.EMPTY);
+      var fenced = new Command.Transact(List.of(new Guard.Exists(LeaderTerm.PATH)), List.of(mark));
+      assertInstanceOf(Reply.Done.class, store.submit(fenced).join());
+    }
+    Bytes half = Bytes.utf8("x".repeat((int) CapacityReserve.BYTES_MIN / 2));
+    for (int i = 0; i < 2; i++) {
+      Change filler = Change.Create.persistent(Path.of("/filler-" + i), half);
+      var write = new Command.Transact(List.of(), List.of(filler));
+      store.submitFromOtherNode(new Command.UseReserve(write, Long.MAX_VALUE));
+    }
   }
 
   /** An operator can publish a fix without aborting the halted rollout first. */

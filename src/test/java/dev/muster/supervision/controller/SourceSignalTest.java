@@ -9,7 +9,6 @@ import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
-import dev.muster.store.core.Feature;
 import dev.muster.supervision.controller.Pod.Effect;
 import dev.muster.supervision.controller.Pod.Style;
 import dev.muster.supervision.traffic.HiddenHarm;
@@ -164,16 +163,5 @@ class SourceSignalTest {
     run(5 * MINUTE);
     assertEquals(Bake.Outcome.FAILED, fleet.bake("cart.yml").outcome());
     assertTrue(fleet.pods.stream().allMatch(isHarmed));
-  }
-
-  @Test
-  void nothingNewIsStoredUntilAllMembersAreUpgraded() {
-    fleet.close();
-    fleet = new Fleet(5 * SECOND, Feature.STARTUP_VALUES);
-    deployAndCommit(3, Effect.ERRORS);
-    assertOutcome(MINUTE, "running: 10%");
-    assertEquals(1, fleet.rollout().first().roster().baselines().size());
-    fleet.enable(Feature.STARTUP_VALUES);
-    assertOutcome(2 * MINUTE, "halted");
   }
 }

@@ -366,6 +366,6 @@ class StartupValueTest {
     fleet.author.commit(Fleet.plan("10:2m,50:2m,100"), Effect.GOOD, "application.yml");
     run(10 * MINUTE);
     assertRollout(RolloutStatus.RUNNING, ReasonKind.RESTART_TO_TRY, ReasonKind.PROMOTE_UNTRIED);
-    assertTrue(fleet.rollout().plan().isPausedForLackOfClients());
+    assertTrue(fleet.rollout().plan().waitsBeforePromotion());
   }
 }

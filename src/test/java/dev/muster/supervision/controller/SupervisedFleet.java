@@ -18,7 +18,6 @@ import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.service.problem.ProblemScans;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Feature;
 import dev.muster.supervision.controller.Pod.Effect;
 import dev.muster.supervision.controller.Pod.Style;
 import java.util.ArrayList;
@@ -53,7 +52,7 @@ abstract class SupervisedFleet {
     REPORTED_CRASH
   }
 
-  final Fleet fleet;
+  final Fleet fleet = new Fleet(TICK_MILLIS);
 
   /** The latest process in each place of a deployment, which may have ended. */
   final List<Pod> slots = new ArrayList<>();
@@ -79,10 +78,6 @@ abstract class SupervisedFleet {
   long downMax;
 
   private final Map<Pod, Long> dueMillis = new HashMap<>();
-
-  SupervisedFleet(Feature... missing) {
-    this.fleet = new Fleet(TICK_MILLIS, missing);
-  }
 
   @AfterEach
   void close() {

@@ -15,7 +15,6 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Feature;
 import dev.muster.supervision.controller.HostileWorld.Deployment;
 import dev.muster.supervision.controller.Pod.Effect;
 import dev.muster.supervision.controller.Pod.Style;
@@ -60,8 +59,7 @@ final class TeamsSimulation implements AutoCloseable {
   private final Random random;
   private final long planMillis;
 
-  // The teams restart their processes themselves.
-  private final Fleet fleet = new Fleet(5 * SECOND, Feature.RESTARTS);
+  private final Fleet fleet = new Fleet(5 * SECOND);
   private final HostileWorld world;
   private final SimulatedSource source;
   private final Map<String, File> files = new TreeMap<>();

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -337,39 +336,16 @@ class TrafficTest {
   }
 
   @Test
-  void sourcesAreRelayedOnceAllMembersReadThem() {
-    var peers = new MemoryPeers("a");
-    var copy = new Traffic(clock, 2_000, 10);
-    var isUpgraded = new AtomicBoolean();
-    try (var relay = new TrafficRelay(traffic, peers, isUpgraded::get);
-        var receiver = new TrafficRelay(copy, peers.join("b"), () -> false)) {
-      now += 10 * MINUTE;
-      for (int errors = 1; errors <= 3; errors++) {
-        now += 5_000;
-        process.sources.log("a", errors);
-        relay.record(process.report());
-        relay.flush();
-        receiver.flush();
-        isUpgraded.set(true);
-      }
-    }
-    assertEquals(
-        List.of(0L, 0L, 3L),
-        process.historyIn(copy).stream().map(each -> Totals.of(each).loggedErrors()).toList(),
-        "the errors from before the upgrade are no burst");
-  }
-
-  @Test
-  void relaysBatchesAlthoughOneMemberIsOldAndOneHangs() {
+  void relaysBatchesAlthoughOneMemberRefusesAndOneHangs() {
     var peers = new MemoryPeers("a");
     var copy = new Traffic(clock, 2_000, 10);
     MemoryPeers hanging = peers.join("hanging");
     hanging.onRequest(Peers.Topic.TRAFFIC, batch -> new CompletableFuture<>());
-    peers.join("old");
+    peers.join("refusing");
     var fleet =
         IntStream.range(0, 1_000).mapToObj(i -> new CountingProcess("cart-" + i, clock)).toList();
-    try (var relay = new TrafficRelay(traffic, peers, () -> true);
-        var receiver = new TrafficRelay(copy, peers.join("b"), () -> true)) {
+    try (var relay = new TrafficRelay(traffic, peers);
+        var receiver = new TrafficRelay(copy, peers.join("b"))) {
       for (int round = 0; round < 2; round++) {
         now += 5_000;
         for (CountingProcess each : fleet) {

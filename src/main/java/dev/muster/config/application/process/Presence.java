@@ -34,11 +34,6 @@ public record Presence(Set<Integer> hashes, long salt, boolean isComplete) {
       return (int) mix(mix(mix(salt, namespace), "/"), name);
     }
 
-    /** Nodes up to 0.7.0 send and expect this hash, and their leader sends no salt. */
-    private int unsaltedHash() {
-      return name.hashCode();
-    }
-
     private static long mix(long hash, String text) {
       for (int i = 0; i < text.length(); i++) {
         hash = (hash ^ text.charAt(i)) * MULTIPLIER;
@@ -69,12 +64,8 @@ public record Presence(Set<Integer> hashes, long salt, boolean isComplete) {
 
   static byte[] encode(Set<Name> names, byte[] request) {
     ByteBuffer response = ByteBuffer.allocate(names.size() * Integer.BYTES);
-    if (request.length == 0) {
-      names.forEach(name -> response.putInt(name.unsaltedHash()));
-    } else {
-      long salt = ByteBuffer.wrap(request).getLong();
-      names.forEach(name -> response.putInt(name.hash(salt)));
-    }
+    long salt = ByteBuffer.wrap(request).getLong();
+    names.forEach(name -> response.putInt(name.hash(salt)));
     return response.array();
   }
 
@@ -118,6 +109,6 @@ public record Presence(Set<Integer> hashes, long salt, boolean isComplete) {
   }
 
   private boolean contains(Name name) {
-    return hashes.contains(name.hash(salt)) || hashes.contains(name.unsaltedHash());
+    return hashes.contains(name.hash(salt));
   }
 }

@@ -7,7 +7,6 @@ import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.DeliveryQuota;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -93,9 +92,8 @@ public final class ProcessReaper implements LeaderTask {
   /** Collects the presence and submits its consequences. Rounds must not overlap. */
   CompletableFuture<?> runRound() {
     State before = store.local();
-    if (!before.settings().has(Feature.PROCESSES)
-        || (before.tree().find(NamespaceNodes.PROCESSES) == null
-            && before.tree().find(Deliveries.ALL) == null)) {
+    if (before.tree().find(NamespaceNodes.PROCESSES) == null
+        && before.tree().find(Deliveries.ALL) == null) {
       return CompletableFuture.completedFuture(null);
     }
     Term current = term;

@@ -7,7 +7,6 @@ import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
@@ -116,12 +115,8 @@ public final class ProcessRecorder implements AutoCloseable {
 
   /** Notes that a client still runs, and returns whether its read leaves nothing to record. */
   public boolean confirm(String namespace, Identity identity, Reading reading, boolean isStart) {
-    State state = store.local();
-    if (!state.settings().has(Feature.PROCESSES)) {
-      return true;
-    }
     markHeard(namespace, identity);
-    Node node = state.tree().find(ProcessRecord.path(namespace, identity));
+    Node node = store.local().tree().find(ProcessRecord.path(namespace, identity));
     ProcessRecord known = node == null || needsRewrite(node) ? null : ProcessRecord.of(node);
     return known != null
         && known.covers(reading)
@@ -171,11 +166,6 @@ public final class ProcessRecorder implements AutoCloseable {
         && Objects.equals(known.mayRegister(), now.mayRegister());
   }
 
-  /** Returns whether all members can read {@link Identity#mayRegister} and credentials. */
-  public boolean recordsRights() {
-    return store.local().settings().has(Feature.RETESTS);
-  }
-
   private boolean isCovered(Sighting report) {
     return covers(
         report.namespace, report.identity.client(), report.reading.revisions().firstKey());
@@ -183,11 +173,9 @@ public final class ProcessRecorder implements AutoCloseable {
 
   /** Returns whether a client's report on an item leaves nothing to record. */
   public boolean covers(String namespace, String client, String item) {
-    State state = store.local();
-    return !state.settings().has(Feature.PROCESSES)
-        || ProcessRecord.nodesOf(state, namespace, client)
-            .map(ProcessRecord::of)
-            .anyMatch(record -> record.isPartial() || record.reads(item));
+    return ProcessRecord.nodesOf(store.local(), namespace, client)
+        .map(ProcessRecord::of)
+        .anyMatch(record -> record.isPartial() || record.reads(item));
   }
 
   /** Notes that a client still runs. Writes nothing. */
@@ -197,11 +185,9 @@ public final class ProcessRecorder implements AutoCloseable {
     }
   }
 
-  /** Returns whether a client has a record that has not ended, or cannot get one yet. */
+  /** Returns whether a client has a record that has not ended. */
   public boolean isKnown(String namespace, String client) {
-    State state = store.local();
-    return !state.settings().has(Feature.PROCESSES)
-        || ProcessNodes.isRunning(state, namespace, client);
+    return ProcessNodes.isRunning(store.local(), namespace, client);
   }
 
   /** Returns and forgets the names of the records whose clients have sent a request. */

@@ -392,8 +392,7 @@ public class ChangeRequests {
           Rollouts.putPlan(
               namespace,
               request.number(),
-              (reviewStatus == ReviewStatus.FORCED ? canary.withForced() : canary)
-                  .startingIn(state),
+              (reviewStatus == ReviewStatus.FORCED ? canary.withForced() : canary).starting(),
               PlanReaders.of(plan)));
     }
     return RequestWrites.planUpdate(

@@ -11,7 +11,6 @@ import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Roster;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import dev.muster.supervision.controller.evidence.Member.Condition;
 import dev.muster.supervision.run.Failure;
@@ -339,10 +338,7 @@ public final class EvidenceReader {
     return run.has(trial.additions().isEmpty() ? changed : run.items().keySet(), RunItem::isPutOff);
   }
 
-  /**
-   * Adds the clients that have no process record: those whose record is still being written, and
-   * all clients while a member of the cluster is too old for such records.
-   */
+  /** Adds the clients whose process record is still being written. */
   private void addUnrecorded(List<Member> members) {
     Set<String> known = new HashSet<>(unjudged);
     members.forEach(member -> known.add(member.client()));
@@ -358,7 +354,7 @@ public final class EvidenceReader {
             });
     for (String client :
         changed.stream().flatMap(item -> runs.recipients(item).stream()).toList()) {
-      if (known.add(client) && (!state.settings().has(Feature.PROCESSES) || isNewCanary(client))) {
+      if (known.add(client) && isNewCanary(client)) {
         SortedSet<String> items = runs.received(client, changed);
         members.add(
             unrecorded(client, Cohort.ofItems(application(client, items), items), items, null));

@@ -18,7 +18,6 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.rollout.Roster;
 import dev.muster.format.selector.Selector;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import java.util.HashSet;
 import java.util.List;
@@ -38,8 +37,6 @@ import org.jspecify.annotations.Nullable;
  * @param sinceMillis when those revisions were written
  * @param additions the items that processes do not have until they get the change
  * @param judgesRequests false if the plan or the author has declined that signal
- * @param storesDetails false while a member could not read the clues to a failure, or the gaps of a
- *     pass
  * @param rollout null if the change is published
  */
 public record Trial(
@@ -51,7 +48,6 @@ public record Trial(
     Set<String> deletions,
     Roster roster,
     boolean judgesRequests,
-    boolean storesDetails,
     @Nullable ChangeRollout rollout,
     TrialRestarts restarts) {
 
@@ -80,7 +76,6 @@ public record Trial(
         deletions,
         rollout.first().roster(),
         !declinesRequests(state, rollout),
-        state.settings().has(Feature.ROLLING_RESTARTS),
         rollout,
         new TrialRestarts(new Restarts(state, rollout.namespace()), revisions.values()));
   }
@@ -127,7 +122,6 @@ public record Trial(
         deletions,
         bake.roster(),
         !own.checks().ignoresRequests(),
-        state.settings().has(Feature.ROLLING_RESTARTS),
         null,
         new TrialRestarts(new Restarts(state, bake.namespace()), revisions.values()));
   }

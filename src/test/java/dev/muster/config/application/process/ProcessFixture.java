@@ -20,7 +20,6 @@ import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
@@ -61,9 +60,6 @@ abstract class ProcessFixture {
 
   boolean allNodesRespond = true;
 
-  /** False for a node of 0.7.0. */
-  boolean readsSalt = true;
-
   LeaderTerm term;
   private long termStart;
   private final ProcessReaper reaper =
@@ -71,9 +67,6 @@ abstract class ProcessFixture {
 
   @BeforeEach
   void start() {
-    for (Feature feature : Feature.values()) {
-      store.submitFromOtherNode(new Command.EnableFeature(feature));
-    }
     new Namespaces(store).put("n", "", NONE).join();
     electLeader();
   }
@@ -93,7 +86,7 @@ abstract class ProcessFixture {
   private CompletableFuture<Presence> presence() {
     Set<Presence.Name> names = recorder.takeHeard();
     names.addAll(watching);
-    byte[] request = readsSalt ? ByteBuffer.allocate(Long.BYTES).putLong(now).array() : new byte[0];
+    byte[] request = ByteBuffer.allocate(Long.BYTES).putLong(now).array();
     var responses = List.of(Presence.encode(names, request));
     return CompletableFuture.completedFuture(Presence.decode(responses, now, allNodesRespond));
   }

@@ -186,18 +186,6 @@ class ProcessesTest extends ProcessFixture {
   }
 
   @Test
-  void aWatchOnANodeOfThePreviousReleaseKeepsAProcess() {
-    read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
-    readsSalt = false;
-    watching.add(new Presence.Name("n", "a"));
-
-    reapAfter(0);
-    reapAfter(ProcessLimits.SILENCE_MILLIS);
-
-    assertFalse(isEnded("a"));
-  }
-
-  @Test
   void neitherANewLeaderNorASilentNodeEndsAProcessEarly() {
     read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
     reapAfter(0);

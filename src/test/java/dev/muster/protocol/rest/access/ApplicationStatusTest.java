@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.cluster.Await;
 import dev.muster.config.application.process.ProcessIndex;
-import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -86,24 +85,6 @@ class ApplicationStatusTest extends AccessFixture {
     as(admin).delete(base + "/services/till/instances/i1").then().statusCode(200);
     register("till", client("host-1"));
     awaitStatus("till", "current", "host-1 i1 current");
-  }
-
-  @Test
-  void aProcessOwesNoReportOnAFileForOtherProfilesUntilThatApplies() {
-    register("till", client("host-1"));
-    load("host-1", "");
-    write("/configs/till.yml", "spring.config.activate.on-profile: docker\nport: 1");
-    client("host-1").get(base + "/effective/till").then().statusCode(200);
-    Await.until(
-        "the read is recorded",
-        () ->
-            ProcessRecord.nodesOf(store.local(), namespace, "host-1")
-                .anyMatch(node -> node.data().utf8().contains("till.yml")));
-    awaitStatus("till", "current", "host-1 i1 current");
-
-    write("/configs/till.yml", "port: 1");
-    client("host-1").get(base + "/effective/till").then().statusCode(200);
-    awaitStatus("till", "unknown", "host-1 i1 unknown");
   }
 
   @Test

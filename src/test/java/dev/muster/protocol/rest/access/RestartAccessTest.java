@@ -107,7 +107,6 @@ class RestartAccessTest extends AccessFixture {
   void aTeamSeesOnlyItsOwnRestarts() {
     Reason why = ReasonKind.FAILS_ELSEWHERE.of("vault");
     for (String app : List.of("till", "vault")) {
-      RestartRecord record = RestartRecord.first(app, "");
       var stopped =
           new Progress(
               RestartRecord.Stage.STOPPED,
@@ -120,9 +119,8 @@ class RestartAccessTest extends AccessFixture {
               0,
               new TreeSet<>(),
               0);
-      store
-          .submit(new Command.Transact(List.of(), restarts().store(record.with(stopped, null))))
-          .join();
+      var record = new RestartRecord(app, "", stopped, null, null, 0, 0, 0);
+      store.submit(new Command.Transact(List.of(), restarts().store(record))).join();
     }
     as(admin).get(base + "/restarts").then().body("applications.name", contains("till", "vault"));
     as(tokenWithGrant("read", address + "/configs/till*"))
