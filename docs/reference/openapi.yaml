@@ -523,7 +523,7 @@ components:
           type: string
           description: "The rule that holds the next restart: `successor`, `capacity`,\
             \ `spare`, `consent`, `other-applications`, `failed-elsewhere`, `confirmation`,\
-            \ `rollout`, `freeze`, `pause` or `upgrade`"
+            \ `rollout`, `freeze` or `pause`"
         restarting:
           type: array
           items:
@@ -2002,7 +2002,7 @@ components:
         protocol:
           type: string
           description: "`rest`, `spring`, `eureka`, `consul`, `nacos`, `apollo` or\
-            \ `zookeeper`; absent if the client's node runs an earlier release"
+            \ `zookeeper`"
         library:
           type: string
           description: "The first product in `agent`, as `name/version`; absent if\
@@ -2040,6 +2040,7 @@ components:
       required:
       - address
       - agent
+      - protocol
       - node
       - kind
       - connected
@@ -2229,8 +2230,7 @@ components:
             type: string
           description: "What the node lacks for production, out of `authentication`,\
             \ `https`, `member-tls`, `certificate-renewal`, `master-key`, `backups`\
-            \ and `monitoring`; only with `digest=true`, and absent for a node of\
-            \ an older version"
+            \ and `monitoring`; only with `digest=true`"
       required:
       - name
       - version
@@ -3256,7 +3256,7 @@ components:
         kind:
           type: string
           description: "`items`, `settings`, `source`, `label`, `webhook`, `prometheus`,\
-            \ `access`, `namespace`, `old-primary` or `version`"
+            \ `access`, `namespace` or `old-primary`"
         name:
           type: string
           description: "The item, label, webhook, role, token, user, namespace or\
@@ -10273,12 +10273,12 @@ components:
             \ the change that has replaced it; absent if it had no canary"
         canaryAt:
           type: string
-          description: "When its canary started; absent if it had none, or if a member\
-            \ ran 0.7.0 or earlier when it ended"
+          description: "When its canary started; absent if it had none, or if that\
+            \ was not recorded"
         origin:
           type: string
           description: "One of `direct`, `request`, `import`, `promotion`, `git`,\
-            \ `region` and `bridge`; `unknown` if an older version published it"
+            \ `region` and `bridge`; `unknown` if that was not recorded"
         rollback:
           type: boolean
           description: Whether it returns to earlier releases
@@ -11347,6 +11347,7 @@ components:
           - foreign-origin
           - built-in-role
           - role-in-use
+          - last-administrator
           - wrong-password
           - invalid-signature
           - weak-password

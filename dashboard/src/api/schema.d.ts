@@ -3010,7 +3010,7 @@ export interface components {
              * @description The number of processes that should serve
              */
             expected?: number;
-            /** @description The rule that holds the next restart: `successor`, `capacity`, `spare`, `consent`, `other-applications`, `failed-elsewhere`, `confirmation`, `rollout`, `freeze`, `pause` or `upgrade` */
+            /** @description The rule that holds the next restart: `successor`, `capacity`, `spare`, `consent`, `other-applications`, `failed-elsewhere`, `confirmation`, `rollout`, `freeze` or `pause` */
             hold?: string;
             /**
              * Format: int32
@@ -3873,8 +3873,8 @@ export interface components {
             library?: string;
             /** @description The node that the client last contacted */
             node: string;
-            /** @description `rest`, `spring`, `eureka`, `consul`, `nacos`, `apollo` or `zookeeper`; absent if the client's node runs an earlier release */
-            protocol?: string;
+            /** @description `rest`, `spring`, `eureka`, `consul`, `nacos`, `apollo` or `zookeeper` */
+            protocol: string;
             /** @description A sample of the client's subscriptions */
             some: components["schemas"]["ClientSubscription"][];
         };
@@ -3990,7 +3990,7 @@ export interface components {
             missingMasterKeys?: string[];
             /** @description The node's name */
             name: string;
-            /** @description What the node lacks for production, out of `authentication`, `https`, `member-tls`, `certificate-renewal`, `master-key`, `backups` and `monitoring`; only with `digest=true`, and absent for a node of an older version */
+            /** @description What the node lacks for production, out of `authentication`, `https`, `member-tls`, `certificate-renewal`, `master-key`, `backups` and `monitoring`; only with `digest=true` */
             productionGaps?: string[];
             /** @description Whether the node knows a leader and has caught up */
             ready: boolean;
@@ -4608,7 +4608,7 @@ export interface components {
         FailoverGap: {
             /** @description What is missing, and why */
             detail: string;
-            /** @description `items`, `settings`, `source`, `label`, `webhook`, `prometheus`, `access`, `namespace`, `old-primary` or `version` */
+            /** @description `items`, `settings`, `source`, `label`, `webhook`, `prometheus`, `access`, `namespace` or `old-primary` */
             kind: string;
             /** @description The item, label, webhook, role, token, user, namespace or URL; empty if the gap is general, or the caller may not know the name */
             name: string;
@@ -6636,7 +6636,7 @@ export interface components {
              * @description The stable error code, for programs to match on
              * @enum {string}
              */
-            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-application" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "canary-needed" | "harmful-change" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "instance-taken-over" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "wrong-cluster" | "invalid-secret" | "revision-not-reached" | "check-incomplete" | "unavailable" | "internal-error";
+            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "last-administrator" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-application" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "canary-needed" | "harmful-change" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "instance-taken-over" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "wrong-cluster" | "invalid-secret" | "revision-not-reached" | "check-incomplete" | "unavailable" | "internal-error";
             /** @description An explanation of this occurrence; the wording may change */
             detail: string;
             /**
@@ -8760,7 +8760,7 @@ export interface components {
             authors: string[];
             /** @description Its bake time, until 15 minutes after the end, or for a week if there is a `why` */
             bake?: components["schemas"]["BakeStatus"];
-            /** @description When its canary started; absent if it had none, or if a member ran 0.7.0 or earlier when it ended */
+            /** @description When its canary started; absent if it had none, or if that was not recorded */
             canaryAt?: string;
             /**
              * Format: int64
@@ -8778,7 +8778,7 @@ export interface components {
             items: components["schemas"]["TimelineItem"][];
             /** @description The message of its releases */
             message: string;
-            /** @description One of `direct`, `request`, `import`, `promotion`, `git`, `region` and `bridge`; `unknown` if an older version published it */
+            /** @description One of `direct`, `request`, `import`, `promotion`, `git`, `region` and `bridge`; `unknown` if that was not recorded */
             origin: string;
             /** @description One of `rolling-out`, `paused`, `halted`, `aborted`, `replaced`, `published`, `incomplete`, `partly-rolled-back` and `rolled-back` */
             outcome: string;

@@ -37,6 +37,7 @@ import dev.muster.file.Platform;
 import dev.muster.service.discovery.PublicCatalog;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
@@ -128,8 +129,8 @@ class ArchitectureTest {
       store.leader store.memory store.namespace store.replicated
       webhook config discovery outbound outbox service store.core store.leader store.namespace \
       store.replicated
-      upgrade access audit bridge config discovery gitsource store.core store.leader store.namespace \
-      store.replicated supervision webhook
+      upgrade bridge config discovery gitsource store.core store.leader store.namespace \
+      store.replicated supervision
       protocol access audit backup bridge compat config coordination discovery format gitsource \
       service subscription supervision webhook store.core store.memory store.namespace \
       store.replicated store.session store.watch
@@ -200,6 +201,22 @@ class ArchitectureTest {
         .resideInAPackage("dev.muster.*..")
         .should()
         .resideInAnyPackage(packages().map(ArchitectureTest::in).toArray(String[]::new))
+        .check(MAIN);
+  }
+
+  @Test
+  void onlyTheStateMachineAndTheUpgradeKnowAReleasedFeature() {
+    Set<String> released = Feature.RELEASED.stream().map(Feature::name).collect(Collectors.toSet());
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(in("store.core"), in("store.codec"), in("upgrade"))
+        .should()
+        .accessFieldWhere(
+            DescribedPredicate.describe(
+                "a released feature",
+                access ->
+                    access.getTargetOwner().isEquivalentTo(Feature.class)
+                        && released.contains(access.getName())))
         .check(MAIN);
   }
 

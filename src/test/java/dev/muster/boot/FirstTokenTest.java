@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.access.role.Administrators;
 import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.access.role.Administrators;
 import dev.muster.access.token.Tokens;
 import dev.muster.audit.AuditLog;
 import dev.muster.audit.AuditedOperation;
@@ -34,7 +34,11 @@ class FirstTokenTest {
 
   private final LocalStore store = new LocalStore();
   private final Tokens tokens =
-      new Tokens(store, new OptimisticWriter(store, new WriteQueues()), () -> 0, Administrators.EVERY_CALLER);
+      new Tokens(
+          store,
+          new OptimisticWriter(store, new WriteQueues()),
+          () -> 0,
+          Administrators.EVERY_CALLER);
   @TempDir Path folder;
   private AuditLog auditLog;
 

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Refuses a write that removes the cluster's last administrator. An administrator is a valid
- * token, an enabled user or a role's holder with {@code admin} on {@code /access}, which is enough
- * to grant every other permission.
+ * Refuses a write that removes the cluster's last administrator. An administrator is a valid token,
+ * an enabled user or a role's holder with {@code admin} on {@code /access}, which is enough to
+ * grant every other permission.
  *
  * <p>Each check fails with {@link ErrorCode#LAST_ADMINISTRATOR}, or returns guards on one remaining
  * administrator. Two concurrent writes thus cannot each remove one of the last two.

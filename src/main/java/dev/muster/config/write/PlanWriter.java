@@ -92,7 +92,7 @@ public final class PlanWriter {
 
   private static CompletableFuture<Attempt<WriteResult>> send(
       ReplicatedStore store, WriteDecision.Submit<WriteResult> write) {
-    return LargeTransactions.submit(store,  write.command(), write.whenFull())
+    return LargeTransactions.submit(store, write.command(), write.whenFull())
         .thenApply(
             reply -> {
               if (!(reply instanceof Reply.Rejected rejected)) {

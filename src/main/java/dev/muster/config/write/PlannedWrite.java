@@ -120,7 +120,7 @@ public record PlannedWrite(
 
   /** Throws a {@link LimitExceededException} if this does not fit in one transaction. */
   public void checkSize(State state) {
-    LargeTransactions.check( command(state, guards));
+    LargeTransactions.check(command(state, guards));
   }
 
   private Command.Transact command(State state, List<Guard> all) {

@@ -251,7 +251,6 @@ final class BakeProgress {
         ? CompletableFuture.completedFuture(true)
         : LargeTransactions.submit(
                 store,
-                state,
                 new Command.Transact(List.of(fence, bake.unchanged()), changes),
                 WhenFull.REJECT)
             .thenApply(reply -> reply instanceof Reply.Done);

@@ -112,7 +112,8 @@ class ServiceAccountTokensTest {
   @Test
   void aRoleKeepsItsServiceAccount() {
     try (LocalStore store = new LocalStore()) {
-      Roles roles = new Roles(new OptimisticWriter(store, new WriteQueues()), Administrators.EVERY_CALLER);
+      Roles roles =
+          new Roles(new OptimisticWriter(store, new WriteQueues()), Administrators.EVERY_CALLER);
       Role role = new Role("payment", "", List.of(), List.of(PAYMENT));
       AuditedOperation event = new AuditedOperation("test", "access", "", "", "", Map.of());
       roles.put(role, new Precondition.None(), event).join();

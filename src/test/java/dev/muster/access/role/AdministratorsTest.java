@@ -125,7 +125,7 @@ class AdministratorsTest {
     assertRefused(revoke("first"));
   }
 
-    @Test
+  @Test
   void otherWritesGoOnAfterTheLastAdministratorHasExpired() {
     createToken("second", "admin", 60L);
     createToken("ci", "reader", null);

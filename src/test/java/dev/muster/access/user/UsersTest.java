@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.access.role.Administrators;
 import dev.muster.access.AccessLimits;
 import dev.muster.access.identity.Identity;
+import dev.muster.access.role.Administrators;
 import dev.muster.access.role.Role;
 import dev.muster.access.role.Roles;
 import dev.muster.audit.AuditedOperation;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.access.role.Administrators;
 import dev.muster.access.permission.Grant;
+import dev.muster.access.role.Administrators;
 import dev.muster.access.role.Authorizer;
 import dev.muster.access.role.Role;
 import dev.muster.access.role.Roles;
@@ -147,7 +147,10 @@ class StandbyAccessTest {
     west.follow(east, true, true);
     assertProtected(() -> putRole(west, "app", "read /namespaces/copy/configs/cart.yaml"));
     assertProtected(
-        () -> new Roles(writer(west), Administrators.EVERY_CALLER).delete("unused", RegionFixture.NONE, EVENT).join());
+        () ->
+            new Roles(writer(west), Administrators.EVERY_CALLER)
+                .delete("unused", RegionFixture.NONE, EVENT)
+                .join());
     assertEquals(READS_COPY, grants(west, token));
     putRole(west, "app", READS_COPY.get(0));
     putRole(west, "own", "read /cluster");
@@ -248,7 +251,9 @@ class StandbyAccessTest {
     putRole(east, "unused", "read /namespaces/shop");
     failOver(east, west);
     putRole(west, "app", "register /namespaces/copy/services");
-    new Roles(writer(west), Administrators.EVERY_CALLER).delete("unused", RegionFixture.NONE, EVENT).join();
+    new Roles(writer(west), Administrators.EVERY_CALLER)
+        .delete("unused", RegionFixture.NONE, EVENT)
+        .join();
     String added = createToken(west, "added", "app");
 
     failOver(west, east);
@@ -297,12 +302,15 @@ class StandbyAccessTest {
   }
 
   private static Tokens tokens(Standby region) {
-    return new Tokens(region.store, writer(region), region.store.clock(), Administrators.EVERY_CALLER);
+    return new Tokens(
+        region.store, writer(region), region.store.clock(), Administrators.EVERY_CALLER);
   }
 
   private static void putRole(Standby region, String name, String... grants) {
     var role = new Role(name, "", Stream.of(grants).map(Grant::parseLine).toList());
-    new Roles(writer(region), Administrators.EVERY_CALLER).put(role, RegionFixture.NONE, EVENT).join();
+    new Roles(writer(region), Administrators.EVERY_CALLER)
+        .put(role, RegionFixture.NONE, EVENT)
+        .join();
   }
 
   private static String createToken(Standby region, String name, String... roles) {

@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.access.role.Administrators;
 import dev.muster.access.identity.Principal;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Grant;
 import dev.muster.access.permission.Verb;
+import dev.muster.access.role.Administrators;
 import dev.muster.access.role.Role;
 import dev.muster.access.role.Roles;
 import dev.muster.access.token.Tokens;

@@ -1,8 +1,8 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.access.role.Administrators;
 import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.access.ratelimit.RateLimiter;
+import dev.muster.access.role.Administrators;
 import dev.muster.access.role.Authorizer;
 import dev.muster.access.role.RoleBindings;
 import dev.muster.access.token.Tokens;
@@ -91,7 +91,8 @@ final class LocalZooKeeperAdapter implements ProtocolServer {
     var authorizer = new Authorizer();
     var rateLimits =
         new RateLimits(AuthenticationMode.TOKENS, new RateLimiter(), new SimpleMeterRegistry());
-    var signIns = new SignIns(new Users(store, writer, Administrators.EVERY_CALLER), store, writer, now::get);
+    var signIns =
+        new SignIns(new Users(store, writer, Administrators.EVERY_CALLER), store, writer, now::get);
     var authenticator =
         new ZnodeAuthenticator(
             new Policy(store, authorizer, rateLimits, auditLog),

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.access.role.Administrators;
 import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.access.identity.Principal;
+import dev.muster.access.role.Administrators;
 import dev.muster.access.role.Authorizer;
 import dev.muster.access.role.RoleBindings;
 import dev.muster.access.token.Tokens;
@@ -79,7 +79,8 @@ class AuthenticationServiceTest {
   }
 
   private AuthenticationService service(AuthenticationMode mode) {
-    var signIns = new SignIns(new Users(store, writer, Administrators.EVERY_CALLER), store, writer, () -> 0);
+    var signIns =
+        new SignIns(new Users(store, writer, Administrators.EVERY_CALLER), store, writer, () -> 0);
     return new AuthenticationService(
         store, mode, tokens, signIns, new RoleBindings(), new Authorizer(), Optional.empty());
   }

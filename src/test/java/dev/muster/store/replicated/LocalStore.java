@@ -88,8 +88,7 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
   /** Returns a state without data, in which these features are enabled. */
   public static State emptyWith(Set<Feature> features) {
     var settings = new Settings(TreePSet.from(features), State.EMPTY.settings().dataBudgetBytes());
-    return new State(
-        0, 0, 0, State.EMPTY.tree(), TreePMap.empty(), TreePMap.empty(), settings, 0);
+    return new State(0, 0, 0, State.EMPTY.tree(), TreePMap.empty(), TreePMap.empty(), settings, 0);
   }
 
   /** Defers completions until the lock is released, because their callbacks may call this store. */

@@ -292,7 +292,7 @@ class ReconfigurationTest {
     }
   }
 
-    /** Pings twice, because the second ping confirms a generation that the first has caused. */
+  /** Pings twice, because the second ping confirms a generation that the first has caused. */
   private void ping(Address from, Configuration committed, Configuration latest) {
     for (int i = 0; i < 2; i++) {
       var announcement =
@@ -302,7 +302,6 @@ class ReconfigurationTest {
           new BytesMessage(null, announcement.encode()),
           new RaftSignal(RaftSignal.SignalType.PING, 0));
     }
-
   }
 
   private void append(Address leader, long term, long commit, LogEntry first) {

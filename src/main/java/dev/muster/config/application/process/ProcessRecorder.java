@@ -242,7 +242,6 @@ public final class ProcessRecorder implements AutoCloseable {
                     ? CompletableFuture.completedFuture(null)
                     : LargeTransactions.submit(
                         store,
-                        state,
                         new Command.Transact(
                             List.of(new Guard.Exists(NamespaceNodes.path(batch.get(0).namespace))),
                             changes),

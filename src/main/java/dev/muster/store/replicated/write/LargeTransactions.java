@@ -11,7 +11,6 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
-import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.WhenFull;
 import java.util.ArrayList;
@@ -90,7 +89,7 @@ public final class LargeTransactions {
     return reply.thenCompose(last -> store.submit(discard).handle((done, failure) -> last));
   }
 
-  private static @Nullable Staging stageIfNeeded( Command.Transact transaction) {
+  private static @Nullable Staging stageIfNeeded(Command.Transact transaction) {
     try {
       checkLimits(transaction);
       return null;

@@ -1,9 +1,9 @@
 package dev.muster.service.config.effective;
 
-import dev.muster.access.role.Administrators;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Grant;
 import dev.muster.access.permission.Verb;
+import dev.muster.access.role.Administrators;
 import dev.muster.access.role.Authorizer;
 import dev.muster.access.role.Role;
 import dev.muster.access.role.Roles;
