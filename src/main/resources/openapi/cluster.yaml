@@ -55,7 +55,7 @@ ClusterNode, ClusterStatus:
 
 ClusterNode:
   lag: The number of committed log entries that the node has not applied; absent if the leader did not respond
-  clockSkewMillis: How far the node's clock is ahead of the cluster's time, negative if it is behind; absent for a node of an older version
+  clockSkewMillis: How far the node's clock is ahead of the cluster's time, negative if it is behind; absent until the node has reported its clock
   digest: The hash of the node's state; only with `digest=true`
   missingMasterKeys: The ids of master keys that secrets need and the node cannot use; checked only with `digest=true`
   productionGaps: What the node lacks for production, out of `authentication`, `https`, `member-tls`, `certificate-renewal`, `master-key`, `backups` and `monitoring`; only with `digest=true`

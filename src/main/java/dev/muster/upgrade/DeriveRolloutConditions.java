@@ -4,7 +4,6 @@ import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutCondition;
-import dev.muster.config.rollout.RolloutCondition.Type;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.store.core.Change;
@@ -50,9 +49,9 @@ final class DeriveRolloutConditions implements Migration {
       }
       switch (kind) {
         case CANNOT_OVERTAKE ->
-            conditions.add(new RolloutCondition(Type.CANNOT_OVERTAKE, each.values().get(0)));
+            conditions.add(new RolloutCondition(RolloutCondition.Type.CANNOT_OVERTAKE, each.values().get(0)));
         case CLIENT_MESSAGE ->
-            conditions.add(new RolloutCondition(Type.REJECTED_BY, each.values().get(0)));
+            conditions.add(new RolloutCondition(RolloutCondition.Type.REJECTED_BY, each.values().get(0)));
         case RESTART_WITHOUT, MUSTER_RESTARTS -> conditions.add(RolloutCondition.START_WITHOUT);
         case IGNORE_REQUESTS -> conditions.add(RolloutCondition.MAY_BE_INTENDED);
         default -> {}

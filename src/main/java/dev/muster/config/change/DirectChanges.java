@@ -259,7 +259,7 @@ public class DirectChanges {
           // The guard fails if this node has not applied the newest release yet.
           return PlannedWrite.deletion(
                   List.of(new Guard.Unchanged(path, history.stat().subtreeRevision())),
-                  Histories.purge(state, path, history))
+                  Histories.purge(path, history))
               .with(List.of(), ChangeRecord.purgeDiffs(state, namespace, item));
         });
   }

@@ -71,7 +71,7 @@ public final class Histories {
   /**
    * Returns the changes that delete superseded releases, or the whole history of a deleted item.
    */
-  public static List<Change> purge(State state, Path path, Node history) {
+  public static List<Change> purge(Path path, Node history) {
     return Releases.endsInDeletion(history)
         ? LostHistories.removal(path, history)
         : EvictionPlan.pruning(path, history, history.children().size() - 1).changes();

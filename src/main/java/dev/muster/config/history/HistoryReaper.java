@@ -166,7 +166,7 @@ public final class HistoryReaper implements LeaderTask {
       }
       Command command =
           pruningCommand(
-              state, path.child(entry.getKey()), entry.getValue(), retention, retentionUnchanged);
+              path.child(entry.getKey()), entry.getValue(), retention, retentionUnchanged);
       if (command != null) {
         propose(path.child(entry.getKey()), command);
       }
@@ -216,7 +216,7 @@ public final class HistoryReaper implements LeaderTask {
   }
 
   private @Nullable Command pruningCommand(
-      State state, Path path, Node releases, Retention retention, Guard retentionUnchanged) {
+      Path path, Node releases, Retention retention, Guard retentionUnchanged) {
     if (releases.children().isEmpty() || inFlight.contains(path)) {
       return null;
     }

@@ -145,7 +145,7 @@ final class BakeProgress {
     if (bake.node() != null && bake.outcome() != Bake.Outcome.BAKING) {
       return CompletableFuture.completedFuture(true);
     } else if (releases.isEmpty()) {
-      return submit(state, bake, bake.end(state, Bake.Outcome.ENDED, bake.roster().account()));
+      return submit(bake, bake.end(state, Bake.Outcome.ENDED, bake.roster().account()));
     }
     Trial trial = Trial.of(state, bake, releases);
     if (bake.outcome() == Bake.Outcome.UNVERIFIED) {
@@ -200,7 +200,7 @@ final class BakeProgress {
             && roster.equals(bake.roster())
             && (!isWithdrawn
                 || Withdrawals.items(state, bake.namespace()).containsAll(releases.keySet()));
-    return submit(state, bake, isStored ? List.of() : bake.setRoster(state, roster))
+    return submit(bake, isStored ? List.of() : bake.setRoster(state, roster))
         .thenApply(done -> false);
   }
 
@@ -232,7 +232,7 @@ final class BakeProgress {
       State state, Trial trial, Bake bake, BakePolicy.End end) {
     List<Change> changes = bake.end(state, end.outcome(), end.reason());
     if (end.isComplete() || bake.roster().has(Phase.UNRESOLVED)) {
-      return submit(state, bake, changes);
+      return submit(bake, changes);
     }
     return end.outcome() == Bake.Outcome.FAILED
         ? rollback.report(fence, trial, bake, end.reason(), changes)
@@ -243,10 +243,10 @@ final class BakeProgress {
       State state, Trial trial, Bake bake, Bake.Outcome outcome, Reason why) {
     List<Change> changes = bake.end(state, outcome, why);
     changes.addAll(Outbox.emit(state, RolloutEvents.unverified(trial, why.text())));
-    return submit(state, bake, changes);
+    return submit(bake, changes);
   }
 
-  private CompletableFuture<Boolean> submit(State state, Bake bake, List<Change> changes) {
+  private CompletableFuture<Boolean> submit(Bake bake, List<Change> changes) {
     return changes.isEmpty()
         ? CompletableFuture.completedFuture(true)
         : LargeTransactions.submit(

@@ -139,9 +139,7 @@ class EvictingStoreTest {
 
     Path history = Releases.path("n", "key-0");
     Node node = Objects.requireNonNull(store.local().tree().find(history));
-    store
-        .submit(new Command.Transact(List.of(), Histories.purge(store.local(), history, node)))
-        .join();
+    store.submit(new Command.Transact(List.of(), Histories.purge(history, node))).join();
     put("more", 100_000);
   }
 
