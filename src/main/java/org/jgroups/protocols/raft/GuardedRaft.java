@@ -397,7 +397,17 @@ public class GuardedRaft extends SingleThreadedRaft {
   }
 
   void send(Address to, @Nullable LogEntries entries, Header header) {
-    down_prot.down(new ObjectMessage(to, entries).putHeader(id, header));
+    sendIfAdmitted(new ObjectMessage(to, entries).putHeader(id, header));
+  }
+
+  /**
+   * Sends any message but a ping. A process is reachable before its release is known, and an
+   * outdated one would follow this leader and halt at the first entry that it cannot read.
+   */
+  void sendIfAdmitted(Message message) {
+    if (peerFilter.isAdmitted(message.getDest())) {
+      down_prot.down(message);
+    }
   }
 
   /**
@@ -420,7 +430,7 @@ public class GuardedRaft extends SingleThreadedRaft {
 
   /** Sends a vote or an election result, with this member's {@link Announcement}. */
   void announce(Address to, RaftSignal signal) {
-    down_prot.down(withAnnouncement(to, signal));
+    sendIfAdmitted(withAnnouncement(to, signal));
   }
 
   private Message withAnnouncement(Address to, RaftSignal signal) {

@@ -97,14 +97,13 @@ final class SnapshotSender {
           new RaftSignal(RaftSignal.SignalType.SNAPSHOT_CHUNK, term)
               .entry(snapshot.index(), snapshot.term())
               .part(from, snapshot.size());
-      raft.getDownProtocol()
-          .down(
-              new BytesMessage(
-                      follower.address,
-                      chunk.array(),
-                      chunk.arrayOffset() + chunk.position(),
-                      chunk.remaining())
-                  .putHeader(raft.getId(), header));
+      raft.sendIfAdmitted(
+          new BytesMessage(
+                  follower.address,
+                  chunk.array(),
+                  chunk.arrayOffset() + chunk.position(),
+                  chunk.remaining())
+              .putHeader(raft.getId(), header));
     } catch (IOException e) {
       // A newer snapshot has probably replaced the file. DurableLog detects real disk failures.
       raft.getLog().warn("Cannot read snapshot %d; restarting the transfer: %s", index(), e);

@@ -53,6 +53,23 @@ class ReleaseCheckTest extends ScriptedCluster {
   }
 
   @Test
+  void aLeaderSendsNothingToAProcessOfAnUnknownRelease() {
+    b.harness.guarded().peerFilter(releases);
+    releases.onAnnouncement(a.harness.getAddress(), Feature.RELEASED);
+    releases.onAnnouncement(b.harness.getAddress(), Feature.RELEASED);
+    long term = c.status().term();
+    run(10_000, a, b, c);
+    commit("among the newer ones", a, b);
+    run(3_000, a, b, c);
+    assertEquals(term, c.status().term());
+    assertFalse(c.harness.machine.texts().contains("among the newer ones"));
+
+    releases.onAnnouncement(c.harness.getAddress(), Feature.RELEASED);
+    run(3_000, a, b, c);
+    assertTrue(c.harness.machine.texts().contains("among the newer ones"));
+  }
+
+  @Test
   void olderMembersGoOnAsIfThisOneWereDown() {
     run(500, a, b, c);
     releases.onAnnouncement(b.harness.getAddress(), OLDER);
