@@ -1,109 +1,159 @@
 package dev.muster.release;
 
-import static org.junit.jupiter.api.Assertions.assertAll;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.cli.Cli;
 import dev.muster.cluster.MusterClient;
+import dev.muster.cluster.MusterClient.Response;
 import dev.muster.cluster.MusterProcess;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks that this version serves the data directories that earlier releases wrote. See {@link
- * ReleasedData}.
+ * Checks that this version serves the data directories and backups that earlier releases wrote, and
+ * continues the work in them. See {@link ReleasedData}.
  */
 @Tag("extended")
 class ReleasedDataIT {
-  /**
-   * An instance that a bridge has imported. The snapshot also records when the bridge lost its
-   * registry, so there the copy's {@code retainSeconds} have run out. Only the log still has it.
-   */
-  private static final String RETAINED_COPY = "/namespaces/bridged/services/old/instances ";
+  private static final String SHOP = "/api/v1/namespaces/shop";
+  private static final String ITEM = SHOP + "/configs/web/application.yaml";
 
   /** Only the snapshot stores this delivery. Some logs' responses count the recorder's own read. */
   private static final String OWN_DELIVERY = "/namespaces/shop/rollouts/canary.yaml /received";
 
   private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
 
+  @TempDir Path directory;
+
   @ParameterizedTest
-  @CsvSource({
-    "d21ef91, log.zip, true",
-    "d21ef91, snapshot.zip, false",
-    "b0231d67, log.zip, true",
-    "b0231d67, snapshot.zip, false",
-    "95b6642d, log.zip, true",
-    "95b6642d, snapshot.zip, false",
-    "10a878dc, log.zip, true",
-    "10a878dc, snapshot.zip, false",
-    "b50f479b, log.zip, true",
-    "b50f479b, snapshot.zip, false",
-    "80e90e46, log.zip, true",
-    "80e90e46, snapshot.zip, false",
-    "601835f2, log.zip, true",
-    "601835f2, snapshot.zip, false",
-    "a9e47164, log.zip, true",
-    "a9e47164, snapshot.zip, false",
-    "dfe61dbb, log.zip, true",
-    "dfe61dbb, snapshot.zip, false",
-    "e53801dc, log.zip, true",
-    "e53801dc, snapshot.zip, false"
-  })
-  void servesWhatTheReleaseServed(
-      String release, String fixture, boolean replaysWholeLog, @TempDir Path directory)
-      throws Exception {
-    try (FileSystem zip =
-            FileSystems.newFileSystem(ReleasedData.FIXTURES.resolve(release).resolve(fixture));
-        MusterProcess node = ReleasedData.node(directory.resolve("data"))) {
-      ReleasedData.copy(zip.getPath("data"), node.data());
+  @FieldSource("dev.muster.release.ReleasedData#RELEASES")
+  void replaysTheLog(String release) throws Exception {
+    Fixture fixture = Fixture.unpack(release, "log.zip", directory);
+    fixture.expected().remove(OWN_DELIVERY);
+    assertOpens(fixture, true);
+  }
+
+  static Stream<String> firstAndLastReleases() {
+    return Stream.of(0, ReleasedData.RELEASES.size() - 1).map(ReleasedData.RELEASES::get);
+  }
+
+  static List<String> otherReleases() {
+    return ReleasedData.RELEASES.subList(1, ReleasedData.RELEASES.size() - 1);
+  }
+
+  @ParameterizedTest
+  @MethodSource("firstAndLastReleases")
+  void loadsTheSnapshot(String release) throws Exception {
+    assertOpens(Fixture.unpack(release, "snapshot.zip", directory), false);
+  }
+
+  /** A backup encodes the state as a snapshot does, so these need not run for every change. */
+  @Tag("soak")
+  @ParameterizedTest
+  @MethodSource("otherReleases")
+  void loadsTheSnapshotOfAnotherRelease(String release) throws Exception {
+    loadsTheSnapshot(release);
+  }
+
+  private void assertOpens(Fixture fixture, boolean replaysWholeLog) throws Exception {
+    try (MusterProcess node = ReleasedData.node(fixture.script().release(), fixture.data())) {
       node.start().awaitReady();
       assertEquals(replaysWholeLog, node.output().contains("snapshot at 0"), node::output);
-
-      JsonNode expected =
-          ReleasedData.JSON.readTree(Files.readString(zip.getPath("responses.json")));
-      Map<String, String> actual =
-          ReleasedData.read(node, Files.readString(zip.getPath("token")), release);
-      assertFalse(expected.isEmpty());
-      assertAll(
-          expected.properties().stream()
-              // These messages are computed, not stored, and their wording may change.
-              .filter(value -> !value.getKey().endsWith("/why"))
-              .filter(value -> !value.getKey().equals("/namespaces/stopped/source /warnings/0"))
-              // The upgrade enables further features.
-              .filter(value -> !value.getKey().equals("/cluster/settings /features length"))
-              .filter(value -> replaysWholeLog || !value.getKey().startsWith(RETAINED_COPY))
-              .filter(value -> !replaysWholeLog || !value.getKey().equals(OWN_DELIVERY))
-              .map(
-                  value ->
-                      () ->
-                          assertEquals(
-                              value.getValue().asText(),
-                              actual.get(value.getKey()),
-                              value.getKey())));
-
-      client
-          .send(
-              node.uri(),
-              "POST",
-              "/api/v1/access/session",
-              "{\"name\":\"operator\",\"password\":\"only for this fixture\"}",
-              "Content-Type",
-              "application/json")
-          .expect(200, 201);
-      String item = "/api/v1/namespaces/shop/configs/web/application.yaml";
-      assertEquals("schema-violation", client.put(node.uri(), item, "pool: many").code());
-      assertEquals(
-          4, client.put(node.uri(), item, "pool: 32").expect(200).json().path("release").asInt());
-      ReleasedData.use(node, release, directory);
+      fixture.assertServedBy(node);
+      assertAcceptsWrites(node);
+      fixture.script().continueWork(node, directory);
     }
+  }
+
+  @ParameterizedTest
+  @FieldSource("dev.muster.release.ReleasedData#RELEASES_WITH_BACKUPS")
+  void restoresTheBackup(String release) throws Exception {
+    Fixture fixture = Fixture.unpack(release, "backup.zip", directory);
+    String backup = fixture.backup().toString();
+    assertEquals(
+        ReleasedData.JSON.readTree(fixture.directory().resolve("summary.json").toFile()),
+        ReleasedData.JSON.readTree(muster("--json", "backup", "verify", backup)));
+
+    muster("restore", "cluster", backup, "--data-dir", fixture.data().toString());
+    try (MusterProcess node = ReleasedData.node(release, fixture.data())) {
+      fixture.assertServedBy(node.start().awaitReady());
+      assertAcceptsWrites(node);
+      assertRestoresDeletedNamespace(node, backup);
+    }
+  }
+
+  /** Checks that the stored password, schema and release numbers apply to new requests. */
+  private void assertAcceptsWrites(MusterProcess node) throws IOException {
+    client
+        .send(
+            node.uri(),
+            "POST",
+            "/api/v1/access/session",
+            "{\"name\":\"operator\",\"password\":\"only for this fixture\"}",
+            "Content-Type",
+            "application/json")
+        .expect(200, 201);
+    assertEquals("schema-violation", client.put(node.uri(), ITEM, "pool: many").code());
+    assertEquals(
+        4, client.put(node.uri(), ITEM, "pool: 32").expect(200).json().path("release").asInt());
+  }
+
+  private void assertRestoresDeletedNamespace(MusterProcess node, String backup)
+      throws IOException {
+    Set<String> names = itemNames(node);
+    // The cluster's restore has ended the Consul session, and so deleted its key.
+    names.add("app/leader");
+    client.delete(node.uri(), SHOP + "?force=true").expect(200);
+
+    muster("--url", node.uri().toString(), "restore", "namespace", "shop", backup, "--yes");
+
+    assertEquals(names, itemNames(node));
+    assertEquals("pool: 8", get(node, "/configs/web/application.yaml").text());
+    assertEquals("retries: 3", get(node, "/configs/canary.yaml").text());
+    assertEquals("password: second", get(node, "/configs/db.yaml").text());
+    assertTrue(get(node, "/metadata/db.yaml").json().findValue("secret").asBoolean());
+    assertEquals(
+        "web", get(node, "/metadata/web/application.yaml").json().findValue("owner").asText());
+    assertEquals("schema-violation", client.put(node.uri(), ITEM, "pool: many").code());
+    JsonNode settings = get(node, "").json();
+    assertEquals("web shop", settings.findValue("description").asText());
+    assertEquals(500, settings.findValue("itemsMax").asInt());
+  }
+
+  private Set<String> itemNames(MusterProcess node) throws IOException {
+    return new TreeSet<>(get(node, "/configs").json().findValuesAsText("name"));
+  }
+
+  private Response get(MusterProcess node, String path) throws IOException {
+    return client.get(node.uri(), SHOP + path).expect(200);
+  }
+
+  /** Runs a command that must succeed, without the cost of another JVM, and returns its output. */
+  private static String muster(String... arguments) {
+    PrintStream original = System.out;
+    var output = new ByteArrayOutputStream();
+    System.setOut(new PrintStream(output, true, UTF_8));
+    try {
+      assertEquals(0, Cli.run(Assertions::fail, arguments), () -> output.toString(UTF_8));
+    } finally {
+      System.setOut(original);
+    }
+    return output.toString(UTF_8);
   }
 }

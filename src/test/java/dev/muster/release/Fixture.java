@@ -1,0 +1,78 @@
+package dev.muster.release;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import dev.muster.cluster.MusterProcess;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * A zip that {@link ReleasedData} has recorded, unpacked in a directory.
+ *
+ * @param expected the values that the release served, and that this version must serve too
+ */
+record Fixture(Path directory, RequestScript script, Map<String, String> expected) {
+  /**
+   * An instance that a bridge has imported. Snapshots and backups also record when the bridge lost
+   * its registry, so there the copy's {@code retainSeconds} run out. Only the log still has it.
+   */
+  private static final String RETAINED_COPY = "/namespaces/bridged/services/old/instances ";
+
+  private static final String HALTED_ROLLOUT = "/namespaces/halted/change-requests/1/progress ";
+
+  static Fixture unpack(String release, String name, Path parent) throws IOException {
+    Path directory = parent.resolve("fixture");
+    try (FileSystem zip =
+        FileSystems.newFileSystem(ReleasedData.FIXTURES.resolve(release).resolve(name))) {
+      ReleasedData.copy(zip.getPath("/"), directory);
+    }
+    Map<String, String> expected = readMap(directory.resolve("responses.json"));
+    // These messages are computed, not stored, and their wording may change.
+    expected.keySet().removeIf(key -> key.endsWith("/why"));
+    expected.remove("/namespaces/stopped/source /warnings/0");
+    // The upgrade enables further features.
+    expected.remove("/cluster/settings /features length");
+    // A migration rewrites the plan of this rollout, to store its reason as statements.
+    Stream.of("/revision", "/rollout/modified", "/rollout/version")
+        .forEach(field -> expected.remove(HALTED_ROLLOUT + field));
+    // A silent client drops out of this count after a while. The list of failures keeps it.
+    expected.remove(HALTED_ROLLOUT + "/applications/0/failed");
+    if (!name.equals("log.zip")) {
+      expected.keySet().removeIf(key -> key.startsWith(RETAINED_COPY));
+    }
+    return new Fixture(
+        directory,
+        new RequestScript(release, readMap(directory.resolve("variables.json"))),
+        expected);
+  }
+
+  private static Map<String, String> readMap(Path file) throws IOException {
+    return ReleasedData.JSON.readValue(
+        file.toFile(), new TypeReference<TreeMap<String, String>>() {});
+  }
+
+  Path data() {
+    return directory.resolve("data");
+  }
+
+  Path backup() {
+    return directory.resolve("muster.backup");
+  }
+
+  void assertServedBy(MusterProcess node) throws Exception {
+    Map<String, String> actual = script.read(node, Files.exists(backup()));
+    assertFalse(expected.isEmpty());
+    assertAll(
+        expected.keySet().stream()
+            .map(key -> () -> assertEquals(expected.get(key), actual.get(key), key)));
+  }
+}
