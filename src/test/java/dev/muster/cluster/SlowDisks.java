@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Delays the fsyncs of a cluster's nodes with a preloaded library, also while they run. */
-final class SlowDisks {
+public final class SlowDisks {
   private final List<Path> files = new ArrayList<>();
 
   /** Applies to the nodes' later starts. The disks are fast at first. */
-  SlowDisks(MusterCluster cluster, Path folder) throws IOException, InterruptedException {
+  public SlowDisks(MusterCluster cluster, Path folder) throws IOException, InterruptedException {
     Prerequisites.requireProgram("gcc");
     String library = folder.resolve("slow-fsync.so").toString();
     var compiler =
@@ -35,7 +35,7 @@ final class SlowDisks {
   }
 
   /** Sets the delay of each node, in the cluster's order. */
-  void set(int... millis) throws IOException {
+  public void set(int... millis) throws IOException {
     for (int i = 0; i < millis.length; i++) {
       Files.writeString(files.get(i), Integer.toString(millis[i]));
     }
