@@ -166,7 +166,7 @@ class ChangeRequestsIT {
   void appliesAcknowledgedActionsOnceDespiteLeaderKills() throws Exception {
     Path logs = Path.of("target", "cluster-logs", "ChangeRequestsIT-acts");
     try (MusterCluster cluster = new MusterCluster(3, data, logs)) {
-      Features.awaitAll(cluster.start());
+      cluster.start();
       sendWithRetries(cluster, "PUT", SHOP, "{\"approvals\": 1}");
       Map<String, RequestPair> done = new ConcurrentSkipListMap<>();
       for (int killed = 0; killed < LEADERS_KILLED; killed++) {

@@ -33,7 +33,7 @@ final class Region implements AutoCloseable {
         MusterProcess.READY_WITHIN.multipliedBy(nodes.size()),
         () -> "all nodes are ready: " + nodes.stream().map(MusterProcess::output).toList(),
         () -> nodes.stream().allMatch(node -> !node.isAlive() || node.isReady()));
-    List.of(regions).forEach(region -> Features.awaitAll(region.cluster.start()));
+    List.of(regions).forEach(region -> region.cluster.start());
   }
 
   URI uri() {

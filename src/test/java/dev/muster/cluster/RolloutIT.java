@@ -43,7 +43,6 @@ class RolloutIT {
   @BeforeEach
   void start() throws IOException {
     cluster = new MusterCluster(3, data, Path.of("target", "cluster-logs", "RolloutIT")).start();
-    Features.awaitAll(cluster);
     client.put(anyNode(), SHOP, "").expect(201);
   }
 

@@ -68,7 +68,7 @@ class RolloutStepsIT {
 
   @BeforeEach
   void start() throws IOException {
-    Features.awaitAll(cluster.start());
+    cluster.start();
     client.put(anyNode(), SHOP, "").expect(200, 201);
   }
 

@@ -73,7 +73,7 @@ class WholeCommitsIT {
                 3, root.resolve("data"), Path.of("target", "cluster-logs", "WholeCommitsIT"))) {
       cluster = nodes;
       cluster.nodes().forEach(node -> node.set("muster.outbound.allow", "127.0.0.1/32"));
-      Features.awaitAll(cluster.start());
+      cluster.start();
       follow(daemon.url("config"));
       var readers =
           CompletableFuture.runAsync(this::readUntilOver, task -> new Thread(task).start());
