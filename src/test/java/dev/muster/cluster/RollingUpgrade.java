@@ -11,14 +11,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** The steps that the tests of a rolling upgrade from the last release share. */
 final class RollingUpgrade {
-  /** Features are numbered from 1, so the release's newest feature gives their count. */
-  private static final int RELEASED_FEATURES = Feature.LARGE_CHECKS.number();
-
-  private static final int ALL_FEATURES = Feature.values().length;
+  private static final Set<Feature> ALL_FEATURES = EnumSet.allOf(Feature.class);
   private static final Duration WITHIN = Duration.ofSeconds(60);
   private static final MusterClient CLIENT = new MusterClient(Duration.ofSeconds(30));
 
@@ -26,11 +25,16 @@ final class RollingUpgrade {
 
   /** Starts every node with the last release, and waits until its features are enabled. */
   static void startRelease(MusterCluster cluster) {
-    String release = System.getProperty("muster.release.jar");
-    assertNotNull(release, "muster.release.jar is not set. Run the stage 'upgrade'.");
-    cluster.nodes().forEach(node -> node.build(Path.of(release)));
+    cluster.nodes().forEach(node -> node.build(jar("muster.release.jar")));
     cluster.start();
-    awaitFeatures(cluster, RELEASED_FEATURES);
+    awaitFeatures(cluster, Feature.RELEASED);
+  }
+
+  /** Returns the build of a release that a system property names. */
+  static Path jar(String property) {
+    String path = System.getProperty(property);
+    assertNotNull(path, property + " is not set. Run this test through its stage in .ci.");
+    return Path.of(path);
   }
 
   /** Puts the leader second, so that its successor is elected by one node of each version. */
@@ -59,7 +63,7 @@ final class RollingUpgrade {
       throws IOException {
     List<String> old =
         order.stream().skip(order.indexOf(node) + 1).map(MusterProcess::name).sorted().toList();
-    List<String> blocking = RELEASED_FEATURES == ALL_FEATURES ? List.of() : old;
+    List<String> blocking = Feature.RELEASED.equals(ALL_FEATURES) ? List.of() : old;
     Await.until(
         WITHIN, () -> "the upgrade waits for " + blocking, () -> waitsFor(node).equals(blocking));
     if (old.isEmpty()) {
@@ -68,14 +72,17 @@ final class RollingUpgrade {
     }
     for (URI each : cluster.uris()) {
       assertEquals(
-          RELEASED_FEATURES, featureCount(each), "the features while " + old + " are not upgraded");
+          Feature.RELEASED.size(),
+          featureCount(each),
+          "the features while " + old + " are not upgraded");
     }
   }
 
-  private static void awaitFeatures(MusterCluster cluster, int count) {
+  static void awaitFeatures(MusterCluster cluster, Set<Feature> features) {
+    int count = features.size();
     for (URI each : cluster.uris()) {
       Await.until(
-          WITHIN, () -> each + " has " + count + " features", () -> featureCount(each) == count);
+          WITHIN, () -> each + " has " + count + " features", () -> featureCount(each) >= count);
     }
   }
 
