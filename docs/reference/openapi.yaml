@@ -2196,7 +2196,7 @@ components:
           type: integer
           format: int64
           description: "How far the node's clock is ahead of the cluster's time, negative\
-            \ if it is behind; absent for a node of an older version"
+            \ if it is behind; absent until the node has reported its clock"
         logBytes:
           type: integer
           format: int64

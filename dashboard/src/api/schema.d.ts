@@ -3961,7 +3961,7 @@ export interface components {
             appliedPosition: number;
             /**
              * Format: int64
-             * @description How far the node's clock is ahead of the cluster's time, negative if it is behind; absent for a node of an older version
+             * @description How far the node's clock is ahead of the cluster's time, negative if it is behind; absent until the node has reported its clock
              */
             clockSkewMillis?: number;
             /** @description The hash of the node's state; only with `digest=true` */

@@ -49,9 +49,11 @@ final class DeriveRolloutConditions implements Migration {
       }
       switch (kind) {
         case CANNOT_OVERTAKE ->
-            conditions.add(new RolloutCondition(RolloutCondition.Type.CANNOT_OVERTAKE, each.values().get(0)));
+            conditions.add(
+                new RolloutCondition(RolloutCondition.Type.CANNOT_OVERTAKE, each.values().get(0)));
         case CLIENT_MESSAGE ->
-            conditions.add(new RolloutCondition(RolloutCondition.Type.REJECTED_BY, each.values().get(0)));
+            conditions.add(
+                new RolloutCondition(RolloutCondition.Type.REJECTED_BY, each.values().get(0)));
         case RESTART_WITHOUT, MUSTER_RESTARTS -> conditions.add(RolloutCondition.START_WITHOUT);
         case IGNORE_REQUESTS -> conditions.add(RolloutCondition.MAY_BE_INTENDED);
         default -> {}

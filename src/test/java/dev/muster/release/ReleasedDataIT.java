@@ -14,16 +14,13 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that this version serves the data directories and backups that earlier releases wrote, and
@@ -49,26 +46,10 @@ class ReleasedDataIT {
     assertOpens(fixture, true);
   }
 
-  static Stream<String> firstAndLastReleases() {
-    return Stream.of(0, ReleasedData.RELEASES.size() - 1).map(ReleasedData.RELEASES::get);
-  }
-
-  static List<String> otherReleases() {
-    return ReleasedData.RELEASES.subList(1, ReleasedData.RELEASES.size() - 1);
-  }
-
   @ParameterizedTest
-  @MethodSource("firstAndLastReleases")
+  @FieldSource("dev.muster.release.ReleasedData#RELEASES")
   void loadsTheSnapshot(String release) throws Exception {
     assertOpens(Fixture.unpack(release, "snapshot.zip", directory), false);
-  }
-
-  /** A backup encodes the state as a snapshot does, so these need not run for every change. */
-  @Tag("soak")
-  @ParameterizedTest
-  @MethodSource("otherReleases")
-  void loadsTheSnapshotOfAnotherRelease(String release) throws Exception {
-    loadsTheSnapshot(release);
   }
 
   private void assertOpens(Fixture fixture, boolean replaysWholeLog) throws Exception {
