@@ -18,7 +18,6 @@ import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutCondition;
-import dev.muster.config.rollout.RolloutCondition.Type;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
@@ -154,7 +153,7 @@ class SupervisionStepsTest {
     RolloutPlan plan = migrate(plan("HALTED", text));
 
     assertEquals(text, plan.reason());
-    assertEquals(Set.of(new RolloutCondition(Type.REJECTED_BY, client)), plan.conditions());
+    assertEquals(Set.of(new RolloutCondition(RolloutCondition.Type.REJECTED_BY, client)), plan.conditions());
     assertEquals(failure, plan.why().without(ReasonKind.CLIENT_MESSAGE).text());
     assertFalse(ConfigEvents.halted(NS, ITEM, plan).toString().contains("hunter2"));
   }
