@@ -94,10 +94,12 @@ public record State(
    * have been granted to others since.
    *
    * @param firstRevision higher than any revision issued so far
-   * @param changes become part of the first revision. None may be rejected
+   * @param changes become part of the first revision, whatever the data budget. None may be
+   *     rejected
    */
   public State restoredAt(long position, long firstRevision, Change... changes) {
-    Draft draft = new Draft(withChanges(firstRevision - 1, timeMillis, tree, sessions, settings));
+        Settings unlimited = settings.withDataBudget(Long.MAX_VALUE);
+    Draft draft = new Draft(withChanges(firstRevision - 1, timeMillis, tree, sessions, unlimited));
     sessions.keySet().forEach(draft::closeSession);
     for (Change change : changes) {
       Reply.@Nullable Rejected rejected = change.applyTo(draft);

@@ -214,6 +214,15 @@ class TreeTest {
     assertEquals(2, rejected.index());
   }
 
+    @Test
+  void aFullClusterOfTheFirstReleaseCanBeRestored() {
+    StateFixture fixture = new StateFixture();
+    fixture.commit(new Command.SetDataBudget(1));
+    State restored = fixture.state().restoredAt(1_000, 1_000, put("/a", "paused"));
+    assertEquals("paused", restored.tree().find(Path.of("/a")).data().utf8());
+    assertEquals(1, restored.settings().dataBudgetBytes());
+  }
+
   @Test
   void reserveRequiresFeatureAndEnforcesLimit() {
     StateFixture fixture = new StateFixture();
