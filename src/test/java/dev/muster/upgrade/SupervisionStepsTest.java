@@ -153,7 +153,8 @@ class SupervisionStepsTest {
     RolloutPlan plan = migrate(plan("HALTED", text));
 
     assertEquals(text, plan.reason());
-    assertEquals(Set.of(new RolloutCondition(RolloutCondition.Type.REJECTED_BY, client)), plan.conditions());
+    assertEquals(
+        Set.of(new RolloutCondition(RolloutCondition.Type.REJECTED_BY, client)), plan.conditions());
     assertEquals(failure, plan.why().without(ReasonKind.CLIENT_MESSAGE).text());
     assertFalse(ConfigEvents.halted(NS, ITEM, plan).toString().contains("hunter2"));
   }

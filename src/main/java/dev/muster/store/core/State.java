@@ -98,7 +98,7 @@ public record State(
    *     rejected
    */
   public State restoredAt(long position, long firstRevision, Change... changes) {
-        Settings unlimited = settings.withDataBudget(Long.MAX_VALUE);
+    Settings unlimited = settings.withDataBudget(Long.MAX_VALUE);
     Draft draft = new Draft(withChanges(firstRevision - 1, timeMillis, tree, sessions, unlimited));
     sessions.keySet().forEach(draft::closeSession);
     for (Change change : changes) {

@@ -200,6 +200,7 @@ class HandoverTaskTest {
     long next = fixture.openSession();
     fixture.lock(A, expired);
     fixture.lock(A, next);
+    get(claims.configure(A, new SyncSettings(null, 5_000))); // The next grant needs a marker.
     fixture.exhaustDataBudget();
     fixture.expire(expired);
     tick(0);

@@ -106,18 +106,27 @@ class SemaphoreClaimsTest {
 
   @Test
   void releasesWithExhaustedDataBudget() {
+    SyncKey other = lock("b");
+
     long one = fixture.openSession();
     long two = fixture.openSession();
     long three = fixture.openSession();
     fixture.lock(A, one);
-    fixture.lock(A, two);
+    var both = SyncFixture.exclusive(A, other);
+    both.replaceAll((key, claim) -> claim.withRequest(SyncFixture.REQUEST));
+    get(claims.claim(both, two, true));
     fixture.readLock(A, three);
+    // With a marker for each lock delay, the next grant needs more than the release frees.
+    get(claims.configure(A, new SyncSettings(null, 5_000)));
+    get(claims.configure(other, new SyncSettings(null, 5_000)));
     fixture.exhaustDataBudget();
 
     get(claims.release(List.of(A), one, null));
     assertEquals(List.of(), fixture.holders(A));
-    assertRejected(ErrorCode.NOT_ACQUIRED, claims.withdraw(List.of(A), two, SyncFixture.REQUEST));
-    assertEquals(List.of(three), fixture.waiters(A));
+    assertEquals(List.of(two, three), fixture.waiters(A));
+    assertRejected(
+        ErrorCode.NOT_ACQUIRED, claims.withdraw(List.of(A, other), two, SyncFixture.REQUEST));
+    assertEquals(List.of(three), fixture.holders(A));
   }
 
   @ParameterizedTest

@@ -77,16 +77,23 @@ final class SyncFixture implements AutoCloseable {
     submit(new Command.CloseSessions(List.of(), List.of(session)));
   }
 
-  /** Makes the tree exceed the data budget. */
+  /** Makes the tree exceed the data budget, and the reserve above it. */
   void exhaustDataBudget() {
     submit(
         new Command.Transact(
             List.of(), List.of(Change.Create.persistent(FILLER, Bytes.wrap(new byte[1 << 20])))));
     submit(new Command.SetDataBudget(1 << 20));
+    // The reserve starts at the size that the first write to use it finds.
+    Change usesReserve = new Change.Ensure(Path.of("/muster/hosts"), NodeLifetime.persistent());
+    submit(new Command.Transact(List.of(), List.of(usesReserve)));
+    Change filler =
+        Change.Create.persistent(FILLER.child("reserve"), Bytes.wrap(new byte[1 << 20]));
+    submit(
+        new Command.UseReserve(new Command.Transact(List.of(), List.of(filler)), Long.MAX_VALUE));
   }
 
   void freeDataBudget() {
-    submit(new Command.Transact(List.of(), List.of(new Change.Delete(FILLER))));
+    submit(new Command.Transact(List.of(), List.of(new Change.DeleteSubtree(FILLER))));
   }
 
   void submit(Command command) {

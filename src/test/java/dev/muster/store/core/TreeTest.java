@@ -214,7 +214,7 @@ class TreeTest {
     assertEquals(2, rejected.index());
   }
 
-    @Test
+  @Test
   void aFullClusterOfTheFirstReleaseCanBeRestored() {
     StateFixture fixture = new StateFixture();
     fixture.commit(new Command.SetDataBudget(1));
