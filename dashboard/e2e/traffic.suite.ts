@@ -125,13 +125,14 @@ test("a deletion names its lost keys, takes the required canary, and leaves its 
   expect(await shop("GET", "/configs/gate.yml")).toContain("url: /pay");
 
   // A real halt for failed requests takes minutes, so an operator's halt stands in for it.
-  await page.route(/\/namespaces\/shop\/rollouts/, async (route) => {
+  await page.route(/\/change-requests\/\d+\/progress/, async (route) => {
     const response = await route.fetch();
-    const halted = '"state":"halted"';
-    const body = (await response.text()).replace(halted, `${halted},"mayBeIntended":true`);
+            const halted = '"state":"halted"';
+    const body = (await response.text()).replaceAll(halted, `${halted},"mayBeIntended":true`);
     await route.fulfill({ response, body });
   });
   await shop("POST", "/rollouts/gate.yml?state=halted&message=Failed");
+
   await page.getByRole("button", { name: "Resume and ignore requests" }).click();
   await expect
     .poll(() => shop("GET", "/rollouts/gate.yml"))

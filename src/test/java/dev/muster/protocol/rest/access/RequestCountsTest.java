@@ -12,7 +12,16 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
+import static org.hamcrest.Matchers.endsWith;
+import dev.muster.config.change.RolloutWriter;
+import dev.muster.config.reason.Reason;
+import dev.muster.config.reason.ReasonKind;
+import dev.muster.config.rollout.RolloutStatus;
 import dev.muster.protocol.rest.TokensOnly;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
+import jakarta.inject.Inject;
+import java.util.Set;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
@@ -42,6 +51,8 @@ class RequestCountsTest extends AccessFixture {
   private static final String APPLIED = "Muster-Applied";
   private static final String RECORDED = "Muster-Applied-Recorded";
   private static final String SNAPSHOT = "10000,100,20,5,20,0,0,0,0,0";
+
+    @Inject ReplicatedStore store;
 
   private String namespace;
   private String base;
@@ -215,23 +226,31 @@ class RequestCountsTest extends AccessFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"till.yml, 310", "application.yml, their"})
-  void aVerdictHasNoTotalThatIncludesAnotherTeam(String item, String total) {
+    @CsvSource({"till.yml, true", "application.yml, false"})
+  void aVerdictHasNoTotalThatIncludesAnotherTeam(String item, boolean seesTotal) {
     write("/configs/cart.yml", "a: 1");
     write("/configs/application.yml", "b: 1");
-    String verdict = "The verdict rests on their health and %s requests.";
-    write(
-        "/rollouts/" + item + "?percent=1&state=halted&message=" + verdict.formatted(310), "b: 2");
+        write("/rollouts/" + item + "?percent=1", "b: 2");
+    Reason words = Reason.of("The verdict rests on their requests.");
+    Reason verdict = words.and(ReasonKind.REQUEST_TOTAL.of(310));
+    new RolloutWriter(store)
+        .updatePlan(
+            namespace,
+            item,
+            plan -> plan.withStatus(RolloutStatus.HALTED, verdict, Set.of()),
+            new Precondition.None())
+        .join();
+
     as(admin).delete(base + "/rollouts/" + item).then().statusCode(200);
     String team = tokenWithGrant("read", "/namespaces/" + namespace + "/configs/" + item);
     as(team)
         .get(base + "/changes")
         .then()
-        .body("changes[0].why", containsString(verdict.formatted(total)));
+        .body("changes[0].why", endsWith((seesTotal ? verdict : words).text()));
     as(admin)
         .get(base + "/changes")
         .then()
-        .body("changes[0].why", containsString(verdict.formatted(310)));
+        .body("changes[0].why", endsWith(verdict.text()));
   }
 
   @Test
