@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.Cli;
+import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterClient;
 import dev.muster.cluster.MusterClient.Response;
 import dev.muster.cluster.MusterProcess;
@@ -30,6 +31,9 @@ import org.junit.jupiter.params.provider.FieldSource;
 class ReleasedDataIT {
   private static final String SHOP = "/api/v1/namespaces/shop";
   private static final String ITEM = SHOP + "/configs/web/application.yaml";
+
+    /** The key of a Consul session, which the restore of a cluster ends. */
+  private static final String SESSION_KEY = "app/leader";
 
   /** Only the snapshot stores this delivery. Some logs' responses count the recorder's own read. */
   private static final String OWN_DELIVERY = "/namespaces/shop/rollouts/canary.yaml /received";
@@ -73,7 +77,9 @@ class ReleasedDataIT {
 
     muster("restore", "cluster", backup, "--data-dir", fixture.data().toString());
     try (MusterProcess node = ReleasedData.node(release, fixture.data())) {
-      fixture.assertServedBy(node.start().awaitReady());
+            node.start().awaitReady();
+      Await.until("a leader task deletes the key", () -> !itemNames(node).contains(SESSION_KEY));
+      fixture.assertServedBy(node);
       assertAcceptsWrites(node);
       assertRestoresDeletedNamespace(node, backup);
     }
@@ -98,8 +104,7 @@ class ReleasedDataIT {
   private void assertRestoresDeletedNamespace(MusterProcess node, String backup)
       throws IOException {
     Set<String> names = itemNames(node);
-    // The cluster's restore has ended the Consul session, and so deleted its key.
-    names.add("app/leader");
+        names.add(SESSION_KEY);
     client.delete(node.uri(), SHOP + "?force=true").expect(200);
 
     muster("--url", node.uri().toString(), "restore", "namespace", "shop", backup, "--yes");
