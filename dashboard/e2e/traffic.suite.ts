@@ -127,7 +127,7 @@ test("a deletion names its lost keys, takes the required canary, and leaves its 
   // A real halt for failed requests takes minutes, so an operator's halt stands in for it.
   await page.route(/\/change-requests\/\d+\/progress/, async (route) => {
     const response = await route.fetch();
-            const halted = '"state":"halted"';
+    const halted = '"state":"halted"';
     const body = (await response.text()).replaceAll(halted, `${halted},"mayBeIntended":true`);
     await route.fulfill({ response, body });
   });

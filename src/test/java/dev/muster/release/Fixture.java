@@ -49,7 +49,7 @@ record Fixture(Path directory, RequestScript script, Map<String, String> expecte
     if (!name.equals("log.zip")) {
       expected.keySet().removeIf(key -> key.startsWith(RETAINED_COPY));
     }
-        if (name.equals("backup.zip")) {
+    if (name.equals("backup.zip")) {
       // The restore ends this lock's session, and its delay of 15 seconds then runs out.
       expected.keySet().removeIf(key -> key.startsWith("/namespaces/shop/locks/orders /keptBack"));
     }

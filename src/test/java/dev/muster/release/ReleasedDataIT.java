@@ -32,7 +32,7 @@ class ReleasedDataIT {
   private static final String SHOP = "/api/v1/namespaces/shop";
   private static final String ITEM = SHOP + "/configs/web/application.yaml";
 
-    /** The key of a Consul session, which the restore of a cluster ends. */
+  /** The key of a Consul session, which the restore of a cluster ends. */
   private static final String SESSION_KEY = "app/leader";
 
   /** Only the snapshot stores this delivery. Some logs' responses count the recorder's own read. */
@@ -77,7 +77,7 @@ class ReleasedDataIT {
 
     muster("restore", "cluster", backup, "--data-dir", fixture.data().toString());
     try (MusterProcess node = ReleasedData.node(release, fixture.data())) {
-            node.start().awaitReady();
+      node.start().awaitReady();
       Await.until("a leader task deletes the key", () -> !itemNames(node).contains(SESSION_KEY));
       fixture.assertServedBy(node);
       assertAcceptsWrites(node);
@@ -104,7 +104,7 @@ class ReleasedDataIT {
   private void assertRestoresDeletedNamespace(MusterProcess node, String backup)
       throws IOException {
     Set<String> names = itemNames(node);
-        names.add(SESSION_KEY);
+    names.add(SESSION_KEY);
     client.delete(node.uri(), SHOP + "?force=true").expect(200);
 
     muster("--url", node.uri().toString(), "restore", "namespace", "shop", backup, "--yes");

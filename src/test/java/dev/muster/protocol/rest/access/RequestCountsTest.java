@@ -3,6 +3,7 @@ package dev.muster.protocol.rest.access;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
@@ -12,7 +13,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
-import static org.hamcrest.Matchers.endsWith;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
@@ -20,17 +20,17 @@ import dev.muster.config.rollout.RolloutStatus;
 import dev.muster.protocol.rest.TokensOnly;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
-import jakarta.inject.Inject;
-import java.util.Set;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
+import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -52,7 +52,7 @@ class RequestCountsTest extends AccessFixture {
   private static final String RECORDED = "Muster-Applied-Recorded";
   private static final String SNAPSHOT = "10000,100,20,5,20,0,0,0,0,0";
 
-    @Inject ReplicatedStore store;
+  @Inject ReplicatedStore store;
 
   private String namespace;
   private String base;
@@ -226,11 +226,11 @@ class RequestCountsTest extends AccessFixture {
   }
 
   @ParameterizedTest
-    @CsvSource({"till.yml, true", "application.yml, false"})
+  @CsvSource({"till.yml, true", "application.yml, false"})
   void aVerdictHasNoTotalThatIncludesAnotherTeam(String item, boolean seesTotal) {
     write("/configs/cart.yml", "a: 1");
     write("/configs/application.yml", "b: 1");
-        write("/rollouts/" + item + "?percent=1", "b: 2");
+    write("/rollouts/" + item + "?percent=1", "b: 2");
     Reason words = Reason.of("The verdict rests on their requests.");
     Reason verdict = words.and(ReasonKind.REQUEST_TOTAL.of(310));
     new RolloutWriter(store)
@@ -247,10 +247,7 @@ class RequestCountsTest extends AccessFixture {
         .get(base + "/changes")
         .then()
         .body("changes[0].why", endsWith((seesTotal ? verdict : words).text()));
-    as(admin)
-        .get(base + "/changes")
-        .then()
-        .body("changes[0].why", endsWith(verdict.text()));
+    as(admin).get(base + "/changes").then().body("changes[0].why", endsWith(verdict.text()));
   }
 
   @Test
