@@ -16,7 +16,7 @@ import dev.muster.cluster.Await;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
-import dev.muster.config.rollout.RolloutStatus;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.protocol.rest.TokensOnly;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
