@@ -8,7 +8,7 @@ import type { Client } from "./api";
 import { WatchTable } from "./WatchTable";
 
 function keyOf(client: Client): string {
-  return client.client ?? `${client.address} ${client.agent} ${client.protocol ?? ""}`;
+  return client.client ?? `${client.address} ${client.agent} ${client.protocol}`;
 }
 
 export function ClientTable({ clients }: { clients: readonly Client[] }) {
