@@ -27,6 +27,7 @@ record Fixture(Path directory, RequestScript script, Map<String, String> expecte
    */
   private static final String RETAINED_COPY = "/namespaces/bridged/services/old/instances ";
 
+  private static final String SESSIONS = "/sessions /sessions";
   private static final String HALTED_ROLLOUT = "/namespaces/halted/change-requests/1/progress ";
 
   static Fixture unpack(String release, String name, Path parent) throws IOException {
@@ -35,7 +36,8 @@ record Fixture(Path directory, RequestScript script, Map<String, String> expecte
         FileSystems.newFileSystem(ReleasedData.FIXTURES.resolve(release).resolve(name))) {
       ReleasedData.copy(zip.getPath("/"), directory);
     }
-    Map<String, String> expected = readMap(directory.resolve("responses.json"));
+    Map<String, String> expected =
+        withLastingSessions(readMap(directory.resolve("responses.json")));
     // These messages are computed, not stored, and their wording may change.
     expected.keySet().removeIf(key -> key.endsWith("/why"));
     expected.remove("/namespaces/stopped/source /warnings/0");
@@ -59,6 +61,27 @@ record Fixture(Path directory, RequestScript script, Map<String, String> expecte
         expected);
   }
 
+  /**
+   * Lists the sessions without that of a region's bridge, which expires ten seconds after the
+   * start. The others move up, so that their positions do not depend on it.
+   */
+  private static Map<String, String> withLastingSessions(Map<String, String> values) {
+    Map<String, String> result = new TreeMap<>(values);
+    result.keySet().removeIf(key -> key.startsWith(SESSIONS) || key.equals("/sessions /total"));
+    int kept = 0;
+    for (int i = 0; values.containsKey(SESSIONS + "/" + i + "/id"); i++) {
+      String from = SESSIONS + "/" + i + "/";
+      if (!values.getOrDefault(from + "owner", "").contains("region bridge")) {
+        String to = SESSIONS + "/" + kept++ + "/";
+        values.keySet().stream()
+            .filter(key -> key.startsWith(from))
+            .forEach(key -> result.put(key.replace(from, to), values.get(key)));
+      }
+    }
+    result.put(SESSIONS + " length", Integer.toString(kept));
+    return result;
+  }
+
   private static Map<String, String> readMap(Path file) throws IOException {
     return ReleasedData.JSON.readValue(
         file.toFile(), new TypeReference<TreeMap<String, String>>() {});
@@ -73,7 +96,7 @@ record Fixture(Path directory, RequestScript script, Map<String, String> expecte
   }
 
   void assertServedBy(MusterProcess node) throws Exception {
-    Map<String, String> actual = script.read(node, Files.exists(backup()));
+    Map<String, String> actual = withLastingSessions(script.read(node, Files.exists(backup())));
     assertFalse(expected.isEmpty());
     assertAll(
         expected.keySet().stream()
