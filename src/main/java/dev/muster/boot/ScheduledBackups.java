@@ -2,6 +2,7 @@ package dev.muster.boot;
 
 import dev.muster.backup.BackupSchedule;
 import dev.muster.concurrent.Scheduler;
+import dev.muster.config.secret.Encryptor;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -29,11 +30,12 @@ class ScheduledBackups {
       @Observes StartupEvent event,
       MusterConfig config,
       ReplicatedStore store,
+      Encryptor encryptor,
       MeterRegistry registry) {
     config
         .backup()
         .dir()
-        .ifPresent(directory -> run(open(directory, config, store), store, registry));
+        .ifPresent(directory -> run(open(directory, config, store, encryptor), store, registry));
   }
 
   void stop(@Observes ShutdownEvent event) {
@@ -51,7 +53,8 @@ class ScheduledBackups {
     return schedule != null && schedule.isFailing();
   }
 
-  private static BackupSchedule open(Path directory, MusterConfig config, ReplicatedStore store) {
+  private static BackupSchedule open(
+      Path directory, MusterConfig config, ReplicatedStore store, Encryptor encryptor) {
     String name = config.cluster().name() + "-" + config.node().name();
     try {
       var options =
@@ -59,7 +62,11 @@ class ScheduledBackups {
               directory, name, config.backup().interval(), config.backup().keep());
       return new BackupSchedule(
           options,
-          () -> store.linearizable().join(),
+          () -> {
+            store.linearizable().join();
+            encryptor.catchUp();
+            return store.local();
+          },
           () -> Instant.ofEpochMilli(store.clock().millis()));
     } catch (IllegalArgumentException e) {
       throw StartFailures.invalidConfiguration(e);

@@ -24,8 +24,11 @@ import dev.muster.config.history.EvictingStore;
 import dev.muster.config.history.HistoryReaper;
 import dev.muster.config.history.UnfinishedChangeReaper;
 import dev.muster.config.secret.Credentials;
+import dev.muster.config.secret.EncryptionTask;
+import dev.muster.config.secret.Encryptor;
 import dev.muster.config.secret.MasterKeyRotation;
 import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.PendingEncryption;
 import dev.muster.config.secret.Secrets;
 import dev.muster.coordination.sync.HandoverTask;
 import dev.muster.discovery.health.CriticalReaper;
@@ -72,6 +75,7 @@ import dev.muster.webhook.Dispatcher;
 import dev.muster.webhook.Sender;
 import dev.muster.webhook.ServiceMonitor;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.arc.All;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.vertx.http.DomainSocketServerStart;
 import io.quarkus.vertx.http.HttpServerStart;
@@ -117,6 +121,7 @@ class StoreProducer {
     final LeaderTasks leaderTasks;
     final RegionLag regionLag;
     final AutomaticRollback rollbacks;
+    final Encryptor encryptor;
     final Scheduler lagExchange = new Scheduler("muster-region-lag");
 
     ClusterNode(
@@ -130,7 +135,8 @@ class StoreProducer {
         InstanceLimits instanceLimits,
         Prometheus prometheus,
         Supplier<AuditLog> auditLog,
-        RequestHistory requests) {
+        RequestHistory requests,
+        List<PendingEncryption> plainTexts) {
       this.raftStore = raft;
       this.store =
           new EvictingStore(new UpgradeGate(raft, requestTimeout), ForkJoinPool.commonPool());
@@ -153,6 +159,7 @@ class StoreProducer {
           new PrometheusMetrics(
               store, new Credentials(new Secrets(masterKeys)), prometheus, worker);
       var contacts = new Contacts(clock::monotonicMillis);
+      this.encryptor = new Encryptor(store, masterKeys, plainTexts);
       var upgrade = new Upgrade(raft, worker);
       this.leaderTasks =
           new LeaderTasks(
@@ -204,6 +211,7 @@ class StoreProducer {
                   new FollowScheduler(
                       taskStore, new Secrets(masterKeys), bridgeConnector, regionLag),
                   new MasterKeyRotation(taskStore, masterKeys),
+                  new EncryptionTask(encryptor, worker),
                   new ScheduledRequests(taskStore, new Secrets(masterKeys), clock),
                   new ServiceMonitor(taskStore, clock),
                   new HistoryRecorder(taskStore, clock, leaseMonitor::hasExpired),
@@ -229,6 +237,7 @@ class StoreProducer {
       BridgeConnector bridgeConnector,
       InstanceLimits instanceLimits,
       OutboundHttp http,
+      @All List<PendingEncryption> plainTexts,
       Instance<Traffic> traffic,
       Instance<AuditLog> auditLog) { // Lazy: both depend on this bean.
     UnknownVariables.check(ConfigProvider.getConfig(), DataDirectory.raft(config.data().dir()));
@@ -281,7 +290,8 @@ class StoreProducer {
               instanceLimits,
               new Prometheus(http),
               auditLog::get,
-              RequestHistory.deferred(traffic::get));
+              RequestHistory.deferred(traffic::get),
+              plainTexts);
       var unusedStart = listening.thenAccept(node.expiry::setListening);
       ProtectionMetrics.registerGauges(registry, node.leaseMonitor);
       CapacityMetrics.register(registry, node.store, node.taskStore);
@@ -337,6 +347,12 @@ class StoreProducer {
   @ApplicationScoped
   ClusterMembership membership(ClusterNode node) {
     return node.raftStore.membership();
+  }
+
+  @Produces
+  @Singleton
+  Encryptor encryptor(ClusterNode node) {
+    return node.encryptor;
   }
 
   @Produces

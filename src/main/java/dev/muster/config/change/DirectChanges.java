@@ -38,6 +38,7 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -260,7 +261,7 @@ public class DirectChanges {
           return PlannedWrite.deletion(
                   List.of(new Guard.Unchanged(path, history.stat().subtreeRevision())),
                   Histories.purge(path, history))
-              .with(List.of(), ChangeRecord.purgeDiffs(state, namespace, item));
+              .with(List.of(), ChangeRecord.purgeQuotes(state, namespace, Set.of(item)));
         });
   }
 

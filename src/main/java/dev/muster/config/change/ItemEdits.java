@@ -76,7 +76,7 @@ public final class ItemEdits {
                 number)
             .toException();
       }
-      boolean isSecret = current.node() != null && current.isSecret(); // A secret stays secret.
+      boolean isSecret = current.isSecret(); // A secret stays secret.
       return new ItemVersion(
           release.itemContent(),
           release.metadata().withSecret(isSecret || release.metadata().isSecret()),

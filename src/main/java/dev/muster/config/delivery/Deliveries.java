@@ -10,6 +10,7 @@ import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -360,6 +361,36 @@ public final class Deliveries {
         || (history != null
             && history.children().values().stream()
                 .anyMatch(release -> ItemMetadata.isSecret(release.attributes())));
+  }
+
+  /** Returns the changes that remove the clients' messages about these items. */
+  public static List<Change> purgeQuotes(State state, String namespace, Set<String> items) {
+    List<Change> changes = new ArrayList<>();
+    for (String item : items) {
+      Path path = of(namespace, item);
+      state
+          .tree()
+          .children(path)
+          .forEach(
+              (node, pages) ->
+                  pages
+                      .children()
+                      .forEach(
+                          (name, page) -> {
+                            if (ParsedPage.mayHave(page, Result.FAILED)) {
+                              List<DeliveryRecord> records = ParsedPage.of(page).records();
+                              List<DeliveryRecord> redacted =
+                                  records.stream().map(DeliveryRecord::redacted).toList();
+                              if (!redacted.equals(records)) {
+                                changes.add(
+                                    new Change.SetData(
+                                        path.child(node).child(name),
+                                        Bytes.utf8(encode(redacted))));
+                              }
+                            }
+                          }));
+    }
+    return changes;
   }
 
   /** Returns whether scanning the item's records may take milliseconds. */

@@ -5,7 +5,6 @@ import dev.muster.config.ConfigLimits;
 import dev.muster.config.JsonRecords;
 import dev.muster.config.item.Publication;
 import dev.muster.config.reason.Reason;
-import dev.muster.config.reason.ReasonKind;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
@@ -14,8 +13,11 @@ import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -23,9 +25,9 @@ import org.pcollections.TreePMap;
 /**
  * What a change's releases do not tell: its commits and request, or why its canary ended. The
  * transaction that publishes or aborts a change stores this as {@code
- * /muster/changes/{namespace}/c{number}}, and only a purge changes it. A direct write needs none,
- * because each release has the kind and size of its change. The {@link HistoryReaper} deletes a
- * record with the last of its releases.
+ * /muster/changes/{namespace}/c{number}}, and only {@link #purgeQuotes} changes it. A direct write
+ * needs none, because each release has the kind and size of its change. The {@link HistoryReaper}
+ * deletes a record with the last of its releases.
  *
  * @param request the number of its change request, or 0
  * @param items the first {@link #ITEMS_MAX} items
@@ -71,15 +73,12 @@ public record ChangeRecord(
       return Reason.decode(reason, evidence);
     }
 
-    private Canary withoutKeys() {
-      return new Canary(
-          end,
-          revision,
-          startMillis,
-          reason,
-          why().without(ReasonKind.CHANGED_KEYS).evidence(),
-          suspects,
-          failed);
+    private Canary withoutQuotes(Set<String> items) {
+      Reason purged = why().withoutQuotes(items);
+      return purged.equals(why())
+          ? this
+          : new Canary(
+              end, revision, startMillis, purged.text(), purged.evidence(), suspects, failed);
     }
   }
 
@@ -117,28 +116,34 @@ public record ChangeRecord(
         : diffs.getOrDefault(item, ItemDiff.missing(ItemDiff.Gap.TOO_LARGE));
   }
 
-  /** Returns the changes that drop the diffs and keys of every record that quotes an item. */
-  public static List<Change> purgeDiffs(State state, String namespace, String item) {
+  /** Returns the changes that remove the diffs, keys and messages that may quote these items. */
+  public static List<Change> purgeQuotes(State state, String namespace, Set<String> items) {
     List<Change> changes = new ArrayList<>();
     for (var entry : state.tree().children(path(namespace)).entrySet()) {
-      ChangeRecord record = hasReleases(entry.getValue()) ? null : read(entry.getValue());
-      if (record != null && record.quotes(item)) {
+      ChangeRecord record = read(entry.getValue());
+      ChangeRecord purged = record.withoutQuotes(items);
+      if (!purged.equals(record)) {
         changes.add(
-            new Change.SetData(
-                path(namespace).child(entry.getKey()), JsonRecords.encode(record.withoutQuotes())));
+            new Change.SetData(path(namespace).child(entry.getKey()), JsonRecords.encode(purged)));
       }
     }
     return changes;
   }
 
-  private boolean quotes(String item) {
-    return diff(item).unified() != null
-        || (canary != null && canary.why().has(ReasonKind.CHANGED_KEYS, item));
-  }
-
-  private ChangeRecord withoutQuotes() {
+  private ChangeRecord withoutQuotes(Set<String> quoted) {
+    if (canary == null || Collections.disjoint(quoted, items)) {
+      return this;
+    }
+    Map<String, ItemDiff> kept = diffs == null ? null : new TreeMap<>(diffs);
+    if (kept != null) {
+      kept.replaceAll(
+          (item, diff) ->
+              quoted.contains(item) && diff.unified() != null
+                  ? ItemDiff.missing(ItemDiff.Gap.NOT_RETAINED)
+                  : diff);
+    }
     return new ChangeRecord(
-        origin, publication, request, items, canary == null ? null : canary.withoutKeys());
+        origin, publication, request, items, canary.withoutQuotes(quoted), kept);
   }
 
   public static Path path(String namespace) {

@@ -6,8 +6,10 @@ import dev.muster.config.ConfigLimits;
 import dev.muster.config.DisplayText;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,6 +84,24 @@ public record Reason(List<Statement> statements) {
   /** Removes the statements that name processes to restart, which the next restart makes untrue. */
   public Reason withoutRestartRequests() {
     return without(ReasonKind.RESTART_WITHOUT).without(ReasonKind.MUSTER_RESTARTS);
+  }
+
+  /**
+   * Removes the statements that may quote the content of these items. A client's message names no
+   * item, so only the fact of its rejection stays.
+   */
+  public Reason withoutQuotes(Set<String> items) {
+    List<Statement> kept = new ArrayList<>();
+    for (Statement each : statements) {
+      boolean quotesItem =
+          each.kind == ReasonKind.CHANGED_KEYS || each.kind == ReasonKind.START_REPORT;
+      if (each.kind == ReasonKind.CLIENT_MESSAGE) {
+        kept.add(new Statement(ReasonKind.REJECTED_BY, each.values.subList(0, 1)));
+      } else if (!quotesItem || !items.contains(each.values.get(0))) {
+        kept.add(each);
+      }
+    }
+    return new Reason(kept);
   }
 
   public Reason filter(Predicate<Statement> test) {

@@ -226,13 +226,6 @@ public record ChangeRequest(
         limit);
   }
 
-  /** Returns whether a node holds the plain text of a requested item that has become secret. */
-  public static boolean holdsSecret(State state, Path path, Node node) {
-    return path.depth() == ALL.depth() + 3
-        && path.isAtOrUnder(ALL)
-        && Item.of(path.name(), node).becameSecret(state, path.segment(ALL.depth()));
-  }
-
   /** Returns the request that these attributes describe, without items or comments. */
   static ChangeRequest of(long number, PSortedMap<String, String> attributes) {
     return read(name(number), Node.assemble(Bytes.EMPTY, attributes, Stat.ROOT, TreePMap.empty()));

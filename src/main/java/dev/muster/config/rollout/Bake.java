@@ -15,6 +15,7 @@ import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
@@ -174,6 +175,22 @@ public record Bake(
             own ->
                 Releases.find(state, namespace, own.getKey(), own.getValue().number() + 1) != null);
     return releases;
+  }
+
+  /** Returns the changes that remove the messages that may quote these items from the verdicts. */
+  public static List<Change> purgeQuotes(State state, String namespace, Set<String> items) {
+    List<Change> changes = new ArrayList<>();
+    for (var stored : state.tree().children(path(namespace)).entrySet()) {
+      var attributes = stored.getValue().attributes();
+      Reason verdict = Reason.read(attributes, VERDICT);
+      Reason purged = verdict.withoutQuotes(items);
+      if (!purged.equals(verdict)) {
+        changes.add(
+            new Change.SetAttributes(
+                path(namespace).child(stored.getKey()), purged.addTo(attributes, VERDICT)));
+      }
+    }
+    return changes;
   }
 
   public Guard unchanged() {

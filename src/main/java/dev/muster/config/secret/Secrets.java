@@ -53,13 +53,37 @@ public final class Secrets {
       List<Guard> guards,
       List<Change> changes) {
     Limits.requireAtMost("secret.bytes", plaintext.length(), BYTES_MAX, "bytes");
+    return encryptAnySize(state, namespace, item, plaintext, guards, changes);
+  }
+
+  /** Returns whether a node can hold the ciphertext of this many bytes. */
+  public static boolean fitsInNode(int plaintextBytes) {
+    return HEADER_BYTES + Aes.OVERHEAD_BYTES + paddedLength(plaintextBytes)
+        <= Limits.NODE_DATA_BYTES_MAX;
+  }
+
+  private static int paddedLength(int plaintextBytes) {
+    int length = Integer.BYTES + plaintextBytes;
+    return (length + PADDING_BYTES - 1) / PADDING_BYTES * PADDING_BYTES;
+  }
+
+  /** Like {@link #encrypt}, for content that was stored before its item became a secret. */
+  public Bytes encryptAnySize(
+      State state,
+      String namespace,
+      String item,
+      Bytes plaintext,
+      List<Guard> guards,
+      List<Change> changes) {
+
     DataKeys.DataKey key = keys.current(state, namespace, changes);
     guards.addAll(key.guards());
     changes.addAll(key.changes());
-    int length = Integer.BYTES + plaintext.length();
-    int paddedLength = (length + PADDING_BYTES - 1) / PADDING_BYTES * PADDING_BYTES;
     byte[] content =
-        ByteBuffer.allocate(paddedLength).putInt(plaintext.length()).put(plaintext.array()).array();
+        ByteBuffer.allocate(paddedLength(plaintext.length()))
+            .putInt(plaintext.length())
+            .put(plaintext.array())
+            .array();
     byte[] ciphertext =
         Aes.encrypt(key.key().array(), content, context(namespace, item, key.number()));
     return Bytes.wrap(

@@ -2,9 +2,11 @@ package dev.muster.service.backup;
 
 import dev.muster.access.permission.Address;
 import dev.muster.backup.Backup;
+import dev.muster.config.secret.Encryptor;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.replicated.ClusterClock;
@@ -17,20 +19,30 @@ import java.time.Instant;
 public class BackupService {
   private final BlockingQueries queries;
   private final ClusterClock clock;
+  private final Encryptor encryptor;
 
-  BackupService(BlockingQueries queries, ClusterClock clock) {
+  BackupService(BlockingQueries queries, ClusterClock clock, Encryptor encryptor) {
+    this.encryptor = encryptor;
     this.queries = queries;
     this.clock = clock;
   }
 
-  /** Returns a backup to encode. The state is immutable, so nothing is copied or locked. */
+  /**
+   * Returns a backup to encode. The state is immutable, so nothing is copied or locked. A backup
+   * that follows a new secret at once must not have its past, so pending encryption is done first.
+   */
   public Uni<Versioned<Backup>> take(Call call, ReadOptions options) {
     return call.perform(Action.BACKUP_SAVE, Address.ALL)
         .run(
             () ->
-                queries.read(
-                    call,
-                    options,
-                    state -> Backup.of(state, Instant.ofEpochMilli(clock.millis()))));
+                queries
+                    .state(call, options)
+                    .chain(() -> Workers.offload(encryptor::catchUp))
+                    .chain(
+                        () ->
+                            queries.read(
+                                call,
+                                options,
+                                state -> Backup.of(state, Instant.ofEpochMilli(clock.millis())))));
   }
 }

@@ -183,6 +183,7 @@ public class ConfigService {
                     ErrorCode.UNKNOWN_RELEASE, "Item '" + key.name() + "' " + reason + ".")
                 .at(state.revision());
           }
+          SecretAccess.guardPast(call, state, key);
           if (release.itemContent().isEncrypted()) {
             call.require(Verb.REVEAL, key.address());
           }

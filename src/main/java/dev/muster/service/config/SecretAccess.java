@@ -1,6 +1,7 @@
 package dev.muster.service.config;
 
 import dev.muster.access.permission.Verb;
+import dev.muster.config.history.Releases;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.Secrets;
 import dev.muster.service.Call;
@@ -24,6 +25,13 @@ public class SecretAccess {
     requireReveal(call, key);
     return stored.withData(
         secrets.decrypt(state, key.namespace(), key.name(), stored.data()), false);
+  }
+
+  /** Requires the reveal permission for the past of a secret, which may not be encrypted yet. */
+  public static void guardPast(Call call, State state, ItemKey key) {
+    if (Releases.wasSecret(state, key.namespace(), key.name())) {
+      requireReveal(call, key);
+    }
   }
 
   /** Requires the reveal permission, which even a "not modified" response for a secret needs. */

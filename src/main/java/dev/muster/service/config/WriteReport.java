@@ -39,6 +39,7 @@ public final class WriteReport extends CallInitiator {
     call.allowing(plan.changeSet().publication().allowed());
     warnings =
         concat(
+            SecretWarnings.of(plan),
             departures(plan),
             RolloutWarnings.of(plan),
             skippedCanary(plan),

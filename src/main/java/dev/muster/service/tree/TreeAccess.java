@@ -4,8 +4,8 @@ import dev.muster.access.permission.Address;
 import dev.muster.access.permission.TreeAddresses;
 import dev.muster.access.permission.Verb;
 import dev.muster.access.user.Users;
+import dev.muster.config.change.SecretPast;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.config.review.ChangeRequest;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Addresses;
@@ -103,7 +103,7 @@ public final class TreeAccess {
    * caller may read such data raw.
    */
   public static boolean holdsSecret(State state, Path path, Node node) {
-    return ItemMetadata.isSecret(node.attributes()) || ChangeRequest.holdsSecret(state, path, node);
+    return ItemMetadata.isSecret(node.attributes()) || SecretPast.contains(state, path, node);
   }
 
   public static MusterException secretDenied(Path path) {

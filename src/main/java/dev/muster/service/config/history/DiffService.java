@@ -46,6 +46,10 @@ public class DiffService {
   private record Side(String label, @Nullable ReleaseSummary release, @Nullable Content content) {
     static final Side EMPTY = new Side("/dev/null", null, null);
 
+    boolean hasStoredContent() {
+      return release != null && content != null;
+    }
+
     static Side of(ItemKey key, Release release) {
       return new Side(
           key.name() + " (release " + release.number() + ")",
@@ -107,6 +111,9 @@ public class DiffService {
   }
 
   private Diff diff(Call call, State state, ItemKey key, Side from, Side to, DiffOptions options) {
+    if (from.hasStoredContent() || to.hasStoredContent()) {
+      SecretAccess.guardPast(call, state, key);
+    }
     ContentDiff diff =
         ContentDiff.between(
             key.name(),

@@ -79,7 +79,9 @@ public record RequestedItem(
         item.origin() == 0 ? null : item.origin(),
         item.base(),
         open && item.isOutdated(state, namespace),
-        secret ? null : diff(state, namespace, request, item),
+        secret || Releases.wasSecret(state, namespace, item.name())
+            ? null
+            : diff(state, namespace, request, item),
         rejection == null ? null : rejection.detail(),
         ValidationError.allOf(rejection));
   }

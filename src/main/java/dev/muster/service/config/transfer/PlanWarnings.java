@@ -10,6 +10,7 @@ import dev.muster.config.item.Content;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.service.Call;
 import dev.muster.service.config.RolloutWarnings;
+import dev.muster.service.config.SecretWarnings;
 import dev.muster.service.config.SourceWarnings;
 import dev.muster.service.config.VisibleApplications;
 import dev.muster.store.core.Node;
@@ -28,14 +29,7 @@ final class PlanWarnings {
       Call call, Submission submission, ChangeOptions options, PlanEffects.Depth depth) {
     List<Step> steps = submission.plan().steps();
     List<String> warnings = new ArrayList<>();
-    for (Step step : steps) {
-      Node before = step.before();
-      if (step.isSecret() && before != null && !Content.of(before).isEncrypted()) {
-        warnings.add(
-            "'%s' becomes a secret, but its earlier releases stay readable. Rotate its credentials."
-                .formatted(step.item()));
-      }
-    }
+    warnings.addAll(SecretWarnings.of(submission.plan()));
     var layout = RepositoryLayout.of(submission.plan().state(), submission.plan().namespace());
     steps.stream()
         .filter(
