@@ -121,7 +121,7 @@ class StoreProducer {
     final LeaderTasks leaderTasks;
     final RegionLag regionLag;
     final AutomaticRollback rollbacks;
-    final Encryptor encryptor;
+    
     final Scheduler lagExchange = new Scheduler("muster-region-lag");
 
     ClusterNode(
@@ -159,7 +159,7 @@ class StoreProducer {
           new PrometheusMetrics(
               store, new Credentials(new Secrets(masterKeys)), prometheus, worker);
       var contacts = new Contacts(clock::monotonicMillis);
-      this.encryptor = new Encryptor(store, masterKeys, plainTexts);
+      
       var upgrade = new Upgrade(raft, worker);
       this.leaderTasks =
           new LeaderTasks(
@@ -211,7 +211,7 @@ class StoreProducer {
                   new FollowScheduler(
                       taskStore, new Secrets(masterKeys), bridgeConnector, regionLag),
                   new MasterKeyRotation(taskStore, masterKeys),
-                  new EncryptionTask(encryptor, worker),
+                  new EncryptionTask(new Encryptor(taskStore, masterKeys, plainTexts), worker),
                   new ScheduledRequests(taskStore, new Secrets(masterKeys), clock),
                   new ServiceMonitor(taskStore, clock),
                   new HistoryRecorder(taskStore, clock, leaseMonitor::hasExpired),
@@ -351,9 +351,7 @@ class StoreProducer {
 
   @Produces
   @Singleton
-  Encryptor encryptor(ClusterNode node) {
-    return node.encryptor;
-  }
+  Encryptor encryptor(ReplicatedStore store, MasterKeys masterKeys, @All List<PendingEncryption> plainTexts) { return new Encryptor(store, masterKeys, plainTexts); }
 
   @Produces
   @Singleton
