@@ -121,7 +121,7 @@ class StoreProducer {
     final LeaderTasks leaderTasks;
     final RegionLag regionLag;
     final AutomaticRollback rollbacks;
-    
+
     final Scheduler lagExchange = new Scheduler("muster-region-lag");
 
     ClusterNode(
@@ -159,7 +159,7 @@ class StoreProducer {
           new PrometheusMetrics(
               store, new Credentials(new Secrets(masterKeys)), prometheus, worker);
       var contacts = new Contacts(clock::monotonicMillis);
-      
+
       var upgrade = new Upgrade(raft, worker);
       this.leaderTasks =
           new LeaderTasks(
@@ -351,7 +351,10 @@ class StoreProducer {
 
   @Produces
   @Singleton
-  Encryptor encryptor(ReplicatedStore store, MasterKeys masterKeys, @All List<PendingEncryption> plainTexts) { return new Encryptor(store, masterKeys, plainTexts); }
+  Encryptor encryptor(
+      ReplicatedStore store, MasterKeys masterKeys, @All List<PendingEncryption> plainTexts) {
+    return new Encryptor(store, masterKeys, plainTexts);
+  }
 
   @Produces
   @Singleton

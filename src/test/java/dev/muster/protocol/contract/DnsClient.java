@@ -3,7 +3,6 @@ package dev.muster.protocol.contract;
 import java.io.IOException;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -25,7 +24,7 @@ record DnsClient(ProtocolClient.Login login) implements ProtocolClient {
 
   private Set<String> query(String service, int type) throws IOException {
     var resolver = new SimpleResolver("127.0.0.1");
-    resolver.setPort(ConfigProvider.getConfig().getValue("muster.dns.port", int.class));
+    resolver.setPort(login.ports().dns());
     Name name = Name.fromString(service + "." + login.namespace() + ".muster.");
     Message response = resolver.send(Message.newQuery(Record.newRecord(name, type, DClass.IN)));
     return response.getSection(Section.ANSWER).stream()

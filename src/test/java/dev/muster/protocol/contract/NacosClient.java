@@ -20,8 +20,8 @@ final class NacosClient implements ProtocolClient {
   NacosClient(Login login) {
     namespace = login.namespace();
     String token = Objects.requireNonNullElse(login.token(), "");
-    client = new NacosTestClient(namespace, token, login.clientId());
-    watcher = new NacosTestClient(namespace, token, login.clientId());
+    client = new NacosTestClient(login.ports().nacos(), namespace, token, login.clientId());
+    watcher = new NacosTestClient(login.ports().nacos(), namespace, token, login.clientId());
   }
 
   @Override

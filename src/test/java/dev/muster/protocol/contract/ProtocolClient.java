@@ -1,12 +1,31 @@
 package dev.muster.protocol.contract;
 
+import dev.muster.protocol.nacos.NacosServer;
+import io.quarkus.arc.Arc;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
 /** A client of one protocol. It implements the methods that its capabilities cover. */
 interface ProtocolClient extends AutoCloseable {
-  record Login(String namespace, @Nullable String token, String clientId) {}
+  /** The ports of a server beside its HTTP port, which is that of REST Assured. */
+  record OtherPorts(int zooKeeper, int nacos, int dns) {
+    static OtherPorts ofQuarkusTest() {
+      Config config = ConfigProvider.getConfig();
+      return new OtherPorts(
+          config.getValue("muster.zookeeper.port", int.class),
+          Arc.container().instance(NacosServer.class).get().port(),
+          config.getValue("muster.dns.port", int.class));
+    }
+  }
+
+  record Login(String namespace, @Nullable String token, String clientId, OtherPorts ports) {
+    Login(String namespace, @Nullable String token, String clientId) {
+      this(namespace, token, clientId, OtherPorts.ofQuarkusTest());
+    }
+  }
 
   enum Reason {
     DENIED,

@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.ZooKeeper;
-import org.eclipse.microprofile.config.ConfigProvider;
 
 /** The official ZooKeeper client, reading instances as Curator does. */
 final class ZooKeeperClient implements ProtocolClient {
@@ -20,7 +19,7 @@ final class ZooKeeperClient implements ProtocolClient {
   private final String services;
 
   ZooKeeperClient(Login login) throws IOException {
-    int port = ConfigProvider.getConfig().getValue("muster.zookeeper.port", int.class);
+    int port = login.ports().zooKeeper();
     client = new ZooKeeper("127.0.0.1:" + port, 30_000, event -> {});
     if (login.token() != null) {
       client.addAuthInfo("muster", login.token().getBytes(UTF_8));
@@ -64,6 +63,15 @@ final class ZooKeeperClient implements ProtocolClient {
   @Override
   public String describe(String service, String id) throws Exception {
     return data(services + service + "/" + id);
+  }
+
+  /** Returns nothing for a node that does not exist. */
+  String dataIfExists(String path) throws Exception {
+    try {
+      return data(path);
+    } catch (KeeperException.NoNodeException gone) {
+      return "";
+    }
   }
 
   private String data(String path) throws Exception {

@@ -46,7 +46,11 @@ public final class NacosTestClient implements AutoCloseable {
 
   /** Connects to a server in another process. */
   public NacosTestClient(int port, String namespace) {
-    this(port, InsecureChannelCredentials.create(), namespace, "", "test");
+    this(port, namespace, "", "test");
+  }
+
+  public NacosTestClient(int port, String namespace, String token, String clientId) {
+    this(port, InsecureChannelCredentials.create(), namespace, token, clientId);
   }
 
   private NacosTestClient(
