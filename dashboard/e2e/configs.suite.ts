@@ -211,6 +211,58 @@ test("a deleted item is restored", async () => {
   browser.expectNoErrors();
 });
 
+test("a renamed folder and item keep their metadata, and lead to both histories", async () => {
+  await populate("moving");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const dialog = page.getByRole("dialog");
+  const confirm = dialog.getByRole("button", { name: "Rename", exact: true });
+  await browser.go("/ns/moving/configs?in=checkout");
+  await page.getByRole("button", { name: "Rename folder" }).click();
+  await dialog.getByLabel("New name").fill("application.yaml");
+  await dialog.getByText(/because it exists/).waitFor();
+  expect(await confirm.isDisabled()).toBe(true);
+  await dialog.getByLabel("New name").fill("pay");
+  await dialog.getByText(/3 new/).waitFor();
+  await browser.checkAccessibility("configs-rename");
+  await confirm.click();
+  await page.waitForURL("**/configs?in=pay");
+  expect(await items("moving", "label=team%3Dpay")).toEqual([
+    "pay/application-prod.yaml",
+    "pay/application.yaml",
+  ]);
+
+  await browser.go("/ns/moving/configs/pay/eu/limits.json?tab=details");
+  await page.getByRole("button", { name: "Rename item" }).click();
+  await dialog.getByLabel("New name").fill("pay/limits.json");
+  await confirm.click();
+  await page.waitForURL("**/configs/pay/limits.json");
+  await page.getByRole("tab", { name: "History" }).click();
+  for (const name of ["pay/eu/limits.json", "checkout/eu/limits.json", "pay/eu/limits.json"]) {
+    await page.getByRole("link", { name, exact: true }).click();
+    await page.getByRole("heading", { level: 1, name }).waitFor();
+  }
+});
+
+test("a folder is deleted and restored as one change", async () => {
+  await populate("tidy");
+  const before = await items("tidy");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const dialog = page.getByRole("dialog");
+  await browser.go("/ns/tidy/configs?in=checkout");
+  await page.getByRole("button", { name: "Delete folder" }).click();
+  await dialog.getByText(/3 deleted/).waitFor();
+  await dialog.getByRole("button", { name: "Delete", exact: true }).click();
+  await page.waitForURL("**/ns/tidy/configs");
+  expect(await items("tidy", "prefix=checkout/")).toEqual([]);
+
+  await page.getByRole("button", { name: "Deleted", exact: true }).click();
+  await page.getByRole("button", { name: /^Restore all .* checkout.application.yaml/ }).click();
+  await dialog.getByRole("button", { name: "Roll back", exact: true }).click();
+  await expect.poll(() => items("tidy")).toEqual(before);
+});
+
 test("a copy applies its preview, and is rejected if the preview is stale", async () => {
   await env.muster.call("PUT", "namespaces/store-prod");
   await publish("store-prod", "checkout/application.yaml", "db:\n  pool: 4\n");

@@ -1015,6 +1015,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/delete-folder/{item}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Delete the items of a folder, or preview that */
+        post: operations["deleteFolder"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/diff/{item}": {
         parameters: {
             query?: never;
@@ -1681,6 +1698,23 @@ export interface paths {
         post?: never;
         /** Accept changes again, although the standby has become the primary */
         delete: operations["resumeNamespace"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/rename/{item}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Rename an item or a folder, or preview that */
+        post: operations["renameConfigs"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -4952,6 +4986,8 @@ export interface components {
             releasesMax: number;
         };
         HistorySummary: {
+            /** @description The item's next name, which has the later releases; absent unless this release is the deletion of a rename */
+            renamedTo?: string;
             /** @description The kind of change: `published`, `described` (metadata only), `rolled-back` or `deleted` */
             action: string;
             /** @description When the release was created (RFC 3339) */
@@ -7164,6 +7200,10 @@ export interface components {
             revision: number;
         };
         ReleaseSummary: {
+            /** @description The item's previous name, which has the earlier releases; absent unless a rename created this release */
+            renamedFrom?: string;
+            /** @description The item's next name, which has the later releases; absent unless this release is the deletion of a rename */
+            renamedTo?: string;
             /** @description The kind of change: `published`, `described` (metadata only), `rolled-back` or `deleted` */
             action: string;
             /** @description When the release was created (RFC 3339) */
@@ -16608,6 +16648,188 @@ export interface operations {
                 metricUrl?: string;
                 /** @description The release number */
                 release: number;
+                /** @description `ignore` accepts a change that fails requests on purpose; `judge` (default) halts it */
+                requests?: "judge" | "ignore";
+                /** @description `false` halts or rolls back at the first failure, without reproducing it */
+                retest?: boolean;
+                /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
+                review?: "never" | "auto" | "always";
+                /** @description The service of the clients that do not reveal their application */
+                service?: string;
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout, and aborts the rollouts of the items */
+                steps?: string;
+                /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
+                untried?: "wait" | "publish";
+                /** @description Limits the canary to clients with these labels, such as `zone = a` */
+                where?: string;
+            };
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description `*` requires that the resource does not exist */
+                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
+                "Muster-Fence"?: components["parameters"]["FENCE"];
+            };
+            path: {
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    renameConfigs: {
+        parameters: {
+            query: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
+                bake?: string;
+                /** @description Includes a diff of each text item in `unified` */
+                diff?: boolean;
+                /** @description Reports the changes and their `blockers` without applying them */
+                dryRun?: boolean;
+                /** @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure */
+                failures?: number;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+                /** @description The highest result of the query that passes, such as `0.01` */
+                metricMax?: string;
+                /** @description The metric check's query, with placeholders such as `{{instances}}` */
+                metricQuery?: string;
+                /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
+                metricUrl?: string;
+                /** @description The whole new name */
+                to: string;
+                /** @description `ignore` accepts a change that fails requests on purpose; `judge` (default) halts it */
+                requests?: "judge" | "ignore";
+                /** @description `false` halts or rolls back at the first failure, without reproducing it */
+                retest?: boolean;
+                /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
+                review?: "never" | "auto" | "always";
+                /** @description The service of the clients that do not reveal their application */
+                service?: string;
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout, and aborts the rollouts of the items */
+                steps?: string;
+                /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
+                untried?: "wait" | "publish";
+                /** @description Limits the canary to clients with these labels, such as `zone = a` */
+                where?: string;
+            };
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description `*` requires that the resource does not exist */
+                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
+                "Muster-Fence"?: components["parameters"]["FENCE"];
+            };
+            path: {
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    deleteFolder: {
+        parameters: {
+            query?: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
+                bake?: string;
+                /** @description Includes a diff of each text item in `unified` */
+                diff?: boolean;
+                /** @description Reports the changes and their `blockers` without applying them */
+                dryRun?: boolean;
+                /** @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure */
+                failures?: number;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+                /** @description The highest result of the query that passes, such as `0.01` */
+                metricMax?: string;
+                /** @description The metric check's query, with placeholders such as `{{instances}}` */
+                metricQuery?: string;
+                /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
+                metricUrl?: string;
                 /** @description `ignore` accepts a change that fails requests on purpose; `judge` (default) halts it */
                 requests?: "judge" | "ignore";
                 /** @description `false` halts or rolls back at the first failure, without reproducing it */

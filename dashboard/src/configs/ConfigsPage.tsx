@@ -3,6 +3,7 @@ import { useState, type ComponentType } from "react";
 import { useParams } from "react-router";
 import { resourceIn } from "../api/permissions";
 import { apiUrl } from "../api/http";
+import { folderAddress } from "../ui/addresses";
 import { SearchField } from "../ui/SearchField";
 import { NamespaceStatus } from "../ui/NamespaceStatus";
 import { Screen } from "../ui/Screen";
@@ -11,6 +12,7 @@ import { useUrlState } from "../ui/useUrlState";
 import { ListenerStatus } from "./ListenerStatus";
 import "./configs.css";
 import { DeletedItems } from "./DeletedItems";
+import { DeleteFolderDialog, RenameFolderDialog } from "./FolderDialogs";
 import { FolderTree } from "./FolderTree";
 import { ItemList } from "./ItemList";
 import { useListenerCounts } from "./listenerCounts";
@@ -41,7 +43,7 @@ export function ConfigsPage() {
   const listenerCounts = useListenerCounts(namespace, prefixOf(folder));
   const folderListeners = listenerCounts?.prefixes.get(prefixOf(folder));
   const isEmpty = useIsEmpty(namespace);
-  const { canCreate, canExport, canImport, canCopy } = useFolderActions(namespace, folder);
+  const { canCreate, canExport, canImport, canCopy, canRenameOrDelete } = useFolderActions(namespace, folder);
   const filter = {
     prefix: prefixOf(folder),
     search: useDebounced(search, DEBOUNCE_MILLIS),
@@ -80,6 +82,16 @@ export function ConfigsPage() {
             <Button variant="link" onClick={open(CopyDialog)}>
               Copy to…
             </Button>
+          )}
+          {!isEmpty && canRenameOrDelete && (
+            <>
+              <Button variant="link" onClick={open(RenameFolderDialog)}>
+                Rename folder
+              </Button>
+              <Button variant="link" isDanger onClick={open(DeleteFolderDialog)}>
+                Delete folder
+              </Button>
+            </>
           )}
           {canImport && (
             <Button variant="secondary" onClick={open(ImportDialog)}>
@@ -148,14 +160,13 @@ function exportUrl(namespace: string, folder: string): string {
 /** Returns the breadcrumbs of the folder's ancestors. */
 function breadcrumbsOf(namespace: string, folder: string): readonly (readonly [string, string])[] {
   if (folder === "") return [];
-  const home = `/ns/${encodeURIComponent(namespace)}/configs`;
   const names = folder.split("/").slice(0, -1);
   let path = "";
   return [
-    [namespace, home],
+    [namespace, folderAddress(namespace, "")],
     ...names.map((name): readonly [string, string] => {
       path = joinPath(path, name);
-      return [name, `${home}?${new URLSearchParams({ in: path }).toString()}`];
+      return [name, folderAddress(namespace, path)];
     }),
   ];
 }

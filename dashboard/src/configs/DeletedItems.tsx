@@ -1,11 +1,13 @@
 import { Button, EmptyState, EmptyStateBody } from "@patternfly/react-core";
-import { useMemo } from "react";
+import { useMemo, useState } from "react";
 import { Link } from "react-router";
+import type { ItemId } from "../api/items";
 import { itemAddress } from "../ui/addresses";
 import { HarmDialog } from "../ui/harms/HarmDialog";
 import { useCheckedWrite } from "../ui/harms/useCheckedWrite";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
+import { RollBackChangeDialog } from "../ui/plan/RollBackChangeDialog";
 import { RelativeTime } from "../ui/time";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { restore, useDeletedItems, type DeletedItem } from "./api";
@@ -14,7 +16,10 @@ import { useCanPublish } from "./permissions";
 /** Lists the deleted items that are still retained, and restores them. */
 export function DeletedItems({ namespace }: { namespace: string }) {
   const deletedItems = useDeletedItems(namespace);
-  const rows = deletedItems.data?.pages.flatMap((page) => page.items) ?? [];
+  const { data } = deletedItems;
+  const rows = useMemo(() => data?.pages.flatMap((page) => page.items) ?? [], [data]);
+  const shared = useMemo(() => sharedRevisions(rows), [rows]);
+  const [undoing, setUndoing] = useState<number>();
   const columns = useMemo<Column<DeletedItem>[]>(
     () => [
       {
@@ -40,13 +45,26 @@ export function DeletedItems({ namespace }: { namespace: string }) {
       },
       {
         name: "Actions",
-        width: "8.5rem",
-        cell: (item) => <Restore namespace={namespace} item={item} />,
+        width: shared.size > 0 ? "12rem" : "8.5rem",
+        cell: (item) =>
+          item.renamedTo === undefined ? (
+            <span className="muster-actions">
+              <Restore namespace={namespace} item={item} />
+              {shared.has(item.revision) && (
+                <RestoreAll namespace={namespace} name={item.name} onClick={() => setUndoing(item.revision)} />
+              )}
+            </span>
+          ) : (
+            <Link to={itemAddress(namespace, item.renamedTo)} title={item.renamedTo}>
+              Renamed
+            </Link>
+          ),
       },
     ],
-    [namespace],
+    [namespace, shared],
   );
   return (
+    <>
     <Loaded query={deletedItems}>
       {() =>
         rows.length === 0 && !deletedItems.hasNextPage ? (
@@ -69,6 +87,28 @@ export function DeletedItems({ namespace }: { namespace: string }) {
         )
       }
     </Loaded>
+    {undoing !== undefined && (
+      <RollBackChangeDialog namespace={namespace} revision={undoing} onClose={() => setUndoing(undefined)} />
+    )}
+    </>
+  );
+}
+
+/** Returns the revisions that have deleted several of the items, as a folder's deletion does. */
+function sharedRevisions(items: readonly DeletedItem[]): ReadonlySet<number> {
+  const seen = new Set<number>();
+  const shared = new Set<number>();
+  for (const { revision } of items) (seen.has(revision) ? shared : seen).add(revision);
+  return shared;
+}
+
+function RestoreAll({ onClick, ...id }: ItemId & { onClick: () => void }) {
+  return (
+    useCanPublish(id) && (
+      <Button variant="link" isInline aria-label={`Restore all that was deleted with ${id.name}`} onClick={onClick}>
+        Restore all
+      </Button>
+    )
   );
 }
 

@@ -15,8 +15,10 @@ export function useFolderActions(namespace: string, folder: string) {
   const canRead = (name: string) => can("read", resourceIn(name, "configs"));
   const canWrite = (name: string) => canRead(name) && can("publish", resourceIn(name, "configs"));
   const copyTargets = namespaces.filter(({ name }) => name !== namespace && canWrite(name));
+  const here = resourceIn(namespace, "configs", folder);
   return {
-    canCreate: canWithin("publish", resourceIn(namespace, "configs", folder)),
+    canRenameOrDelete: folder !== "" && can("read", here) && can("publish", here),
+    canCreate: canWithin("publish", here),
     canExport: canRead(namespace),
     canImport: canWrite(namespace),
     canCopy: canRead(namespace) && copyTargets.length > 0,

@@ -6,6 +6,12 @@ export function itemAddress(namespace: string, name: string, line?: number): str
   return line ? `${page}?line=${line}` : page;
 }
 
+/** Returns the page URL of a folder of items. The folder "" is the namespace root. */
+export function folderAddress(namespace: string, folder: string): string {
+  const page = `/ns/${encodeURIComponent(namespace)}/configs`;
+  return folder === "" ? page : `${page}?${new URLSearchParams({ in: folder }).toString()}`;
+}
+
 /** Returns the URL of the page that controls a rollout: its change request's, or the item's tab. */
 export function rolloutAddress(namespace: string, name: string, request?: number): string {
   return request === undefined

@@ -15,6 +15,7 @@ import type { ItemId } from "../../api/items";
 import { PENDING, useDraft } from "../../ui/pending/store";
 import { ItemEditor } from "./ItemEditor";
 import { UneditableContent } from "./UneditableContent";
+import { RenameNote } from "./RenameNote";
 import { RollBackDialog } from "./RollBackDialog";
 import { Secret } from "./Secret";
 
@@ -88,8 +89,9 @@ function MissingItem({ id, releases }: { id: ItemId; releases: readonly Release[
     );
   }
   return (
-    <EmptyState titleText="This item was deleted" headingLevel="h2">
+    <EmptyState titleText={`This item was ${deletion.renamedTo === undefined ? "deleted" : "renamed"}`} headingLevel="h2">
       <EmptyStateBody>
+        <RenameNote namespace={id.namespace} release={deletion} />
         {deletion.message !== "" && <p>“{deletion.message}”</p>}
         Its history is available until the retention period ends.
       </EmptyStateBody>

@@ -9,16 +9,18 @@ import {
   DescriptionListTerm,
 } from "@patternfly/react-core";
 import { useState, type ReactNode } from "react";
+import { itemAddress } from "../../ui/addresses";
 import { formatBytes, formatNumber } from "../../ui/numbers";
 import { RelativeTime } from "../../ui/time";
 import { useCanPublish } from "../permissions";
+import { RenameDialog } from "../RenameDialog";
 import type { Release } from "./api";
 import type { ItemId } from "../../api/items";
 import { DeleteItemDialog } from "./DeleteItemDialog";
 import { MetadataForm } from "./MetadataForm";
 import { SchemasCard } from "./SchemasCard";
 
-/** Shows the item's metadata and schemas, and lets the user delete it. */
+/** Shows the item's metadata and schemas, and lets the user rename or delete it. */
 export function DetailsTab({
   id,
   newest,
@@ -29,6 +31,7 @@ export function DetailsTab({
   releases: readonly Release[];
 }) {
   const [deleting, setDeleting] = useState(false);
+  const [renaming, setRenaming] = useState(false);
   const canPublish = useCanPublish(id);
   const fields: readonly (readonly [string, ReactNode])[] = [
     ["Type", newest.contentType],
@@ -59,6 +62,9 @@ export function DetailsTab({
         </CardBody>
         {canPublish && (
           <CardBody>
+            <Button variant="secondary" onClick={() => setRenaming(true)}>
+              Rename item
+            </Button>{" "}
             <Button variant="secondary" isDanger onClick={() => setDeleting(true)}>
               Delete item
             </Button>
@@ -66,6 +72,9 @@ export function DetailsTab({
         )}
       </Card>
       <SchemasCard id={id} />
+      {renaming && (
+        <RenameDialog {...id} addressOf={itemAddress} onClose={() => setRenaming(false)} />
+      )}
       {deleting && (
         <DeleteItemDialog
           id={id}

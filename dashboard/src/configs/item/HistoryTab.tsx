@@ -8,6 +8,7 @@ import type { ItemId } from "../../api/items";
 import { Comparison } from "./Comparison";
 import { RollBackDialog } from "./RollBackDialog";
 import { actionLabel } from "./ReleaseDescription";
+import { RenameNote } from "./RenameNote";
 
 /** Lists the item's releases, compares two of them and offers a rollback. */
 export function HistoryTab({ id, releases }: { id: ItemId; releases: readonly Release[] }) {
@@ -42,6 +43,9 @@ export function HistoryTab({ id, releases }: { id: ItemId; releases: readonly Re
         ))}
       </ol>
       <div className="item-stack">
+        {releases.map((release) => (
+          <RenameNote key={release.release} namespace={id.namespace} release={release} />
+        ))}
         <div className="item-bar">
           <ReleaseSelect label="From" releases={releases} selected={from} onChoose={setFrom} />
           <span aria-hidden>→</span>

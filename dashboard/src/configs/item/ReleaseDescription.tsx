@@ -9,7 +9,8 @@ const ACTION_LABELS: Readonly<Record<string, string>> = {
 };
 
 /** Describes a release's action, such as "rolled back to 3". */
-export function actionLabel({ action, origin }: Release): string {
+export function actionLabel({ action, origin, renamedFrom, renamedTo }: Release): string {
+  if (origin === undefined && (renamedFrom ?? renamedTo) !== undefined) return "renamed";
   const label = ACTION_LABELS[action] ?? action;
   return origin === undefined ? label : `${label} to ${origin}`;
 }

@@ -21,6 +21,7 @@ export function PlanDialog({
   remedies?: Readonly<Record<string, ReactNode>>;
   /** The form fields. */
   children?: ReactNode;
+  onApplied?: () => Promise<void>;
   onClose: () => void;
 }) {
   return (

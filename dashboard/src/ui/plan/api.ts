@@ -8,7 +8,7 @@ import { checksQueryOf, NO_CANARY, planOf, type CanaryTarget } from "./canary";
 export type Transfer = Schemas["Transfer"];
 
 type PlanRoute =
-  `namespaces/{namespace}/${"import" | "copy" | "promote" | "rollback" | "rollback/{item}"}`;
+  `namespaces/{namespace}/${"import" | "copy" | "promote" | "rollback" | `${"rollback" | "rename" | "delete-folder"}/{item}`}`;
 
 /** A POST that supports dry runs and reviews. The namespace in its path is the one that changes. */
 export type PlanRequest = {

@@ -104,6 +104,10 @@ ReleaseSummary:
   description: The item's description in this release; empty if it had none
   labels: The item's labels in this release, by name
   secret: True if the release is a secret; otherwise absent
+  renamedFrom: The item's previous name, which has the earlier releases; absent unless a rename created this release
+
+HistorySummary, ReleaseSummary:
+  renamedTo: The item's next name, which has the later releases; absent unless this release is the deletion of a rename
 
 HistorySummary:
   deleted: Whether the item is currently deleted

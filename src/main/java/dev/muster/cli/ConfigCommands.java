@@ -109,6 +109,17 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
         .run(request("DELETE", "configs", item), change);
   }
 
+  @Command(description = "Rename an item or a folder, as one change. Nothing is overwritten.")
+  int rename(
+      @Parameters(paramLabel = "NAME", description = "An item or a folder.") String from,
+      @Parameters(paramLabel = "NEW_NAME", description = "Its whole new name.") String to,
+      @Mixin PlanOptions plan,
+      @Mixin AttributionOptions attribution)
+      throws IOException {
+    ApiRequest request = request("POST", "rename", from).param("to", to);
+    return plan.runWithNotice(connection, terminal, attribution.applyTo(request));
+  }
+
   @Command(
       description = "Compare an item with a file, or two releases. Exits with 3 if they differ.")
   int diff(
@@ -144,6 +155,25 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
     terminal.result(
         releases,
         Terminal.table(releases, "release", "revision", "at", "action", "author", "message"));
+    for (JsonNode release : releases) {
+      noteRename(release, "renamedFrom", "from", "earlier");
+      noteRename(release, "renamedTo", "to", "later");
+    }
+  }
+
+  private void noteRename(JsonNode release, String field, String direction, String when) {
+    if (release.hasNonNull(field)) {
+      String name = release.path(field).asText();
+      String command = "config history " + SuggestedCommand.operand(name);
+      terminal.note(
+          "Release %s renamed the item %s %s. For its %s releases, run %s."
+              .formatted(
+                  release.path("release").asText(),
+                  direction,
+                  name,
+                  when,
+                  SuggestedCommand.in(connection.namespace(), command)));
+    }
   }
 
   @Command(description = "Roll an item back to an earlier release.")

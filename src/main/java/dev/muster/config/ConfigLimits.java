@@ -131,6 +131,12 @@ public final class ConfigLimits {
 
   public static final int REQUEST_ITEMS_MAX = 1_000;
 
+  /** The items of a folder that is renamed or deleted. One transaction may hold fewer. */
+  public static final int FOLDER_ITEMS_MAX = 2_500;
+
+  /** The two names of a rename, which must fit in the origin of its change request. */
+  public static final int RENAME_NAMES_BYTES_MAX = 1_024;
+
   /** Slightly below the limit for a release's message, which also names the change request. */
   public static final int REQUEST_MESSAGE_BYTES_MAX = 2_000;
 

@@ -20,6 +20,7 @@ public enum Action {
   NAMESPACE_DELETE("namespace.delete", Verb.ADMIN, Audit.ALWAYS),
   CONFIG_PUT("config.put", Verb.PUBLISH, Audit.ALWAYS),
   CONFIG_DELETE("config.delete", Verb.PUBLISH, Audit.ALWAYS),
+  CONFIG_RENAME("config.rename", Verb.PUBLISH, Audit.ALWAYS),
   CONFIG_RESTORE("config.restore", Verb.PUBLISH, Audit.ALWAYS),
   HISTORY_PURGE("history.purge", Verb.ADMIN, Audit.ALWAYS),
   CONFIG_IMPORT("config.import", Verb.PUBLISH, Audit.ALWAYS),

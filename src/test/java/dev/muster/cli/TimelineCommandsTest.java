@@ -63,6 +63,21 @@ class TimelineCommandsTest extends CliFixture {
   }
 
   @Test
+  void aRenameLeadsToBothHistoriesAndIsUndone() throws IOException {
+    put("cart.yml", "pool: 1");
+    assertContains("not yet applied", ok("config", "rename", "cart.yml", "b.yml", "--dry-run").out());
+    assertContains("1 created", ok("config", "rename", "cart.yml", "team/my cart.yml").out());
+    assertContains("config history cart.yml", ok("config", "history", "team/my cart.yml").err());
+    assertContains("config history team/my\\ cart.yml", ok("config", "history", "cart.yml").err());
+
+    var change = ok("changes", "--json").json().path(0);
+    assertEquals("Rename cart.yml to team/my cart.yml", change.path("message").asText());
+    ok("config", "undo", change.path("revision").asText());
+    assertEquals("pool: 1", ok("config", "get", "cart.yml").out());
+    exits(1, "config", "get", "team/my cart.yml");
+  }
+
+  @Test
   void aRollbackThatChangesNothingWarnsOfNoMix() throws IOException {
     put("cart.yml", "pool: 1");
     put("cart.yml", "pool: 2");

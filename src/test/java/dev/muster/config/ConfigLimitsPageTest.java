@@ -46,6 +46,8 @@ class ConfigLimitsPageTest {
             ConfigLimits.APPROVALS_MAX,
             ConfigLimits.FREEZES_MAX),
         row("Open change requests per namespace", "%,d", ConfigLimits.REQUESTS_OPEN_MAX),
+        row("Items of a folder that is renamed or deleted", "%,d", ConfigLimits.FOLDER_ITEMS_MAX),
+        row("Both names of a rename", "%,d bytes", ConfigLimits.RENAME_NAMES_BYTES_MAX),
         row(
             "Change request size",
             "%,d items, %,d MiB of contents",

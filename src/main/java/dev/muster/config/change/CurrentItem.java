@@ -35,6 +35,11 @@ public final class CurrentItem {
     this.schemas = Schemas.covering(state, changeSet.namespace(), name);
   }
 
+  /** Returns another item of the same namespace, as the same change sees it. */
+  CurrentItem other(String item) {
+    return new CurrentItem(state, changeSet, secrets, item);
+  }
+
   public State state() {
     return state;
   }

@@ -82,11 +82,13 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
     private final Set<Path> endedRollouts = new HashSet<>();
     private final Plan plan;
     private final int releaseCount;
+    private final RenameLinks renames;
 
     Builder(Planner planner, Plan plan) {
       this.planner = planner;
       this.plan = plan;
       this.releaseCount = plan.changedSteps().size();
+      this.renames = new RenameLinks(plan);
       this.state = plan.state();
       this.namespace = plan.namespace();
       this.changeSet = plan.changeSet();
@@ -217,7 +219,7 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
               && steps.stream()
                   .map(Step::change)
                   .allMatch(change -> change.canary() == null && !change.replacesRollout());
-      if (publishes && (changeSet.origin().kind() != Origin.Kind.DIRECT || plan.isRollback())) {
+      if (publishes && (!changeSet.origin().equals(Origin.DIRECT) || plan.isRollback())) {
         List<String> items = plan.changedSteps().stream().map(Step::item).toList();
         changes.addAll(
             new ChangeRecord(
@@ -353,12 +355,13 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
         long origin) {
       releases.put(step.item(), action);
       Releases.prepare(state, namespace, step.item(), action, data.length(), changes);
+      var linked = renames.addTo(attributes, step.item(), changes);
       return Releases.create(
           namespace,
           step.item(),
           action,
           data,
-          Releases.withChange(attributes, changeSet.origin().kind(), releaseCount),
+          Releases.withChange(linked, changeSet.origin().kind(), releaseCount),
           origin,
           changeSet.publication());
     }

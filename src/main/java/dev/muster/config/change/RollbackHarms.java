@@ -13,9 +13,12 @@ import org.jspecify.annotations.Nullable;
 public final class RollbackHarms {
   private RollbackHarms() {}
 
-  /** Returns the rule for the rollback of one change. Undoing only a secret's change is meant. */
+  /**
+   * Returns the rule for the rollback of one change. Undoing only a secret's change is meant, and
+   * undoing a rename keeps the secret's value.
+   */
   public static HarmRule ofUndo() {
-    return plan -> plan.changedSteps().size() == 1 ? List.of() : secrets(plan);
+    return plan -> plan.changedSteps().size() == 1 || new RenameLinks(plan).coverAllSteps() ? List.of() : secrets(plan);
   }
 
   /** Returns the rule for a rollback to a point, of one application or, for null, of all. */

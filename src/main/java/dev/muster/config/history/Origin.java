@@ -12,11 +12,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param commits the Git commits that it contains, oldest first
  * @param source the path of the node under which its source keeps the pending changes, or null
+ * @param renaming null unless the change was made as a rename
  */
 public record Origin(
     Kind kind,
     List<GitCommit> commits,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String source) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String source,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Renaming renaming) {
   public static final Origin DIRECT = of(Kind.DIRECT);
 
   /** An origin shares the attributes of a change request with its message and approvals. */
@@ -56,7 +58,11 @@ public record Origin(
   public record GitCommit(String id, String author, String subject) {}
 
   public static Origin of(Kind kind) {
-    return new Origin(kind, List.of(), null);
+    return new Origin(kind, List.of(), null, null);
+  }
+
+  public Origin withRenaming(@Nullable Renaming other) {
+    return new Origin(kind, commits, source, other);
   }
 
   /** Returns the JSON, with as many of the newest commits as fit in an attribute. */
@@ -64,7 +70,7 @@ public record Origin(
     Bytes json = JsonRecords.encode(this);
     return json.length() <= ENCODED_BYTES_MAX
         ? json.utf8()
-        : new Origin(kind, commits.subList(1, commits.size()), source).encode();
+        : new Origin(kind, commits.subList(1, commits.size()), source, renaming).encode();
   }
 
   public static Origin decode(String json) {

@@ -40,6 +40,8 @@ public final class Releases {
   private static final String SKIPS_BAKE = "skips-bake";
   private static final String ALLOWED = "allowed";
   private static final String ORIGIN = "origin";
+  private static final String RENAMED_FROM = "renamed-from";
+  private static final String RENAMED_TO = "renamed-to";
 
   /** Holds the kind of the release's change and its number of items, as in "GIT 3". */
   private static final String CHANGE = "change";
@@ -74,6 +76,8 @@ public final class Releases {
    *     the item, undoes; otherwise 0
    * @param kind where its change came from
    * @param changeSize the number of releases that its change created; 0 if the kind is unknown
+   * @param renamedFrom the item's previous name, if a rename has created it
+   * @param renamedTo the item's next name, if a rename has deleted it
    */
   public record Release(
       long number,
@@ -86,7 +90,9 @@ public final class Releases {
       Bytes content,
       ItemMetadata metadata,
       Origin.Kind kind,
-      int changeSize) {
+      int changeSize,
+      @Nullable String renamedFrom,
+      @Nullable String renamedTo) {
     public boolean isDeletion() {
       return action == Action.DELETED;
     }
@@ -122,7 +128,9 @@ public final class Releases {
           node.data(),
           ItemMetadata.of(attributes),
           Origin.Kind.valueOf(change[0]),
-          Integer.parseInt(change[1]));
+          Integer.parseInt(change[1]),
+          attributes.get(RENAMED_FROM),
+          attributes.get(RENAMED_TO));
     }
   }
 
@@ -312,6 +320,13 @@ public final class Releases {
       PSortedMap<String, String> attributes, Origin.Kind kind, int size) {
     boolean isPlain = kind == Origin.Kind.DIRECT && size == 1;
     return attributes.plus(CHANGE, isPlain ? PLAIN_WRITE : kind + " " + size);
+  }
+
+  /** Adds the other name of a renamed item. A null name adds nothing. */
+  public static PSortedMap<String, String> withRename(
+      PSortedMap<String, String> attributes, @Nullable String from, @Nullable String to) {
+    var all = from == null ? attributes : attributes.plus(RENAMED_FROM, from);
+    return to == null ? all : all.plus(RENAMED_TO, to);
   }
 
   /** Marks content as a rollback to the release with this number, unless it is 0. */

@@ -60,6 +60,7 @@ class EndpointPolicyTest {
       exportRegionInstances {"bridgeId":"0123456789abcdef","retainSeconds":1,"put":[],"remove":[]}
       copyConfigs from={from}
       promoteConfigs from={from} {"items":[{"name":"a"}]}
+      renameConfigs to={to}
       rollBackConfig rollback=1
       rollBackWithPlan release=1
       rollBackChange revision=1

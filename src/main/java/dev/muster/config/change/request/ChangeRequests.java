@@ -11,6 +11,7 @@ import dev.muster.config.change.Initiator;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.Planner;
+import dev.muster.config.change.Rename;
 import dev.muster.config.check.RunningReaders;
 import dev.muster.config.harm.HarmFinding;
 import dev.muster.config.harm.Refusal;
@@ -230,6 +231,7 @@ public class ChangeRequests {
           List<Change> changes = new ArrayList<>();
           List<HarmFinding> overwrites = new ArrayList<>();
           for (Item item : request.items()) {
+            Rename.checkRebase(state, namespace, request, item);
             overwrites.addAll(contents.rebase(state, namespace, path, item, guards, changes));
           }
           // What an earlier rebase has allowed does not cover the values published since.

@@ -78,7 +78,8 @@ public class HistoryService {
       long revision,
       String author,
       String message,
-      @Nullable Long restorable) {
+      @Nullable Long restorable,
+      @Nullable String renamedTo) {
     static HistorySummary of(Histories.History history) {
       Release newest = history.newest();
       Release content = history.content();
@@ -91,7 +92,8 @@ public class HistoryService {
           newest.revision(),
           newest.publication().author(),
           newest.publication().message(),
-          content == null ? null : content.number());
+          content == null ? null : content.number(),
+          newest.renamedTo());
     }
   }
 

@@ -20,7 +20,9 @@ public record ReleaseSummary(
     String owner,
     String description,
     Map<String, String> labels,
-    @Nullable Boolean secret) {
+    @Nullable Boolean secret,
+    @Nullable String renamedFrom,
+    @Nullable String renamedTo) {
 
   static ReleaseSummary of(Release release) {
     return new ReleaseSummary(
@@ -36,6 +38,8 @@ public record ReleaseSummary(
         release.metadata().owner(),
         release.metadata().description(),
         release.metadata().labels(),
-        release.metadata().isSecret() ? true : null);
+        release.metadata().isSecret() ? true : null,
+        release.renamedFrom(),
+        release.renamedTo());
   }
 }

@@ -82,15 +82,27 @@ public class ChangeService {
       String origin,
       HarmRule rule,
       ChangeOptions options) {
+    String message = origin.isEmpty() ? "" : "from " + origin;
+    return prepare(call, state, namespace, changes, Origin.of(kind), message, rule, options);
+  }
+
+  /** Plans changes as above, given their whole origin and the message to use if the call has none. */
+  public Submission prepare(
+      Call call,
+      State state,
+      String namespace,
+      List<ItemChange> changes,
+      Origin origin,
+      String message,
+      HarmRule rule,
+      ChangeOptions options) {
     Publication publication =
         call.allowing(options.allowed())
             .publication()
-            .withDefaultsFrom(
-                new Publication(
-                    "", origin.isEmpty() ? "" : "from " + origin, options.skipsBake(), Set.of()));
+            .withDefaultsFrom(new Publication("", message, options.skipsBake(), Set.of()));
     ChangeSet changeSet =
         new ChangeSet(namespace, changes, publication)
-            .withOrigin(Origin.of(kind))
+            .withOrigin(origin)
             .withInitiator(new CallInitiator(call, state, namespace))
             .withRule(rule)
             .withEndsRollouts(options.skipsCanary())

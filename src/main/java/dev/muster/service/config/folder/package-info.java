@@ -1,0 +1,5 @@
+/** Renaming items and folders, and deleting folders. */
+@NullMarked
+package dev.muster.service.config.folder;
+
+import org.jspecify.annotations.NullMarked;
