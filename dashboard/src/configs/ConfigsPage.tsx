@@ -43,7 +43,10 @@ export function ConfigsPage() {
   const listenerCounts = useListenerCounts(namespace, prefixOf(folder));
   const folderListeners = listenerCounts?.prefixes.get(prefixOf(folder));
   const isEmpty = useIsEmpty(namespace);
-  const { canCreate, canExport, canImport, canCopy, canRenameOrDelete } = useFolderActions(namespace, folder);
+  const { canCreate, canExport, canImport, canCopy, canRenameOrDelete } = useFolderActions(
+    namespace,
+    folder,
+  );
   const filter = {
     prefix: prefixOf(folder),
     search: useDebounced(search, DEBOUNCE_MILLIS),

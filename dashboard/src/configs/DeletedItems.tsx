@@ -51,7 +51,11 @@ export function DeletedItems({ namespace }: { namespace: string }) {
             <span className="muster-actions">
               <Restore namespace={namespace} item={item} />
               {shared.has(item.revision) && (
-                <RestoreAll namespace={namespace} name={item.name} onClick={() => setUndoing(item.revision)} />
+                <RestoreAll
+                  namespace={namespace}
+                  name={item.name}
+                  onClick={() => setUndoing(item.revision)}
+                />
               )}
             </span>
           ) : (
@@ -65,31 +69,35 @@ export function DeletedItems({ namespace }: { namespace: string }) {
   );
   return (
     <>
-    <Loaded query={deletedItems}>
-      {() =>
-        rows.length === 0 && !deletedItems.hasNextPage ? (
-          <EmptyState titleText="No deleted items" headingLevel="h2" variant="sm">
-            <EmptyStateBody>
-              Deleted items can be restored here until their retention period ends.
-            </EmptyStateBody>
-          </EmptyState>
-        ) : (
-          <VirtualTable
-            label="Deleted items"
-            rows={rows}
-            columns={columns}
-            keyOf={({ name }) => name}
-            onEnd={() => {
-              if (deletedItems.hasNextPage && !deletedItems.isFetching)
-                void deletedItems.fetchNextPage();
-            }}
-          />
-        )
-      }
-    </Loaded>
-    {undoing !== undefined && (
-      <RollBackChangeDialog namespace={namespace} revision={undoing} onClose={() => setUndoing(undefined)} />
-    )}
+      <Loaded query={deletedItems}>
+        {() =>
+          rows.length === 0 && !deletedItems.hasNextPage ? (
+            <EmptyState titleText="No deleted items" headingLevel="h2" variant="sm">
+              <EmptyStateBody>
+                Deleted items can be restored here until their retention period ends.
+              </EmptyStateBody>
+            </EmptyState>
+          ) : (
+            <VirtualTable
+              label="Deleted items"
+              rows={rows}
+              columns={columns}
+              keyOf={({ name }) => name}
+              onEnd={() => {
+                if (deletedItems.hasNextPage && !deletedItems.isFetching)
+                  void deletedItems.fetchNextPage();
+              }}
+            />
+          )
+        }
+      </Loaded>
+      {undoing !== undefined && (
+        <RollBackChangeDialog
+          namespace={namespace}
+          revision={undoing}
+          onClose={() => setUndoing(undefined)}
+        />
+      )}
     </>
   );
 }
@@ -105,7 +113,12 @@ function sharedRevisions(items: readonly DeletedItem[]): ReadonlySet<number> {
 function RestoreAll({ onClick, ...id }: ItemId & { onClick: () => void }) {
   return (
     useCanPublish(id) && (
-      <Button variant="link" isInline aria-label={`Restore all that was deleted with ${id.name}`} onClick={onClick}>
+      <Button
+        variant="link"
+        isInline
+        aria-label={`Restore all that was deleted with ${id.name}`}
+        onClick={onClick}
+      >
         Restore all
       </Button>
     )

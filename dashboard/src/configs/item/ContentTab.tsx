@@ -89,7 +89,10 @@ function MissingItem({ id, releases }: { id: ItemId; releases: readonly Release[
     );
   }
   return (
-    <EmptyState titleText={`This item was ${deletion.renamedTo === undefined ? "deleted" : "renamed"}`} headingLevel="h2">
+    <EmptyState
+      titleText={`This item was ${deletion.renamedTo === undefined ? "deleted" : "renamed"}`}
+      headingLevel="h2"
+    >
       <EmptyStateBody>
         <RenameNote namespace={id.namespace} release={deletion} />
         {deletion.message !== "" && <p>“{deletion.message}”</p>}

@@ -65,7 +65,8 @@ class TimelineCommandsTest extends CliFixture {
   @Test
   void aRenameLeadsToBothHistoriesAndIsUndone() throws IOException {
     put("cart.yml", "pool: 1");
-    assertContains("not yet applied", ok("config", "rename", "cart.yml", "b.yml", "--dry-run").out());
+    assertContains(
+        "not yet applied", ok("config", "rename", "cart.yml", "b.yml", "--dry-run").out());
     assertContains("1 created", ok("config", "rename", "cart.yml", "team/my cart.yml").out());
     assertContains("config history cart.yml", ok("config", "history", "team/my cart.yml").err());
     assertContains("config history team/my\\ cart.yml", ok("config", "history", "cart.yml").err());

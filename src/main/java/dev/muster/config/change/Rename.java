@@ -39,7 +39,8 @@ public final class Rename {
         Bytes.utf8(renaming.from() + renaming.to()).length(),
         ConfigLimits.RENAME_NAMES_BYTES_MAX,
         "bytes");
-    List<ConfigPages.Item> items = new ArrayList<>(FolderItems.of(state, namespace, renaming.from()));
+    List<ConfigPages.Item> items =
+        new ArrayList<>(FolderItems.of(state, namespace, renaming.from()));
     Node named = Configs.find(state, namespace, renaming.from());
     if (named != null) {
       items.add(new ConfigPages.Item(renaming.from(), named));
@@ -99,7 +100,8 @@ public final class Rename {
     }
     Renaming renaming = request.origin().renaming();
     if (renaming != null && renaming.touches(name)) {
-      throw baseMoved(name, "has changed since the rename was requested. Withdraw it, and rename again");
+      throw baseMoved(
+          name, "has changed since the rename was requested. Withdraw it, and rename again");
     }
     Releases.Release latest = Releases.latest(state, namespace, name);
     if (latest != null && latest.renamedTo() != null) {

@@ -18,7 +18,10 @@ public final class RollbackHarms {
    * undoing a rename keeps the secret's value.
    */
   public static HarmRule ofUndo() {
-    return plan -> plan.changedSteps().size() == 1 || new RenameLinks(plan).coverAllSteps() ? List.of() : secrets(plan);
+    return plan ->
+        plan.changedSteps().size() == 1 || new RenameLinks(plan).coverAllSteps()
+            ? List.of()
+            : secrets(plan);
   }
 
   /** Returns the rule for a rollback to a point, of one application or, for null, of all. */

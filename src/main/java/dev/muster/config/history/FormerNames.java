@@ -43,7 +43,8 @@ public final class FormerNames {
   /** Returns the change that records a rename. The new name's history node must exist by then. */
   public static Change record(State state, String namespace, String from, String to) {
     Map<String, Long> names = lastReleases(state, namespace, to);
-    lastReleases(state, namespace, from).forEach((name, last) -> names.merge(name, last, Math::max));
+    lastReleases(state, namespace, from)
+        .forEach((name, last) -> names.merge(name, last, Math::max));
     Release last = Releases.latest(state, namespace, from);
     if (last != null) {
       names.put(from, last.revision());

@@ -424,7 +424,8 @@ public record ChangeRequest(
   public PSortedMap<String, String> revised(String user, Publication publication, Origin origin) {
     Set<String> all = new TreeSet<>(editors);
     all.add(user);
-    return versionAttributes(version + 1, all, publication, origin.withRenaming(origin().renaming()));
+    return versionAttributes(
+        version + 1, all, publication, origin.withRenaming(origin().renaming()));
   }
 
   /**

@@ -93,7 +93,8 @@ final class BacklogPlan implements ChangeGroups.Facts {
 
   /** Returns the plan that publishes a group, which is made of these commits. */
   Plan of(ChangeGroups.Group group, List<GitCommit> commits) {
-    var origin = new Origin(source.update(whole.state()).kind(), commits, source.path().toString(), null);
+    var origin =
+        new Origin(source.update(whole.state()).kind(), commits, source.path().toString(), null);
     Plan plan = group.isRollback() ? rollback(group.items()).orElseThrow() : whole;
     return plan.part(
         group.items(),

@@ -25,7 +25,9 @@ final class RenameWarnings {
         .flatMap(step -> lostSchemas(plan.state(), plan.namespace(), step.item(), renaming))
         .distinct()
         .limit(NAMED_MAX)
-        .map("The schema of '%s' stays under that name, and will not cover what is renamed."::formatted);
+        .map(
+            "The schema of '%s' stays under that name, and will not cover what is renamed."
+                ::formatted);
   }
 
   private static Stream<String> lostSchemas(

@@ -86,7 +86,9 @@ public class ChangeService {
     return prepare(call, state, namespace, changes, Origin.of(kind), message, rule, options);
   }
 
-  /** Plans changes as above, given their whole origin and the message to use if the call has none. */
+  /**
+   * Plans changes as above, given their whole origin and the message to use if the call has none.
+   */
   public Submission prepare(
       Call call,
       State state,

@@ -299,9 +299,7 @@ class RenameTest extends PipelineFixture {
 
   /** The origin as release 0.9.0 declares it. */
   record ReleasedOrigin(
-      Origin.Kind kind,
-      List<Origin.GitCommit> commits,
-      @Nullable String source) {}
+      Origin.Kind kind, List<Origin.GitCommit> commits, @Nullable String source) {}
 
   @Test
   void theLastReleaseReadsTheOriginOfARenameAsADirectWrite() {

@@ -125,7 +125,8 @@ class FolderChangesTest extends AccessFixture {
     schema("same", "a");
     schema("strict", "b");
     post(admin, "/rename/old?to=strict").statusCode(422).body("code", equalTo("schema-violation"));
-    post(admin, "/rename/old?to=same&dryRun=true").body("warnings", not(hasItem(containsString("schema"))));
+    post(admin, "/rename/old?to=same&dryRun=true")
+        .body("warnings", not(hasItem(containsString("schema"))));
     post(admin, "/rename/old?to=new&dryRun=true")
         .body("warnings", hasItem(containsString("schema of 'old'")));
 
