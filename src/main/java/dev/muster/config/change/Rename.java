@@ -73,6 +73,12 @@ public final class Rename {
       throw refusal(name, "it is a folder. To move an item there, give its whole new name");
     }
     CurrentItem source = target.other(oldName);
+    if (target.isSecret() && !source.isSecret()) {
+      // Whoever goes on writing passwords to that name relies on its staying secret.
+      throw refusal(
+          name,
+          "it was a secret. Make '%s' a secret first, or choose another name".formatted(oldName));
+    }
     Content content = source.plaintext();
     // Clients that fetch a file parse it by its extension, and Muster by its type.
     Format named = Format.ofName(name).filter(Format::isStructured).orElse(null);

@@ -216,6 +216,19 @@ class RenameTest extends PipelineFixture {
   }
 
   @Test
+  void onlyASecretTakesTheNameOfADeletedSecret() {
+    put("b", "text/plain", "earlier", SECRET);
+    prepare(List.of(new ItemChange("b", ItemEdits.DELETE)), DIRECT).run().join();
+    put("a", "1");
+    assertEquals(
+        ErrorCode.INAPPLICABLE_CHANGE,
+        assertThrows(MusterException.class, () -> rename("a", "b")).code());
+    put("a", "text/plain", "1", SECRET);
+    rename("a", "b");
+    assertEquals("1", reveal("b"));
+  }
+
+  @Test
   void formerNamesOutliveTheRenamingReleaseAndTheMiddleOfAChain() {
     put("a", "1");
     long first = rename("a", "b");
