@@ -3,6 +3,8 @@ package dev.muster.config.change;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.Releases;
+import dev.muster.config.history.FormerNames;
+import dev.muster.config.history.Renaming;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.review.ChangeRequest;
@@ -79,8 +81,10 @@ public class SecretPast implements PendingEncryption {
         secretsAt(
             state, namespace, changedChildren(state, Deliveries.of(namespace), cleanRevision));
     requested.addAll(written);
-    reported.addAll(written);
 
+    // What quotes an item has the name that the item had then.
+    for (String item : List.copyOf(written)) { written.addAll(FormerNames.of(state, namespace, item).keySet()); }
+    reported.addAll(written);
     List<Change> purges = new ArrayList<>(Deliveries.purgeQuotes(state, namespace, reported));
     if (!written.isEmpty()) {
       purges.addAll(ChangeRecord.purgeQuotes(state, namespace, written));
@@ -108,31 +112,53 @@ public class SecretPast implements PendingEncryption {
   }
 
   private Stream<Rewrite> encryptCopies(State state, String namespace, String item) {
-    Stream<Path> releases = changedChildren(state, Releases.path(namespace, item), 0);
-    Stream<Path> requests =
-        changedChildren(state, ChangeRequest.path(namespace), 0)
-            .map(request -> request.child(Segments.encode(item)));
-    return Stream.concat(releases, requests)
-        .filter(path -> isPlain(state, path))
-        .map(path -> encrypt(state, namespace, item, path));
+    List<Copy> copies = new ArrayList<>();
+    addReleases(state, namespace, item, Long.MAX_VALUE, copies);
+    addRequested(state, namespace, item, Long.MAX_VALUE, copies);
+    FormerNames.of(state, namespace, item)
+        .forEach(
+            (name, renamed) -> {
+              addReleases(state, namespace, name, renamed, copies);
+              addRequested(state, namespace, name, renamed, copies);
+            });
+    return copies.stream().filter(copy -> isPlain(copy.node)).map(copy -> encrypt(state, namespace, copy));
+  }
+
+  /** A stored content of an item, under the name that it had or would get. */
+  private record Copy(String name, Path path, Node node) {}
+
+  private static void addReleases(State state, String namespace, String name, long beforeRevision, List<Copy> copies) {
+    Path history = Releases.path(namespace, name);
+    state.tree().children(history).forEach((release, node) -> {
+      if (node.stat().createdRevision() < beforeRevision) {
+        copies.add(new Copy(name, history.child(release), node));
+      }
+    });
+  }
+
+  private static void addRequested(State state, String namespace, String item, long beforeRevision, List<Copy> copies) {
+    Path requests = ChangeRequest.path(namespace);
+    state.tree().children(requests).forEach((number, request) -> {
+      // A rename deletes the item, and has its content under the new name.
+      Renaming renaming = request.child(Segments.encode(item)) == null ? null : ChangeRequest.read(number, request).origin().renaming();
+      String name = renaming != null && renaming.moves(item) ? renaming.newName(item) : item;
+      Node node = request.child(Segments.encode(name));
+      if (node != null && request.stat().createdRevision() < beforeRevision) {
+        copies.add(new Copy(name, requests.child(number).child(Segments.encode(name)), node));
+      }
+    });
   }
 
   /** A content that fills its node leaves no room for the encryption, and is only hidden. */
-  private static boolean isPlain(State state, Path path) {
-    Node node = Configs.asItem(state.tree().find(path));
-    return node != null
-        && !ItemMetadata.isSecret(node.attributes())
-        && Secrets.fitsInNode(node.data().length());
+  private static boolean isPlain(Node node) {
+    return Configs.isItem(node) && !ItemMetadata.isSecret(node.attributes()) && Secrets.fitsInNode(node.data().length());
   }
 
-  private Rewrite encrypt(State state, String namespace, String item, Path path) {
-    Node node = Objects.requireNonNull(state.tree().find(path));
+  private Rewrite encrypt(State state, String namespace, Copy copy) {
     return (guards, changes) -> {
-      Bytes ciphertext =
-          secrets.encryptAnySize(state, namespace, item, node.data(), guards, changes);
-      guards.add(Guard.asRead(path, node));
-      changes.add(
-          new Change.Put(path, ciphertext, ItemMetadata.withSecretFlag(node.attributes(), true)));
+      Bytes ciphertext = secrets.encryptAnySize(state, namespace, copy.name, copy.node.data(), guards, changes);
+      guards.add(Guard.asRead(copy.path, copy.node));
+      changes.add(new Change.Put(copy.path, ciphertext, ItemMetadata.withSecretFlag(copy.node.attributes(), true)));
     };
   }
 

@@ -21,6 +21,8 @@ import dev.muster.service.watch.StreamEvent;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.config.delivery.Deliveries;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.subscription.WatchKind;
@@ -127,11 +129,24 @@ public class ConfigStreamService {
     Node node = event.node();
     Node published =
         Rollouts.isRolloutPath(event.path()) ? Configs.find(store.local(), namespace, name) : node;
+    if (options.withContent && mayBePastOfSecret(namespace, name, node)) {
+      return options.renderer.render(null, () -> Item.of(name, published, node, false).asSecret());
+    }
     if (options.withContent && !ItemMetadata.isSecret(node.attributes())) {
-      tracker.delivered(call, namespace, name, 0, node.stat().modifiedRevision());
+tracker.delivered(call, namespace, name, 0, node.stat().modifiedRevision());
     }
     return options.renderer.render(
         options.withContent ? new CacheKey("event\n" + event.path(), node) : null,
         () -> Item.of(name, published, node, options.withContent));
+  }
+
+  /** A stream that resumes replays events from memory, which are not encrypted afterwards. */
+  private boolean mayBePastOfSecret(String namespace, String name, Node node) {
+    State state = store.local();
+    Path path = Configs.path(namespace, name);
+    long revision = node.stat().modifiedRevision();
+    return revision != Configs.revision(state, path)
+        && revision != Rollouts.revision(state, path)
+        && Deliveries.mayQuoteSecret(state, namespace, name);
   }
 }

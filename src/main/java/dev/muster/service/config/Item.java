@@ -46,4 +46,9 @@ public record Item(
         payload.contentBase64(),
         node == published ? null : true);
   }
+
+  /** Marks an item without content as a secret. */
+  Item asSecret() {
+    return new Item(name, contentType, size, revision, created, modified, owner, description, labels, true, null, null, rollout);
+  }
 }

@@ -15,7 +15,7 @@ import java.util.Map;
 final class PasswordStory {
   /** A file in which a team notices a password, one that was secret at once, and one of Nacos. */
   static final List<String> ITEMS =
-      List.of("cart.yaml", "cart/db.yaml", "cipher-db.properties", "deleted.yaml");
+      List.of("cart.yaml", "cart/db.yaml", "cipher-db.properties", "deleted.yaml", "renamed.yaml");
 
   final String shop;
   final String copy;
@@ -60,7 +60,8 @@ final class PasswordStory {
         "POST",
         "/namespaces/" + copy + "/promote?from=" + shop,
         Map.of("items", List.of(Map.of("name", "cart.yaml"))));
-    inShop("PUT", "/configs/deleted.yaml", nextFile());
+    inShop("PUT", "/configs/renamed.yaml", nextFile());
+inShop("POST", "/rename/renamed.yaml?to=deleted.yaml", "");
   }
 
   void makeSecret() throws Exception {

@@ -56,9 +56,8 @@ final class PlantedPassword {
   }
 
   void search(String place, String text) {
-    if (encoded.stream().anyMatch(text::contains)) {
-      places.add(place);
-    }
+    encoded.stream().mapToInt(text::indexOf).filter(at -> at >= 0).findFirst()
+        .ifPresent(at -> places.add(place + " after: " + text.substring(Math.max(0, at - 200), at)));
   }
 
   /** Also searches inside zip and gzip files. */

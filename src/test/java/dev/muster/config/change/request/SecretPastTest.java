@@ -10,6 +10,9 @@ import dev.muster.config.WriteResult;
 import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.SecretPast;
 import dev.muster.config.harm.Harm;
+import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.Rename;
+import dev.muster.config.history.Renaming;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.Origin;
 import dev.muster.config.history.Releases;
@@ -237,4 +240,36 @@ class SecretPastTest extends ChangeRequestFixture {
     task.tick(2_000);
     assertEquals(List.of(), plainCopies());
   }
+
+  @Test
+  void followsARenameButSparesTheNextItemOfTheOldName() {
+    put(configs, "old", PASSWORD).join();
+    publish(requestRename("old", "db"));
+    put(configs, "old", "another item").join();
+    makeSecret("db");
+
+    assertTrue(encryptor.catchUp());
+
+    assertEquals(List.of(), plainCopies());
+    assertEquals(PASSWORD, decrypt("old", release("old", 1).itemContent()));
+    assertEquals("another item", release("old", 3).content().utf8());
+  }
+
+  @Test
+  void encryptsTheCopyInAnOpenRename() {
+    put(configs, "db", PASSWORD).join();
+    requestRename("db", "next");
+    makeSecret("db");
+
+    assertTrue(encryptor.catchUp());
+
+    assertEquals(List.of(), plainCopies());
+  }
+
+  private long requestRename(String from, String to) {
+    var renaming = new Renaming(from, to);
+    var changeSet = new ChangeSet("n", Rename.changes(store.local(), "n", renaming), ANN).withOrigin(Origin.DIRECT.withRenaming(renaming));
+    var route = new ChangePipeline.Route(ChangePipeline.ReviewMode.ALWAYS, null, "ann", 0);
+    return new ChangePipeline(requests).prepare(store.local(), changeSet, route).run().join().request();
+}
 }
