@@ -208,7 +208,8 @@ public final class RolloutUpdates {
     Map<String, String> facts =
         new HashMap<>(Map.of("percent", Integer.toString(plan.audience().percent())));
     if (!plan.reason().isEmpty()) {
-      facts.put("why", plan.reason());
+      // A client's message may quote an item that becomes a secret, and the log cannot be edited.
+      facts.put("why", plan.why().withoutQuotes(Set.of()).text());
     }
     AuditedOperation auditEvent = auditEvent(rollout, action, facts);
     List<Change> changes = new ArrayList<>(AuditOutbox.recordSuccess(auditEvent));
