@@ -33,15 +33,20 @@ import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.session.Sessions;
 import dev.muster.store.tree.NodePutRequest;
 import dev.muster.store.tree.RawTree;
+import dev.muster.store.tree.ReservedBranches;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.NavigableMap;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and watches any node, and writes the nodes outside the reserved branches. */
@@ -92,6 +97,7 @@ public class TreeService {
     if (TreeAccess.holdsSecret(state, path, node)) {
       throw TreeAccess.secretDenied(path);
     }
+    PrivateZnodes.checkRead(call, path, node);
     return Observation.of(
         node.stat().modifiedRevision(),
         () ->
@@ -161,17 +167,40 @@ public class TreeService {
     var write =
         new NodePutRequest(
             path, data, create.lifetime(), create.sequential(), create.parents(), precondition);
+    Supplier<CompletionStage<RawTree.Written>> submit =
+        () -> {
+          RawTree fenced = call.fenced(tree, RawTree::new);
+          return create.lifetime() instanceof NodeLifetime.Ephemeral ephemeral
+              ? sessions
+                  .authenticate(ephemeral.session(), create.sessionSecret())
+                  .thenCompose(session -> fenced.put(write))
+              : fenced.put(write);
+        };
+    Predicate<State> isPrivate =
+        state -> PrivateZnodes.affectedByPut(state, path, create.sequential());
     return perform(call, create.action(), Verb.WRITE, path)
-        .submit(
-            () -> {
-              RawTree fenced = call.fenced(tree, RawTree::new);
-              return create.lifetime() instanceof NodeLifetime.Ephemeral ephemeral
-                  ? sessions
-                      .authenticate(ephemeral.session(), create.sessionSecret())
-                      .thenCompose(session -> fenced.put(write))
-                  : fenced.put(write);
-            },
-            TreeService::written);
+        .run(() -> writeUnlessPrivate(call, path, isPrivate, submit).map(TreeService::written));
+  }
+
+  /**
+   * Submits a write, or fails if it affects a private znode and the caller lacks {@code reveal}.
+   * The check is linearizable, because this node may not have seen the ACL yet.
+   */
+  private <T> Uni<T> writeUnlessPrivate(
+      Call call, Path path, Predicate<State> isPrivate, Supplier<CompletionStage<T>> submit) {
+    Uni<T> write = Uni.createFrom().completionStage(submit);
+    if (PrivateZnodes.mayReveal(call, path) || ReservedBranches.isReserved(path)) {
+      return write;
+    }
+    return queries
+        .readOnWorker(call, ReadOptions.LINEARIZABLE, isPrivate::test)
+        .chain(
+            affected -> {
+              if (Boolean.TRUE.equals(affected.value())) {
+                call.require(Verb.REVEAL, PrivateZnodes.address(path));
+              }
+              return write;
+            });
   }
 
   private static Versioned<NodeWritten> written(RawTree.Written write) {
@@ -182,11 +211,17 @@ public class TreeService {
 
   public Uni<Versioned<NodeDeleted>> delete(
       Call call, Path path, boolean recursive, Precondition precondition) {
+    Supplier<CompletionStage<Reply.Done>> submit =
+        () -> call.fenced(tree, RawTree::new).delete(path, recursive, precondition);
+    Predicate<State> isPrivate = state -> PrivateZnodes.affectedByDelete(state, path, recursive);
     return perform(call, Action.NODE_DELETE, Verb.WRITE, path)
-        .submit(
-            () -> call.fenced(tree, RawTree::new).delete(path, recursive, precondition),
-            done ->
-                Versioned.at(done.revision(), new NodeDeleted(path.toString(), done.revision())));
+        .run(
+            () ->
+                writeUnlessPrivate(call, path, isPrivate, submit).map(done -> deleted(path, done)));
+  }
+
+  private static Versioned<NodeDeleted> deleted(Path path, Reply.Done done) {
+    return Versioned.at(done.revision(), new NodeDeleted(path.toString(), done.revision()));
   }
 
   private <T> Uni<Versioned<T>> pollSubtree(
