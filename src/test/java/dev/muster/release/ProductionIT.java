@@ -30,13 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the commands of docs/operations/production.md with the release archive. Each host is a
- * loopback address with its own files, users and processes. The scripts in {@link #HOSTS} stand in
- * for SSH and systemd.
+ * loopback address with its own files, users and processes. See {@link Hosts}.
  */
 @Tag("release")
 class ProductionIT {
   private static final Path PAGE = Path.of("docs/operations/production.md");
-  private static final Path HOSTS = Path.of("src/test/resources/hosts").toAbsolutePath();
   private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\n(.*?)```");
   private static final int HTTPS_PORT = Ports.free();
   private static final int CLUSTER_PORT = Ports.free();
@@ -53,9 +51,9 @@ class ProductionIT {
     Files.createSymbolicLink(
         directory.resolve(archive), Path.of("target", archive).toAbsolutePath());
     shell = new Shell(directory, new HashMap<>(Map.of("HOSTS", directory.toString())));
-    shell.variables().put("PATH", HOSTS + ":" + System.getenv("PATH"));
+    shell.variables().put("PATH", Hosts.SCRIPTS + ":" + System.getenv("PATH"));
     for (int host = 1; host <= 5; host++) {
-      boot("127.0.0." + host);
+      BOOTED.add(Hosts.boot("127.0.0." + host, directory));
     }
 
     assertEquals(block("Wrote to prod"), runAndKeepVariables(block("tar -xzf")));
@@ -74,16 +72,6 @@ class ProductionIT {
     String published = shell.run("echo 'retries: 4' >checkout.yaml;" + block("config put"));
     assertTrue(published.contains(block("requires a canary")), published);
     shell.run("muster -n shop rollout abort checkout.yaml;" + block("backup save"));
-  }
-
-  private static void boot(String address) throws IOException {
-    var host = new MusterProcess(address, directory, directory.resolve("logs"));
-    BOOTED.add(host);
-    host.command(
-            List.of("unshare", "--mount-proc", "--pid", "--fork", "--kill-child", HOSTS + "/boot"))
-        .start();
-    Await.until(MusterProcess.READY_WITHIN, host::output, () -> host.output().contains("Booted"));
-    Files.writeString(directory.resolve(address), Long.toString(host.pid()));
   }
 
   /** Adds the settings with which the nodes can share a machine, and any others. */
