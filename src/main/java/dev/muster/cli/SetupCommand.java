@@ -46,8 +46,11 @@ final class SetupCommand implements Callable<Integer> {
       description = "Another name or address that clients use, such as a load balancer's.")
   List<String> httpsNames = new ArrayList<>();
 
-  @Option(names = "--renew", description = "Replace all nodes' certificates, for another year.")
+  @Option(names = "--renew", description = "Replace all nodes' certificates.")
   boolean renew;
+
+  @Option(names = "--days", description = "How long new certificates are valid. Default: 365.")
+  int days = ClusterSetup.DEFAULT_CERTIFICATE_DAYS;
 
   private final Terminal terminal;
 
@@ -84,7 +87,8 @@ final class SetupCommand implements Callable<Integer> {
           nodes.stream().map(Node::parse).toList(),
           httpsNames.stream().map(Host::new).toList(),
           renew,
-          Instant.now());
+          Instant.now(),
+          days);
     } catch (IllegalArgumentException invalid) {
       throw new ParameterException(spec.commandLine(), String.valueOf(invalid.getMessage()));
     }

@@ -38,7 +38,6 @@ import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
 
 /** A CA that issues certificates as PEM text. */
 final class Authority {
-  static final Duration CERTIFICATE_LIFETIME = Duration.ofDays(365);
   private static final Duration OWN_LIFETIME = Duration.ofDays(3_650);
 
   /** A certificate is valid at once, even on a host whose clock is behind by this much. */
@@ -71,15 +70,16 @@ final class Authority {
   }
 
   /**
-   * Issues a certificate that lasts a year, or until this CA expires. The certificate of an
-   * intermediate CA follows it, because clients may trust only the root.
+   * Issues a certificate that lasts for the lifetime, or until this CA expires. The certificate of
+   * an intermediate CA follows it, because clients may trust only the root.
    */
   String issue(
       String name,
       Key owner,
       Collection<GeneralName> hosts,
       List<KeyPurposeId> purposes,
-      Instant now)
+      Instant now,
+      Duration lifetime)
       throws IOException, GeneralSecurityException {
     Certificate issuer = Certificate.getInstance(certificate.getEncoded());
     var extensions = new ExtensionsGenerator();
@@ -100,8 +100,8 @@ final class Authority {
           false,
           new AuthorityKeyIdentifier(issuerKey.getKeyIdentifier()));
     }
-    Instant inAYear = now.plus(CERTIFICATE_LIFETIME);
-    Instant end = inAYear.isBefore(expires()) ? inAYear : expires();
+    Instant wanted = now.plus(lifetime);
+    Instant end = wanted.isBefore(expires()) ? wanted : expires();
     String issued =
         sign(
             describe(new X500Name("CN=" + name), owner, extensions, now, end),

@@ -4,6 +4,7 @@ import dev.muster.certificate.Validity;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,6 +22,7 @@ final class CertificateSet {
   private final String kind;
   private final List<KeyPurposeId> purposes;
   private final Instant now;
+  private final Duration lifetime;
   private final Consumer<String> warnings;
 
   CertificateSet(
@@ -28,11 +30,13 @@ final class CertificateSet {
       String kind,
       List<KeyPurposeId> purposes,
       Instant now,
+      Duration lifetime,
       Consumer<String> warnings) {
     this.files = files;
     this.kind = kind;
     this.purposes = purposes;
     this.now = now;
+    this.lifetime = lifetime;
     this.warnings = warnings;
   }
 
@@ -83,7 +87,8 @@ final class CertificateSet {
     }
     files.create(keyFile, Key.generate());
     files.update(
-        file, authority().issue(node.name(), files.readKey(keyFile), names, purposes, now));
+        file,
+        authority().issue(node.name(), files.readKey(keyFile), names, purposes, now, lifetime));
   }
 
   private static boolean hasIssued(X509Certificate ca, X509Certificate certificate) {
@@ -112,7 +117,7 @@ final class CertificateSet {
       throw new IOException(
           "The CA in %s expired at %s.".formatted(files.path(caFile()), authority.expires()));
     }
-    if (authority.expires().isBefore(now.plus(Authority.CERTIFICATE_LIFETIME))) {
+    if (authority.expires().isBefore(now.plus(lifetime))) {
       warnings.accept(
           "The CA in %s expires at %s, and so do the new certificates."
               .formatted(files.path(caFile()), authority.expires()));

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -34,6 +35,8 @@ import java.util.stream.Stream;
  * the next run keeps what exists and writes the rest.
  */
 public final class ClusterSetup {
+  public static final int DEFAULT_CERTIFICATE_DAYS = 365;
+
   /** The name that all member certificates share, for {@code muster.cluster.tls.name}. */
   private static final String MEMBERS = "muster-members";
 
@@ -61,12 +64,18 @@ public final class ClusterSetup {
   private final CertificateSet member;
   private final CertificateSet https;
 
-  private ClusterSetup(Path directory, Instant now) {
+  private ClusterSetup(Path directory, Instant now, Duration lifetime) {
     files = new SetupFiles(directory);
     member =
         new CertificateSet(
-            files, "member", List.of(id_kp_serverAuth, id_kp_clientAuth), now, warnings::add);
-    https = new CertificateSet(files, "https", List.of(id_kp_serverAuth), now, warnings::add);
+            files,
+            "member",
+            List.of(id_kp_serverAuth, id_kp_clientAuth),
+            now,
+            lifetime,
+            warnings::add);
+    https =
+        new CertificateSet(files, "https", List.of(id_kp_serverAuth), now, lifetime, warnings::add);
   }
 
   /**
@@ -79,7 +88,17 @@ public final class ClusterSetup {
   public static Result run(
       Path directory, List<Node> nodes, List<Host> httpsNames, boolean renew, Instant now)
       throws IOException, GeneralSecurityException {
-    return new ClusterSetup(directory, now).write(nodes, httpsNames, renew);
+    return run(directory, nodes, httpsNames, renew, now, DEFAULT_CERTIFICATE_DAYS);
+  }
+
+  /** Like the other {@code run}, with the days for which new certificates are valid. */
+  public static Result run(
+      Path directory, List<Node> nodes, List<Host> httpsNames, boolean renew, Instant now, int days)
+      throws IOException, GeneralSecurityException {
+    if (days < 1) {
+      throw new IllegalArgumentException("A certificate must be valid for at least one day.");
+    }
+    return new ClusterSetup(directory, now, Duration.ofDays(days)).write(nodes, httpsNames, renew);
   }
 
   private Result write(List<Node> nodes, List<Host> httpsNames, boolean renew)

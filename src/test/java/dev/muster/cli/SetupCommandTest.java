@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.certificate.Certificates;
+import dev.muster.certificate.Validity;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -44,6 +47,17 @@ class SetupCommandTest {
     assertTrue(exits(2, "setup", directory.toString(), "n1@a", "--https-name=a/b").contains("a/b"));
     String file = Files.createFile(directory.resolve("file")).toString();
     assertTrue(exits(1, "setup", file, "n1@a").contains("is not a directory"));
+  }
+
+  @Test
+  void daysSetsTheLifetimeOfCertificates() throws Exception {
+    assertTrue(exits(2, "setup", directory.toString(), "n1@a", "--days=0").contains("one day"));
+    assertFalse(exits(0, "setup", directory.toString(), "n1@a", "--days=3600").contains("expires"));
+    for (String file : List.of("n1/https.crt", "n1/member.crt")) {
+      Validity validity =
+          Validity.of(Certificates.parse(Files.readAllBytes(directory.resolve(file))).get(0));
+      assertEquals(3_600, Duration.between(validity.start(), validity.end()).toDays());
+    }
   }
 
   private static String exits(int code, String... arguments) {
