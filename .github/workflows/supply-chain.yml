@@ -60,4 +60,5 @@ jobs:
         run: |
           trap 'docker compose logs' EXIT
           docker compose up --wait
-          curl --fail http://127.0.0.1:8081/q/health/ready
+          docker compose exec -T n1 cat /setup/https-ca.crt >ca.crt
+          curl --fail --cacert ca.crt https://127.0.0.1:8081/q/health/ready

@@ -1,4 +1,5 @@
-# A three-member Muster cluster. See docs/operations/kubernetes.md.
+# A three-member Muster cluster with TLS and backups. docs/operations/kubernetes.md shows how to create its Secrets.
+# An installation from the base of 0.9.0 or earlier keeps its mode with overlays/plain.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

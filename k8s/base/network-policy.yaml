@@ -1,5 +1,4 @@
-# HTTP clients send their tokens unencrypted, so only pods in this namespace may connect. Any peer that reaches the Raft port
-# can join the cluster, so only members may connect to it.
+# Only pods in this namespace may connect to the client ports, and only members to the Raft port.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

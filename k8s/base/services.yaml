@@ -8,6 +8,8 @@ spec:
     - name: http
       port: 8080
       targetPort: http
+      # A service mesh would take the port's name for its protocol.
+      appProtocol: https
     - name: nacos
       port: 9080
       targetPort: nacos
@@ -23,6 +25,7 @@ spec:
     - name: http
       port: 8080
       targetPort: http
+      appProtocol: https
 ---
 # Gives each member a name, such as muster-0.muster-members. Members must find each other before any can be ready.
 apiVersion: v1
@@ -38,6 +41,7 @@ spec:
     - name: http
       port: 8080
       targetPort: http
+      appProtocol: https
     - name: raft
       port: 7800
       targetPort: raft

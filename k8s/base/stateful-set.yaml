@@ -25,6 +25,14 @@ spec:
         resources:
           requests:
             storage: 10Gi
+    # Backups have a volume of their own, so that they neither fill the data's volume nor are lost with it.
+    - metadata:
+        name: member-backups
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests:
+            storage: 20Gi
   template:
     spec:
       serviceAccountName: muster
@@ -91,11 +99,27 @@ spec:
             # Keeps the readiness probe apart from the clients, whose load would otherwise move to the other members.
             - name: MUSTER_READINESS_PORT
               value: "8079"
-            # Without TLS, the network policy must protect the HTTP and Raft ports. overlays/tls removes both settings.
-            - name: MUSTER_INSECURE_PLAIN_HTTP
-              value: "true"
-            - name: MUSTER_INSECURE_PLAIN_MEMBERS
-              value: "true"
+            - name: MUSTER_CLUSTER_TLS_CERTIFICATE
+              value: /tls/members/tls.crt
+            - name: MUSTER_CLUSTER_TLS_KEY
+              value: /tls/members/tls.key
+            - name: MUSTER_CLUSTER_TLS_CA
+              value: /tls/members/ca.crt
+            - name: MUSTER_CLUSTER_TLS_NAME
+              value: muster-members
+            - name: QUARKUS_TLS_KEY_STORE_PEM_MUSTER_CERT
+              value: /tls/http/tls.crt
+            - name: QUARKUS_TLS_KEY_STORE_PEM_MUSTER_KEY
+              value: /tls/http/tls.key
+            - name: QUARKUS_TLS_RELOAD_PERIOD
+              value: 1H
+            # Serves only HTTPS, on the same port.
+            - name: QUARKUS_HTTP_INSECURE_REQUESTS
+              value: disabled
+            - name: QUARKUS_HTTP_SSL_PORT
+              value: "8080"
+            - name: MUSTER_BACKUP_DIR
+              value: /backups
             # The pod reports not ready for this long before it stops, so that the Service stops routing to it.
             - name: QUARKUS_SHUTDOWN_DELAY
               value: 5S
@@ -111,6 +135,7 @@ spec:
             httpGet:
               path: /q/health/started
               port: http
+              scheme: HTTPS
             periodSeconds: 2
             failureThreshold: 300
           readinessProbe:
@@ -125,6 +150,7 @@ spec:
             httpGet:
               path: /q/health/live
               port: http
+              scheme: HTTPS
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
@@ -148,7 +174,22 @@ spec:
               mountPath: /data
             - name: tmp
               mountPath: /tmp
+            - name: member-backups
+              mountPath: /backups
+            - name: tls-http
+              mountPath: /tls/http
+              readOnly: true
+            - name: tls-members
+              mountPath: /tls/members
+              readOnly: true
       volumes:
         - name: tmp
           emptyDir:
             sizeLimit: 256Mi
+        # Pods wait until these Secrets exist. overlays/tls has cert-manager create them.
+        - name: tls-http
+          secret:
+            secretName: muster-tls
+        - name: tls-members
+          secret:
+            secretName: muster-members-tls

@@ -1,6 +1,8 @@
-# Writes scheduled backups to a volume that outlives the members' data volumes.
+# Writes scheduled backups to one ReadWriteMany volume, instead of a volume for each member.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
+components:
+  - ../no-backups
 resources:
   - volume.yaml
 patches:

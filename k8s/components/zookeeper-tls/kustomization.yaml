@@ -1,4 +1,4 @@
-# Serves ZooKeeper clients at muster:2281 with the HTTPS certificate. Requires the tls or production overlay.
+# Serves ZooKeeper clients at muster:2281 with the HTTPS certificate.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

@@ -1,4 +1,4 @@
-# docs/operations/kubernetes.md explains these values. The defaults match k8s/base.
+# docs/operations/kubernetes.md explains these values. A new installation matches k8s/base.
 
 image:
   # A published chart names its release's image. To build your own, see docs/tutorial/installation.md.
@@ -56,6 +56,7 @@ firstToken:
 
 masterKey:
   # A Secret with the keys that encrypt secret items. If empty, NAME-master-key is used if it exists.
+  # "helm install" creates that one. An upgrade never creates or changes it, and uninstalling keeps it.
   existingSecret: ""
   key: keys
 
@@ -88,9 +89,15 @@ outbound:
 logs:
   json: false
 
+# HTTPS for clients and mutual TLS between members. A new installation has both, and an upgrade keeps the installed mode.
+# A tool that only renders the chart, such as Argo CD, cannot see that mode, so it needs "enabled" or "certificates".
 tls:
-  # HTTPS for clients and mutual TLS between members, from a private CA. Requires cert-manager.
-  enabled: false
+  # enabled: false
+  # What fills the Secrets NAME-tls and NAME-members-tls:
+  #   chart         Helm, from a CA of its own, for ten years. The default of a new installation.
+  #   cert-manager  The default if you set enabled=true.
+  #   existing      You, with the files of "muster setup".
+  certificates: ""
   clusterDomain: cluster.local
   # More names for the HTTPS certificate.
   extraDnsNames: []
@@ -105,10 +112,15 @@ dns:
   # Port 8600 of the Service NAME-dns, without authentication.
   enabled: false
 
+# Scheduled backups, on volumes that are kept when the release is uninstalled. As with tls, a new installation has them,
+# an upgrade keeps the installed mode, and a tool that only renders the chart needs "enabled" or "volume".
 backups:
-  # Scheduled backups on a ReadWriteMany volume, which is kept when the release is uninstalled.
-  enabled: false
-  size: 50Gi
+  # enabled: false
+  #   perMember  A second volume for each member, which an upgrade cannot add. The default of a new installation.
+  #   shared     One ReadWriteMany volume. The default if you set enabled=true.
+  volume: ""
+  # The defaults are 20Gi of persistence.storageClass for each member, or 50Gi of the default class if it is shared.
+  # size: 20Gi
   storageClass: ""
 
 monitoring:

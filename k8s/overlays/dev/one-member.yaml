@@ -13,8 +13,6 @@ spec:
               $patch: delete
             - name: MUSTER_CLUSTER_BIND_ADDRESS
               $patch: delete
-            - name: MUSTER_INSECURE_PLAIN_MEMBERS
-              $patch: delete
             - name: QUARKUS_SHUTDOWN_DELAY
               $patch: delete
           resources:

@@ -1,4 +1,4 @@
-# The production overlay with every protocol and backups. Copy it and remove what you do not need.
+# The production overlay with every protocol and a shared backup volume. Copy it and remove what you do not need.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -51,16 +51,17 @@
 {{- if .Values.join }}
 - {name: MUSTER_CLUSTER_JOIN, value: "true"}
 {{- end }}
-{{- if not .Values.tls.enabled }}
+{{- if not .Values.mode.tls }}
 - {name: MUSTER_INSECURE_PLAIN_MEMBERS, value: "true"}
 {{- end }}
 {{- end }}
 
-{{- if .Values.tls.enabled }}
+{{- if .Values.mode.tls }}
 - {name: MUSTER_CLUSTER_TLS_CERTIFICATE, value: /tls/members/tls.crt}
 - {name: MUSTER_CLUSTER_TLS_KEY, value: /tls/members/tls.key}
 - {name: MUSTER_CLUSTER_TLS_CA, value: /tls/members/ca.crt}
-- {name: MUSTER_CLUSTER_TLS_NAME, value: {{ $name }}-members}
+{{- /* "muster setup" issues the members' certificates to muster-members. */}}
+- {name: MUSTER_CLUSTER_TLS_NAME, value: {{ ternary "muster" $name (eq .Values.mode.tls "existing") }}-members}
 - {name: QUARKUS_TLS_KEY_STORE_PEM_MUSTER_CERT, value: /tls/http/tls.crt}
 - {name: QUARKUS_TLS_KEY_STORE_PEM_MUSTER_KEY, value: /tls/http/tls.key}
 - {name: QUARKUS_TLS_RELOAD_PERIOD, value: 1H}
@@ -97,7 +98,7 @@
 - {name: MUSTER_DNS_ENABLED, value: "true"}
 - {name: MUSTER_DNS_ADDRESS, value: 0.0.0.0}
 {{- end }}
-{{- if .Values.backups.enabled }}
+{{- if .Values.mode.backups }}
 - {name: MUSTER_BACKUP_DIR, value: /backups}
 {{- end }}
 {{- end -}}

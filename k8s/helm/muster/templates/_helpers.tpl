@@ -1,5 +1,5 @@
 {{/*
-Completes .Values. A template that reads replicas or a newer value calls this first, because
+Completes .Values. A template that reads replicas, mode or a newer value calls this first, because
 Helm renders them in no fixed order.
 
 "helm upgrade --reuse-values" replaces this chart's defaults with those of the installed chart, so newer defaults are
@@ -16,6 +16,9 @@ is added to values that have a valuesVersion: the templates allow for any later 
 {{- fail "replicas and replicaCount differ. Set only one of them." -}}
 {{- end -}}
 {{- $_ := set .Values "replicas" (.Values.replicaCount | default .Values.replicas | int) -}}
+{{- if not .Values.mode -}}
+{{- $_ := set .Values "mode" (include "muster.mode" . | fromYaml) -}}
+{{- end -}}
 {{- end -}}
 
 {{/* Takes a text and a maximum length. A longer text ends in a hash, so that it stays unique. */}}

@@ -1,4 +1,5 @@
-{{- if .Values.backups.enabled -}}
+{{- include "muster.completeValues" . -}}
+{{- if eq .Values.mode.backups "shared" -}}
 apiVersion: v1
 kind: PersistentVolumeClaim
 {{ include "muster.metadata" (list . "-backups") }}
@@ -11,5 +12,5 @@ spec:
   {{- end }}
   resources:
     requests:
-      storage: {{ .Values.backups.size }}
+      storage: {{ .Values.backups.size | default "50Gi" }}
 {{- end }}

@@ -1,4 +1,5 @@
-{{- if .Values.tls.enabled -}}
+{{- include "muster.completeValues" . -}}
+{{- if eq .Values.mode.tls "cert-manager" -}}
 {{- $name := include "muster.name" . -}}
 apiVersion: cert-manager.io/v1
 kind: Issuer
@@ -33,16 +34,7 @@ kind: Certificate
 spec:
   secretName: {{ $name }}-tls
   dnsNames:
-    {{- range list $name (print $name "-any") }}
-    - {{ . }}
-    - {{ . }}.{{ $.Release.Namespace }}
-    - {{ . }}.{{ $.Release.Namespace }}.svc
-    - {{ . }}.{{ $.Release.Namespace }}.svc.{{ $.Values.tls.clusterDomain }}
-    {{- end }}
-    - localhost
-    {{- range .Values.tls.extraDnsNames }}
-    - {{ quote . }}
-    {{- end }}
+    {{- include "muster.dnsNames" . | trim | nindent 4 }}
   duration: 2160h
   renewBefore: 720h
   privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Always}

@@ -1,3 +1,4 @@
+{{- include "muster.completeValues" . -}}
 {{- if .Values.monitoring.enabled -}}
 {{- $name := include "muster.name" . -}}
 apiVersion: monitoring.coreos.com/v1
@@ -18,7 +19,7 @@ spec:
       relabelings:
         - {action: replace, targetLabel: job, replacement: muster-{{ $name }}}
       {{- end }}
-      {{- if .Values.tls.enabled }}
+      {{- if .Values.mode.tls }}
       scheme: https
       # Prometheus scrapes pod IP addresses, which the certificate does not list.
       tlsConfig:

@@ -1,7 +1,7 @@
 {{- include "muster.completeValues" . -}}
 {{- $service := .Values.service -}}
 {{- /* Without an appProtocol, a service mesh takes the port's name, http, for its protocol. */ -}}
-{{- $tls := .Values.tls.enabled -}}
+{{- $tls := .Values.mode.tls -}}
 # Routes to members that are in a quorum and up to date.
 apiVersion: v1
 kind: Service

@@ -2,7 +2,7 @@
 {{- /* The comments in k8s/base/stateful-set.yaml give the reasons for these settings. */ -}}
 {{- $name := include "muster.name" . -}}
 {{- $selector := include "muster.selector" . | fromYaml | toJson -}}
-{{- $scheme := ternary "HTTPS" "HTTP" .Values.tls.enabled -}}
+{{- $scheme := ternary "HTTP" "HTTPS" (empty .Values.mode.tls) -}}
 {{- $image := print .Values.image.repository ":" (.Values.image.tag | default .Chart.AppVersion) -}}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -12,9 +12,14 @@ kind: StatefulSet
   {{- range untilStep .Values.replicas (include "muster.installedMembers" . | int) 1 }}
   {{- $removed = append $removed (printf "%s-%d" $name .) }}
   {{- end }}
-  {{- with $removed }}
+  {{- if or $removed .Values.mode.tls }}
   annotations:
+    {{- with $removed }}
     muster.dev/removed-members: {{ uniq . | join "," | quote }}
+    {{- end }}
+    {{- with .Values.mode.tls }}
+    muster.dev/certificates: {{ . }}
+    {{- end }}
   {{- end }}
 spec:
   serviceName: {{ $name }}-members
@@ -41,6 +46,19 @@ spec:
         resources:
           requests:
             storage: {{ .Values.persistence.size }}
+    {{- if .Values.mode.hasBackupClaims }}
+    - metadata:
+        name: member-backups
+        labels: {{ $selector }}
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .Values.backups.storageClass | default .Values.persistence.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources:
+          requests:
+            storage: {{ .Values.backups.size | default "20Gi" }}
+    {{- end }}
   template:
     metadata:
       labels: {{ include "muster.labels" (list . .Values.podLabels) }}
@@ -135,11 +153,13 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: tmp, mountPath: /tmp}
-            {{- if .Values.tls.enabled }}
+            {{- if .Values.mode.tls }}
             - {name: tls-http, mountPath: /tls/http, readOnly: true}
             - {name: tls-members, mountPath: /tls/members, readOnly: true}
             {{- end }}
-            {{- if .Values.backups.enabled }}
+            {{- if eq .Values.mode.backups "perMember" }}
+            - {name: member-backups, mountPath: /backups}
+            {{- else if .Values.mode.backups }}
             - {name: backups, mountPath: /backups, subPathExpr: $(MUSTER_NODE_NAME)}
             {{- end }}
             {{- range concat (.Values.extraVolumeMounts | default list) (.Values.volumeMounts | default list) }}
@@ -149,13 +169,13 @@ spec:
       volumes:
         - name: tmp
           emptyDir: {sizeLimit: 256Mi}
-        {{- if .Values.tls.enabled }}
+        {{- if .Values.mode.tls }}
         - name: tls-http
           secret: {secretName: {{ $name }}-tls}
         - name: tls-members
           secret: {secretName: {{ $name }}-members-tls}
         {{- end }}
-        {{- if .Values.backups.enabled }}
+        {{- if eq .Values.mode.backups "shared" }}
         - name: backups
           persistentVolumeClaim: {claimName: {{ $name }}-backups}
         {{- end }}

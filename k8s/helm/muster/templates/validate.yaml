@@ -1,7 +1,4 @@
 {{- include "muster.completeValues" . -}}
-{{- if and .Values.zookeeper.tls (not .Values.tls.enabled) }}
-{{- fail "zookeeper.tls requires tls.enabled" }}
-{{- end }}
 {{- if and (gt .Values.replicas 7) (not .Values.join) }}
 {{- fail "A new cluster has at most 7 replicas. More members need join=true." }}
 {{- end }}
@@ -66,4 +63,23 @@
 {{- end }}
 {{- end }}
 {{- end }}
+{{- end }}
+
+{{- $mode := .Values.mode }}
+{{- $statesTls := or (kindIs "bool" .Values.tls.enabled) .Values.tls.certificates }}
+{{- $statesBackups := or (kindIs "bool" .Values.backups.enabled) .Values.backups.volume }}
+{{- if not (or $mode.isNew $mode.isInstalled (and $statesTls $statesBackups)) }}
+{{- fail "Helm cannot see whether Muster is installed, or with which TLS and backups, as with 'helm template' and Argo CD. For an existing installation, set tls.certificates and backups.volume to what it has, or tls.enabled=false and backups.enabled=false, which were the defaults up to chart 0.9.0. For a new one, create the Secrets as docs/operations/kubernetes.md shows, and set tls.certificates=existing,backups.volume=perMember." }}
+{{- end }}
+{{- if and (eq $mode.tls "chart") (not $mode.seesCluster) }}
+{{- fail "With 'helm template' or Argo CD, tls.certificates=chart would create another CA each time. Create the Secrets as docs/operations/kubernetes.md shows, and set tls.certificates=existing." }}
+{{- end }}
+{{- if and (eq $mode.backups "perMember") (not $mode.hasBackupClaims) }}
+{{- fail (printf "Kubernetes cannot add volumes to a StatefulSet. Set backups.volume=shared, or run 'kubectl -n %s delete statefulset %s --cascade=orphan', which keeps the pods running, and upgrade again." .Release.Namespace $name) }}
+{{- end }}
+{{- if and $mode.isNew (not $statesTls) (or .Values.ingress.enabled .Values.httpRoute.enabled) }}
+{{- fail "The members serve only HTTPS. Tell your proxy so, with an ingress annotation or a BackendTLSPolicy, and set tls.certificates=chart. To serve plain HTTP, set tls.enabled=false." }}
+{{- end }}
+{{- if and .Values.zookeeper.tls (not .Values.mode.tls) }}
+{{- fail "zookeeper.tls requires tls.enabled" }}
 {{- end }}

@@ -8,6 +8,7 @@ serviceAccount: {name: identity, annotations: {role: reader}}
 service: {type: LoadBalancer, labels: {exposed: "yes"}, port: 80, nodePort: 30080, annotations: {internal: "true"}, loadBalancerSourceRanges: [10.0.0.0/8]}
 ingress: {enabled: true, className: nginx, hosts: [{host: muster.example}], tls: [{hosts: [muster.example], secretName: tls}]}
 httpRoute: {enabled: true, parentRefs: [{name: gateway}], hostnames: [muster.example]}
+tls: {certificates: chart}
 monitoring: {enabled: true}
 livenessProbe: {tcpSocket: {port: http}}
 readinessProbe: {periodSeconds: 1}

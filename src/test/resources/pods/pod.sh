@@ -28,7 +28,7 @@ for folder in bin sbin lib lib64 usr; do
     mount --rbind "/$folder" "$folder"
   fi
 done
-mkdir -p data tls dev proc tmp opt/muster opt/java/openjdk
+mkdir -p backups data tls dev proc tmp opt/muster opt/java/openjdk
 mount --rbind /dev dev
 mount --rbind /proc proc
 mount --bind "$secrets" tls
@@ -47,5 +47,6 @@ mount -o remount,ro /mnt
 chown "$user" "$volume"
 mount --bind "$volume" data
 mount -t tmpfs -o mode=1777 tmp tmp
+mount -t tmpfs -o mode=1777 backups backups
 exec chroot /mnt setpriv --reuid="${user%:*}" --regid="${user#*:}" --clear-groups \
   --bounding-set=-all --inh-caps=-all --no-new-privs "$@"

@@ -70,7 +70,7 @@ class ChartOperationsIT {
     helm.run(
         """
         install %s --create-namespace --set scaleGuard.enabled=true,minReadySeconds=0
-        --set podSecurityContext.runAsUser=1000680000
+        --set podSecurityContext.runAsUser=1000680000,tls.enabled=false
         --set extraEnv[0].name=MUSTER_ACCESS_FIRST_TOKEN,extraEnv[0].value=%s
         """
             .formatted(RELEASE, TOKEN));
@@ -118,7 +118,10 @@ class ChartOperationsIT {
     Path rendered =
         Files.writeString(
             home.resolve("rendered.yaml"),
-            helm.run("template" + RELEASE + " --set replicas=2 -s templates/stateful-set.yaml"));
+            helm.run(
+                "template"
+                    + RELEASE
+                    + " --set replicas=2,tls.enabled=false,backups.volume=perMember -s templates/stateful-set.yaml"));
     assertContains("still a member", kubectl.fail("apply -f " + rendered));
   }
 

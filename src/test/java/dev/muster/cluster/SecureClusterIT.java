@@ -115,7 +115,7 @@ class SecureClusterIT {
   @Tag("release")
   void podsLoadCertificatesFromManifestPaths() throws Exception {
     PodNetwork.assumePossible();
-    try (Pods pods = new Pods(Manifests.of("overlays/tls"), directory, logs)) {
+    try (Pods pods = new Pods(Manifests.of("base"), directory, logs)) {
       CertificateSpec member =
           new CertificateSpec("muster-members", Duration.ofDays(1), "EC", List.of());
       ca.issue(pods.secrets("/tls/members"), member, ca);

@@ -43,7 +43,7 @@ class StatefulSetIT {
             "cluster-logs",
             "StatefulSetIT",
             test.getTestMethod().orElseThrow().getName());
-    pods = new Pods(Manifests.of("base"), folder, logs);
+    pods = new Pods(Manifests.of("overlays/plain"), folder, logs);
   }
 
   @AfterEach

@@ -27,8 +27,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Renders the chart with Helm, and compares it with the kustomize manifests. */
 @Tag("extended")
 class HelmChartTest {
+  /** The values with which a tool that only renders the chart gets a new installation. */
+  static final String RENDERED = "tls.certificates=existing,backups.volume=perMember";
+
+  private static final String TEMPLATE = "template --set " + RENDERED;
   private static final String PRODUCTION =
       "tls.enabled=true,monitoring.enabled=true,antiAffinity=required";
+
+  /** Uses only values that the released chart has too. */
   static final String FULL =
       PRODUCTION
           + ",zookeeper.enabled=true,zookeeper.tls=true,dns.enabled=true,backups.enabled=true";
@@ -37,6 +43,7 @@ class HelmChartTest {
   private static final Pattern IGNORED =
       Pattern.compile(
           ".*/(app.kubernetes.io/(instance|version|managed-by)=.*|helm.sh/resource-policy=.*"
+              + "|muster.dev/certificates=.*"
               + "|protocol=\"TCP\"|spec/type=\"ClusterIP\"|httpGet/scheme=\"HTTP\"|metadata/namespace=\"muster\")"
               + "|\\w+/[\\w-]+/metadata/labels/app.kubernetes.io/name=\"muster\"");
 
@@ -44,7 +51,7 @@ class HelmChartTest {
 
   @Test
   void passesLint() throws Exception {
-    for (String values : List.of("replicas=3", FULL)) {
+    for (String values : List.of(RENDERED, FULL)) {
       assertTrue(helm().run("lint --strict " + CHART + " --set " + values).contains("0 chart(s)"));
     }
   }
@@ -54,9 +61,10 @@ class HelmChartTest {
       delimiter = '|',
       value = {
         "base | replicas=3",
-        "overlays/tls | tls.enabled=true",
-        "overlays/production | " + PRODUCTION,
-        "overlays/full | " + FULL,
+        "overlays/plain | tls.enabled=false,backups.enabled=false",
+        "overlays/tls | tls.certificates=cert-manager",
+        "overlays/production | tls.certificates=," + PRODUCTION,
+        "overlays/full | tls.certificates=,backups.volume=," + FULL,
         "overlays/dev | replicas=1,resources.requests.cpu=100m,resources.requests.memory=1Gi,"
             + "resources.limits.memory=1Gi"
       })
@@ -66,7 +74,9 @@ class HelmChartTest {
 
   @ParameterizedTest
   @CsvSource({
-    "backups, backups.enabled=true",
+    "backups, backups.volume=shared",
+    "no-backups, backups.enabled=false",
+    "no-tls, tls.enabled=false",
     "dns, dns.enabled=true",
     "zookeeper, zookeeper.enabled=true",
     "first-token, firstToken.existingSecret=muster-first-token",
@@ -84,7 +94,7 @@ class HelmChartTest {
   @CsvSource({"true, 3", "false, 0"})
   void servicesDeclareHttps(boolean tls, int ports) throws Exception {
     String services =
-        helm().run("template " + CHART + " -s templates/services.yaml --set tls.enabled=" + tls);
+        helm().run(TEMPLATE + " " + CHART + " -s templates/services.yaml --set tls.enabled=" + tls);
     assertEquals(
         ports, services.lines().filter(line -> line.contains("appProtocol: https")).count());
   }
@@ -119,7 +129,7 @@ class HelmChartTest {
 
   @Test
   void namesFollowReleaseAndNamespace() throws Exception {
-    Manifests chart = render("prod", "shop", "--set replicas=2," + FULL);
+    Manifests chart = render("prod", "shop", "--set replicas=2,tls.certificates=," + FULL);
     Map<String, String> environment = chart.environment("muster-prod-0", "10.0.0.1");
     assertEquals(
         "muster-prod-0@muster-prod-0.muster-prod-members:7800,"
@@ -164,10 +174,13 @@ class HelmChartTest {
     "'podDisruptionBudget.minAvailable=2,podDisruptionBudget.maxUnavailable=1', only one",
     "removedMembers={muster-2}, removedMembers",
     "'bridge.namespaces[0].name=shop,serviceAccount.create=false', serviceAccount.name",
-    "zookeeper.tls=true, tls.enabled"
+    "tls.certificates=, cannot see",
+    "backups.volume=, cannot see",
+    "tls.certificates=chart, another CA",
+    "'zookeeper.tls=true,tls.enabled=false', tls.enabled"
   })
   void rejectsInvalidValues(String values, String named) throws Exception {
-    String error = helm().fail("template muster " + CHART + " --set " + values);
+    String error = helm().fail(TEMPLATE + " muster " + CHART + " --set " + values);
     assertTrue(error.contains(named), error);
   }
 
@@ -246,8 +259,8 @@ class HelmChartTest {
     String yaml =
         helm()
             .run(
-                "template muster %s -n muster --set bridge.namespaces[0].name=a,bridge.namespaces[1].name=b,bridge.namespaces[1].secrets=true"
-                    .formatted(CHART));
+                "%s muster %s -n muster --set bridge.namespaces[0].name=a,bridge.namespaces[1].name=b,bridge.namespaces[1].secrets=true"
+                    .formatted(TEMPLATE, CHART));
     List<String> grants = new ArrayList<>();
     for (JsonNode object : Manifests.documents(yaml)) {
       for (JsonNode rule : object.path("rules")) {
@@ -272,7 +285,7 @@ class HelmChartTest {
 
   /** Renders the chart as {@link #fields}, with the path of the pod's spec shortened to POD. */
   private Set<String> rendered(String options) throws Exception {
-    return fields(helm().run("template muster " + CHART + " -n muster " + options)).stream()
+    return fields(helm().run(TEMPLATE + " muster " + CHART + " -n muster " + options)).stream()
         .map(field -> field.replaceFirst("^StatefulSet/\\w+/spec/template/spec", "POD"))
         .collect(Collectors.toSet());
   }
@@ -291,13 +304,13 @@ class HelmChartTest {
 
   private Manifests render(String release, String namespace, String options) throws Exception {
     return Manifests.parse(
-        helm().run("template %s %s -n %s %s".formatted(release, CHART, namespace, options)));
+        helm().run("%s %s %s -n %s %s".formatted(TEMPLATE, release, CHART, namespace, options)));
   }
 
   private Set<String> differences(Path kustomization, String values) throws Exception {
     Set<String> manifests = fields(new Program("kubectl", home).run("kustomize " + kustomization));
     Set<String> chart =
-        fields(helm().run("template muster " + CHART + " -n muster --set " + values));
+        fields(helm().run(TEMPLATE + " muster " + CHART + " -n muster --set " + values));
     Set<String> differences = new TreeSet<>();
     chart.stream()
         .filter(field -> !manifests.contains(field))

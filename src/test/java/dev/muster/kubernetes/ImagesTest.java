@@ -162,7 +162,11 @@ class ImagesTest {
     Object compose = new Yaml().load(Files.readString(Path.of("examples", "compose.yaml")));
     JsonNode services = new ObjectMapper().valueToTree(compose).path("services");
     String data = Dockerfile.of("Dockerfile.jvm").image().only("VOLUME");
-    List<String> names = services.properties().stream().map(Map.Entry::getKey).toList();
+    List<String> names =
+        services.properties().stream()
+            .map(Map.Entry::getKey)
+            .filter(name -> !name.equals("setup"))
+            .toList();
     String members =
         names.stream().map(name -> name + "@" + name + ":7800").collect(Collectors.joining(","));
     assertEquals(3, names.size());

@@ -62,7 +62,7 @@ class KubernetesIT {
         """
         install muster %s -n muster --set replicas=1,firstToken.existingSecret=first,logs.json=true
         --set serviceAccountTokens.enabled=true,healthChecks.allow={127.0.0.0/8}
-        --set outbound.allow={127.0.0.0/8,::1/128}
+        --set outbound.allow={127.0.0.0/8,::1/128},tls.enabled=false,backups.enabled=false
         """
             .formatted(CHART));
     Path ownToken = Files.writeString(home.resolve("token"), token("muster -n muster"));
@@ -177,7 +177,8 @@ class KubernetesIT {
    */
   @Test
   void scaleGuardRefusesToDropAMemberWhileAnyPodIsDown() throws Exception {
-    String chart = " guarded " + CHART + " -n shop --set scaleGuard.enabled=true";
+    String chart =
+        " guarded " + CHART + " -n shop --set scaleGuard.enabled=true," + HelmChartTest.RENDERED;
     String set = "/apis/apps/v1/namespaces/shop/statefulsets/muster-guarded";
     helm.run("install" + chart);
     apiServer.send(

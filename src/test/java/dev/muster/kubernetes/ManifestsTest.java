@@ -163,8 +163,8 @@ class ManifestsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"overlays/production", "overlays/tls"})
-  void tlsOverlaysDisablePlaintext(String folder) throws Exception {
+  @ValueSource(strings = {"base", "overlays/dev", "overlays/production", "overlays/tls"})
+  void plaintextIsDisabled(String folder) throws Exception {
     Manifests manifests = Manifests.of(folder);
     Container container = manifests.container();
     Map<String, String> environment = manifests.environment("muster-0", "10.0.0.1");

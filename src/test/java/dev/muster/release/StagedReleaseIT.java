@@ -141,7 +141,9 @@ class StagedReleaseIT {
 
   @Test
   void chartRendersThisVersion() throws Exception {
-    String rendered = shell.run("helm template demo \"$staged\"/muster-chart-*.tgz");
+    String rendered =
+        shell.run(
+            "helm template --set tls.certificates=existing,backups.volume=perMember demo \"$staged\"/muster-chart-*.tgz");
     String image = System.getenv().getOrDefault("IMAGE_REPOSITORY", "muster");
     assertTrue(rendered.contains("image: \"" + image + ":" + Version.CURRENT + "\""), rendered);
   }
