@@ -62,7 +62,8 @@ class SingleInstallIT {
   void aNewNodeRequiresATokenThatASecondRunKeeps() throws Exception {
     String output = onHost(INSTALL);
     assertTrue(output.contains(TOKEN_FILE), output);
-    Await.until("the token is valid", () -> onHost("ls /var/lib/muster/data").contains("admin-token\n"));
+    Await.until(
+        "the token is valid", () -> onHost("ls /var/lib/muster/data").contains("admin-token\n"));
     String token = onHost("cat " + TOKEN_FILE).strip();
     assertFalse(output.contains(token));
     onHost("! setpriv --reuid nobody --clear-groups cat " + TOKEN_FILE);
