@@ -40,7 +40,11 @@ record BatchPollResponse(long revision, Map<String, ResourceSnapshot> changed, b
             || !(item.get("name") instanceof String name)) {
           throw new Json.MalformedException("an item in the response has no name");
         }
-        changed.put(ApiPaths.item(namespace, name), snapshot(response.cluster(), revision, item));
+        ResourceSnapshot snapshot = snapshot(response.cluster(), revision, item);
+        // The response does not say which of its items is the secret.
+        changed.put(
+            ApiPaths.item(namespace, name),
+            response.revealsSecret() && snapshot.exists() ? snapshot.asSecret() : snapshot);
       }
       return new BatchPollResponse(revision, changed, more);
     } catch (Json.MalformedException | IllegalArgumentException e) {

@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.EffectiveConfig.Layer;
 import dev.muster.client.EffectivePoll.Version;
 import dev.muster.client.internal.cache.DiskCache;
 import dev.muster.client.internal.cache.ResourceSnapshot;
@@ -12,8 +13,15 @@ import org.jspecify.annotations.Nullable;
  * The versions of one effective configuration on disk. A value can be accepted at run time and
  * still prevent a start, so the cache also keeps older versions, and remembers which one a start
  * has tried.
+ *
+ * <p>Once any version has a secret, all of them are encrypted: an older one may have the same
+ * password from before its item became a secret.
  */
-record CachedVersions(@Nullable DiskCache cache, String path) {
+final class CachedVersions {
+  private final @Nullable DiskCache cache;
+  private final String path;
+  private volatile boolean hasSecret;
+
   /** A cache file. The suffixes are permanent. */
   enum Slot {
     /** An accepted version with values that wait for a restart. */
@@ -34,19 +42,49 @@ record CachedVersions(@Nullable DiskCache cache, String path) {
     }
   }
 
+  CachedVersions(@Nullable DiskCache cache, String path) {
+    this.cache = cache;
+    this.path = path;
+  }
+
   @Nullable Version read(Slot slot) {
     ResourceSnapshot raw = cache == null ? null : cache.read(path + slot.suffix);
-    return raw == null
-        ? null
-        : new Version(EffectiveConfig.decode(raw.content(), true), raw, false);
+    if (raw == null) {
+      return null;
+    }
+    EffectiveConfig config = EffectiveConfig.decode(raw.content(), true);
+    encryptIfSecret(config);
+    return new Version(config, raw, false);
+  }
+
+  /**
+   * Encrypts the stored versions when the first one with a secret appears. That includes the
+   * application's versions for other profiles and labels, such as an earlier deployment's, if they
+   * have a secret too.
+   */
+  synchronized void encryptIfSecret(EffectiveConfig config) {
+    List<String> secrets =
+        config.layers().stream().filter(Layer::isSecret).map(Layer::item).toList();
+    if (cache == null || hasSecret || secrets.isEmpty()) {
+      return;
+    }
+    hasSecret = true;
+    cache.encrypt(
+        path.substring(0, path.indexOf('?') + 1),
+        (resource, stored) ->
+            resource.equals(path)
+                || resource.startsWith(path + "#")
+                || EffectiveConfig.decode(stored.content(), true).layers().stream()
+                    .anyMatch(layer -> layer.isSecret() || secrets.contains(layer.item())));
   }
 
   /** Stores a version unless the slot has a newer one. With null, empties the slot. */
-  void write(Slot slot, @Nullable Version version) {
+  synchronized void write(Slot slot, @Nullable Version version) {
     if (cache != null && version == null) {
       cache.delete(path + slot.suffix);
     } else if (cache != null && version != null) {
-      cache.writeWatched(path + slot.suffix, version.raw());
+      encryptIfSecret(version.config());
+      cache.writeWatched(path + slot.suffix, hasSecret ? version.raw().asSecret() : version.raw());
     }
   }
 

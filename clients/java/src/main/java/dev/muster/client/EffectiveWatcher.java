@@ -345,6 +345,7 @@ final class EffectiveWatcher implements EffectiveWatch {
   private @Nullable String offer(Version version) {
     EffectiveConfig config = version.config();
     secretKeys.addFrom(config);
+    cache.encryptIfSecret(config); // Even if the listener rejects it.
     boolean isStart = !ready.isDone() && !started.isDone();
     if (startVersion == null && listener.startsOnCanary()) {
       // Such an application runs on its first version before the listener returns.

@@ -43,6 +43,7 @@ public final class MusterBuilder {
   private final Set<URI> servers = new LinkedHashSet<>();
   private String namespace = NAMESPACE_DEFAULT;
   private @Nullable Path cacheDirectory;
+  private @Nullable Path cacheKeyFile;
   private @Nullable Executor listenerExecutor;
   private @Nullable String clientName;
   private final SortedMap<String, String> labels = new TreeMap<>();
@@ -199,6 +200,16 @@ public final class MusterBuilder {
   }
 
   /**
+   * Sets a file with at least 16 random bytes, from which the key for the secrets in the disk cache
+   * is derived. By default it is derived from the token, or else from the client certificate's key.
+   * Set this if the credential can change while no client runs.
+   */
+  public MusterBuilder cacheKeyFile(Path file) {
+    cacheKeyFile = file;
+    return this;
+  }
+
+  /**
    * Sets the executor that runs listeners. The client never shuts it down. The default is a pool of
    * {@link Limits#LISTENER_THREADS} daemon threads.
    */
@@ -272,8 +283,8 @@ public final class MusterBuilder {
    * Creates the client. Sends no request, so it succeeds even if the servers are down.
    *
    * @throws UncheckedIOException if the cache directory cannot be created or read
-   * @throws IllegalArgumentException if a TLS file is unreadable or invalid, or a server's URL is
-   *     not HTTPS although TLS files are set
+   * @throws IllegalArgumentException if a TLS file or the cache's key file is unreadable or
+   *     invalid, or a server's URL is not HTTPS although TLS files are set
    */
   public Muster build() {
     if (servers.isEmpty()) {
@@ -295,7 +306,7 @@ public final class MusterBuilder {
     DiskCache cache = null;
     if (cacheDirectory != null) {
       try {
-        cache = new DiskCache(cacheDirectory);
+        cache = new DiskCache(cacheDirectory, CacheCredential.of(cacheKeyFile, token, tls));
       } catch (IOException e) {
         throw new UncheckedIOException("cannot use the cache directory " + cacheDirectory, e);
       }
@@ -306,6 +317,9 @@ public final class MusterBuilder {
     HttpTransport http =
         new HttpTransport(io, usedTimer, connectTimeoutMillis, usedName, labels(), token, tls);
     addresses.forEach(http::prepare);
+    if (cache != null) {
+      cache.followCredential(usedTimer, io);
+    }
     CallExecutor calls =
         new CallExecutor(
             http,

@@ -30,6 +30,7 @@ import org.eclipse.microprofile.config.Config;
  * @param labels select rollouts and variants
  * @param tokenFile a file with a token that is rotated, instead of {@code token}
  * @param tls the files for HTTPS with a private CA or a client certificate
+ * @param cacheKeyFile a file whose content encrypts the cached secrets, instead of the credential
  */
 public record Connection(
     List<URI> servers,
@@ -39,7 +40,8 @@ public record Connection(
     Optional<String> clientName,
     Map<String, String> labels,
     Optional<Path> tokenFile,
-    Tls tls) {
+    Tls tls,
+    Optional<Path> cacheKeyFile) {
   /** The comma-separated server URLs. The library is inactive without this setting. */
   public static final String URL = "muster.url";
 
@@ -47,6 +49,7 @@ public record Connection(
   public static final String TOKEN = "muster.token";
   public static final String TOKEN_FILE = "muster.token-file";
   public static final String CACHE_DIRECTORY = "muster.cache-directory";
+  public static final String CACHE_KEY_FILE = "muster.cache-key-file";
   public static final String CLIENT_NAME = "muster.client-name";
   public static final String LABELS = "muster.labels";
   public static final String TLS_CA = "muster.tls.ca";
@@ -103,6 +106,28 @@ public record Connection(
     labels = Map.copyOf(labels);
   }
 
+  /** Creates a connection without a key file for the cache. */
+  public Connection(
+      List<URI> servers,
+      String namespace,
+      Path cacheDirectory,
+      Optional<String> token,
+      Optional<String> clientName,
+      Map<String, String> labels,
+      Optional<Path> tokenFile,
+      Tls tls) {
+    this(
+        servers,
+        namespace,
+        cacheDirectory,
+        token,
+        clientName,
+        labels,
+        tokenFile,
+        tls,
+        Optional.empty());
+  }
+
   /** Creates a connection without a token file or TLS files. */
   public Connection(
       List<URI> servers,
@@ -141,7 +166,8 @@ public record Connection(
             new Tls(
                 setting.apply(TLS_CA).map(Path::of),
                 setting.apply(TLS_CERTIFICATE).map(Path::of),
-                setting.apply(TLS_KEY).map(Path::of))));
+                setting.apply(TLS_KEY).map(Path::of)),
+            setting.apply(CACHE_KEY_FILE).map(Path::of)));
   }
 
   /** Returns the application's connection, which the config source shares; empty without a URL. */
@@ -216,6 +242,7 @@ public record Connection(
     servers.forEach(builder::server);
     token.ifPresent(builder::token);
     tokenFile.ifPresent(builder::tokenFile);
+    cacheKeyFile.ifPresent(builder::cacheKeyFile);
     clientName.ifPresent(builder::clientName);
     labels.forEach(builder::label);
     tls.configure(builder);

@@ -18,6 +18,7 @@ public final class DevServicesSettings {
   private static final Set<String> REPLACED =
       Set.of(
           "muster.cache-directory",
+          "muster.cache-key-file",
           "muster.token",
           "muster.token-file",
           "muster.tls.ca",

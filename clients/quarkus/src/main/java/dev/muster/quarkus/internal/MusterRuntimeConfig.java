@@ -55,6 +55,13 @@ public interface MusterRuntimeConfig {
   Optional<String> cacheDirectory();
 
   /**
+   * A file with at least 16 random bytes that encrypt the cached secrets. Set it if the credential
+   * can change while the application is stopped.
+   */
+  @ConfigDocDefault("the token, or else the client certificate's key")
+  Optional<String> cacheKeyFile();
+
+  /**
    * The application whose configuration is loaded. Without this or {@code muster.items} there is no
    * config source.
    */

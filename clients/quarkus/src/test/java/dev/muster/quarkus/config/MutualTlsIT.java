@@ -1,16 +1,21 @@
 package dev.muster.quarkus.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.client.MusterNode;
+import dev.muster.client.Planted;
 import dev.muster.client.TestCa;
 import dev.muster.quarkus.Connection;
 import io.smallrye.config.ConfigSourceFactory;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,9 +29,12 @@ class MutualTlsIT {
       node.putAsAdmin("namespaces/shop", "{}");
       node.putAsAdmin("namespaces/shop/configs/cart.json", "{\"retries\": 3}");
       node.putAsAdmin(
+          "namespaces/shop/configs/application.json?secret=true",
+          "{\"password\": \"" + Planted.PASSWORD + "\"}");
+      node.putAsAdmin(
           "access/roles/cart",
           """
-          {"grants": [{"verbs": ["read"], "on": "/namespaces/shop"}], "holders": ["cn:cart"]}
+          {"grants": [{"verbs": ["read", "reveal"], "on": "/namespaces/shop"}], "holders": ["cn:cart"]}
           """);
       ConfigSourceFactory factory =
           context -> new MusterConfigSourceFactory().sources(context, InjectionPoints.NONE);
@@ -47,6 +55,11 @@ class MutualTlsIT {
               .build();
       assertEquals(3, config.getValue("retries", Integer.class));
       Connection.from(config).orElseThrow().client().close();
+      assertEquals(Planted.PASSWORD, config.getValue("password", String.class));
+      assertEquals(List.of(), Planted.in(directory.resolve("cache")));
+      try (Stream<Path> cached = Files.list(directory.resolve("cache"))) {
+        assertTrue(cached.anyMatch(file -> file.toString().endsWith(".cache")));
+      }
     } finally {
       node.close();
     }

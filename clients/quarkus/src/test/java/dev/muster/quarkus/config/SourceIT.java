@@ -10,6 +10,8 @@ import com.sun.net.httpserver.HttpServer;
 import dev.muster.client.Await;
 import dev.muster.client.MusterNode;
 import dev.muster.client.Operator;
+import dev.muster.client.Planted;
+import dev.muster.quarkus.Connection;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigSourceFactory;
 import io.smallrye.config.ConfigurableConfigSource;
@@ -248,6 +250,18 @@ class SourceIT {
     assertEquals(
         "a", value("zone", UNREACHABLE, APP, "muster.labels=zone=a"), "cached per label set");
     assertNull(value("login", muster.uri(), APP, "muster.extensions=properties"));
+  }
+
+  @Test
+  void theCacheEncryptsASecret(@TempDir Path keys) throws Exception {
+    muster.put(ITEM + "?secret=true", "password: " + Planted.PASSWORD);
+    SmallRyeConfig plain = config(muster.uri(), APP);
+    Connection.from(plain).orElseThrow().client().close();
+    assertFalse(Planted.in(directory).isEmpty(), "without a credential");
+
+    String key = "muster.cache-key-file=" + Files.writeString(keys.resolve("key"), "0".repeat(32));
+    assertEquals(Planted.PASSWORD, value("password", UNREACHABLE, APP, key));
+    assertEquals(List.of(), Planted.in(directory));
   }
 
   @Test

@@ -108,6 +108,9 @@ final class Clients {
     } else if (settings.tokenFile() != null) {
       builder.tokenFile(settings.tokenFile());
     }
+    Binder.get(environment)
+        .bind("muster.cache-key-file", Path.class)
+        .ifBound(builder::cacheKeyFile);
     MusterProperties.Tls tls = settings.tls();
     if (tls.ca() != null) {
       builder.caCertificates(tls.ca());

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.client.Muster;
+import dev.muster.client.MusterNode;
+import dev.muster.client.Planted;
 import dev.muster.spring.config.StartupException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -80,6 +82,24 @@ class StartupIT extends Fixture {
       online.close();
       assertThat(start(down).getBean(Shop.Settings.class).getPoolSize()).isEqualTo(7);
     }
+  }
+
+  @Test
+  void startsFromAnEncryptedCacheIfItHasASecret() throws Exception {
+    String key =
+        "muster.cache-key-file=" + Files.writeString(directory.resolve("key"), "0".repeat(32));
+    operator.put("shop.yml?secret=true", "password: " + Planted.PASSWORD);
+    var online = start(key);
+    operator.awaitReport("shop.yml", "applied");
+    online.close();
+    assertThat(Planted.in(directory.resolve("cache"))).isEmpty();
+
+    String down = "muster.url=http://127.0.0.1:" + MusterNode.freePort();
+    assertThatThrownBy(() -> start(down, "muster.start-timeout=100ms"))
+        .hasMessageContaining("no cached copy");
+    assertThat(start(down, key).getEnvironment().getProperty("password"))
+        .isEqualTo(Planted.PASSWORD);
+    assertThat(Planted.in(directory.resolve("cache"))).isEmpty();
   }
 
   @Test

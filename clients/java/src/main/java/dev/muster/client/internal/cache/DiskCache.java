@@ -1,39 +1,30 @@
 package dev.muster.client.internal.cache;
 
-import java.io.ByteArrayOutputStream;
+import dev.muster.client.internal.concurrent.Timer;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.time.Instant;
-import java.util.Arrays;
-import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the last known version of each resource in its own file: a few header lines, then the
- * content. The first line holds the SHA-256 of the rest. Files are written to a temporary name,
- * fsynced and renamed, so they are always complete.
+ * Stores the last known version of each resource in its own file. If the client has a credential, a
+ * version with a secret is encrypted, and is encrypted again when the credential rotates.
  *
  * <p>The cache is only a fallback, so failures are logged and not thrown. Thread-safe; processes
  * may share a directory.
@@ -42,72 +33,48 @@ public final class DiskCache {
   public static final int FILES_MAX = 10_000;
   public static final int FILE_BYTES_MAX = 64 << 20;
   public static final long ABANDONED_AFTER_MILLIS = 10 * 60_000;
+  public static final long CREDENTIAL_CHECK_MILLIS = 1_000;
   private static final Logger LOG = System.getLogger(DiskCache.class.getName());
-  private static final String MAGIC = "muster-cache 2 ";
 
-  /** The format of version 0.3.0 and earlier, which lacks the line with the cluster. */
-  private static final String MAGIC_WITHOUT_CLUSTER = "muster-cache 1 ";
+  private final CacheFiles files;
 
-  private static final String SUFFIX = ".cache";
-  private static final String LOCK_SUFFIX = ".lock";
-  private static final String TEMPORARY_PREFIX = "new-";
-  private static final String TEMPORARY = ".tmp";
-  private static final int SHA256_HEX_CHARS = 64;
+  /** Null if the client has no credential. */
+  private final @Nullable CacheKeys keys;
 
-  private final Path directory;
   private final AtomicInteger fileCount = new AtomicInteger();
 
   /** The versions that this process last wrote or read, to skip writes that are not newer. */
   private final Map<String, ResourceSnapshot> known = new ConcurrentHashMap<>();
 
-  /** The resources whose write failure has already been logged. */
+  /** The actions whose failure has already been logged. */
   private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
-  /** Changes to the directory share the read lock, so that {@link #close} can wait for them. */
+  /** Changes share the read lock, so that {@link #close} and a rotation can wait for them. */
   private final ReadWriteLock changes = new ReentrantReadWriteLock();
 
   private final HeldLocks locks = new HeldLocks();
 
   private volatile boolean isClosed;
 
-  /** Creates the directory if needed, accessible only to its owner. */
+  private interface Change {
+    void run() throws IOException;
+  }
+
+  /** Opens the cache of a client without a credential, which encrypts nothing. */
   public DiskCache(Path directory) throws IOException {
-    this.directory = directory;
-    if (!Files.isDirectory(directory)) {
-      Files.createDirectories(directory, ownerOnly("rwx------"));
-    }
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, "*" + SUFFIX)) {
-      for (Path ignored : found) {
-        fileCount.incrementAndGet();
-      }
-    }
-    deleteAbandonedFiles();
+    this(directory, null);
   }
 
-  /** Deletes temporary files left by killed processes. Recent ones may still be in use. */
-  private void deleteAbandonedFiles() throws IOException {
-    Instant cutoff = Instant.now().minusMillis(ABANDONED_AFTER_MILLIS);
-    try (DirectoryStream<Path> found =
-        Files.newDirectoryStream(directory, TEMPORARY_PREFIX + "*" + TEMPORARY)) {
-      for (Path abandoned : found) {
-        try {
-          if (Files.getLastModifiedTime(abandoned).toInstant().isBefore(cutoff)) {
-            Files.deleteIfExists(abandoned);
-          }
-        } catch (IOException e) {
-          // Another process may have removed it.
-          LOG.log(Level.DEBUG, "Cannot remove " + abandoned, e);
-        }
-      }
-    }
-  }
-
-  private static FileAttribute<?>[] ownerOnly(String permissions) {
-    return FileSystems.getDefault().supportedFileAttributeViews().contains("posix")
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-        }
-        : new FileAttribute<?>[0];
+  /**
+   * Creates the directory if needed, accessible only to its owner.
+   *
+   * @param credential returns the current text from which the key is derived
+   */
+  public DiskCache(Path directory, @Nullable Supplier<String> credential) throws IOException {
+    files = new CacheFiles(directory);
+    keys = credential == null ? null : new CacheKeys(credential);
+    fileCount.set(files.list().size());
+    files.deleteAbandoned();
   }
 
   /**
@@ -117,7 +84,7 @@ public final class DiskCache {
    * @param resource its path below {@code /api/v1/}
    */
   public void write(String resource, ResourceSnapshot snapshot) {
-    unlessClosed(() -> write(resource, snapshot, false));
+    unlessClosed(changes.readLock(), () -> write(resource, snapshot, false));
   }
 
   /**
@@ -126,7 +93,7 @@ public final class DiskCache {
    * names would fill the disk.
    */
   public void writeWatched(String resource, ResourceSnapshot snapshot) {
-    unlessClosed(() -> write(resource, snapshot, true));
+    unlessClosed(changes.readLock(), () -> write(resource, snapshot, true));
   }
 
   private void write(String resource, ResourceSnapshot snapshot, boolean cacheAbsence) {
@@ -136,90 +103,149 @@ public final class DiskCache {
           if (isUpToDate(before, snapshot)) {
             return before;
           }
-          Path file = file(resource);
+          Path file = files.of(resource);
           boolean exists = Files.exists(file);
           boolean isCacheable = snapshot.exists() || cacheAbsence;
           if (!exists && (!isCacheable || fileCount.get() >= FILES_MAX)) {
             return before;
           }
+          String action = "cache " + resource + " in " + file;
           try {
             ResourceSnapshot cached = replace(resource, file, snapshot);
             if (!exists) {
               fileCount.incrementAndGet();
             }
-            failing.remove(resource);
+            failing.remove(action);
             // Omit the content, which the watches already hold in memory.
             return cached.withoutContent();
           } catch (IOException | RuntimeException e) {
-            LOG.log(
-                failing.add(resource) ? Level.WARNING : Level.DEBUG,
-                "Cannot cache " + resource + " in " + file + "; will retry",
-                e);
+            logFailure(action, e);
             return before;
           }
         });
   }
 
   /** Returns whether the cached version is from the same cluster, and newer or the same. */
-  private static boolean isUpToDate(@Nullable ResourceSnapshot cached, ResourceSnapshot snapshot) {
-    return cached != null
-        && cached.cluster().equals(snapshot.cluster())
-        && (cached.asOf() > snapshot.asOf() || cached.modified() == snapshot.modified());
+  private boolean isUpToDate(@Nullable ResourceSnapshot cached, ResourceSnapshot snapshot) {
+    if (cached == null || !cached.cluster().equals(snapshot.cluster())) {
+      return false;
+    }
+    boolean isStoredAlike = keys == null || cached.isSecret() == snapshot.isSecret();
+    return cached.asOf() > snapshot.asOf()
+        || (cached.modified() == snapshot.modified() && isStoredAlike);
   }
 
   /** Returns the version in the file afterwards, which may be a newer one from another process. */
   private ResourceSnapshot replace(String resource, Path file, ResourceSnapshot snapshot)
       throws IOException {
-    byte[] bytes = encode(resource, snapshot);
-    if (bytes.length > FILE_BYTES_MAX) {
-      throw new IOException("more than " + FILE_BYTES_MAX + " bytes");
+    byte[] plain = CacheFormat.encode(resource, snapshot, keys != null);
+    var kept = new AtomicReference<@Nullable ResourceSnapshot>();
+    files.replaceIf(
+        file,
+        keys != null && snapshot.isSecret() ? keys.current().encrypt(plain) : plain,
+        () -> {
+          Stored found = load(resource);
+          if (found != null && !found.isExposed && isUpToDate(found.snapshot, snapshot)) {
+            kept.set(found.snapshot);
+          }
+          return kept.get() == null;
+        });
+    return Objects.requireNonNullElse(kept.get(), snapshot);
+  }
+
+  /**
+   * Encrypts the plain files that turn out to hold a secret, whichever process has written them.
+   *
+   * @param prefix the start of the resources to consider
+   */
+  public void encrypt(String prefix, BiPredicate<String, ResourceSnapshot> holdsSecret) {
+    if (keys == null) {
+      return;
     }
-    Path temporary =
-        Files.createTempFile(directory, TEMPORARY_PREFIX, TEMPORARY, ownerOnly("rw-------"));
+    CacheKeys own = keys;
+    CacheFiles.Rewriter encryption =
+        stored -> {
+          CacheFormat.Entry entry = plainEntry(stored);
+          return entry != null
+                  && entry.resource().startsWith(prefix)
+                  && holdsSecret.test(entry.resource(), entry.snapshot())
+              ? own.current().encrypt(stored)
+              : null;
+        };
+    change("encrypt the cache of " + prefix, () -> files.deletePlainTemporaries(prefix));
+    change("encrypt the cache of " + prefix, () -> rewriteAll(encryption));
+  }
+
+  private static CacheFormat.@Nullable Entry plainEntry(byte[] stored) {
     try {
-      try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-        ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        while (buffer.hasRemaining()) {
-          channel.write(buffer);
-        }
-        channel.force(true);
-      }
-      CacheLock lock = CacheLock.acquire(directory);
+      return CacheKey.isEncrypted(stored) ? null : CacheFormat.decode(stored);
+    } catch (IOException corrupt) {
+      return null;
+    }
+  }
+
+  /** Rewrites every file, even if one of them fails. */
+  private void rewriteAll(CacheFiles.Rewriter rewriter) throws IOException {
+    IOException failure = null;
+    for (Path file : files.list()) {
       try {
-        ResourceSnapshot found = read(resource, file);
-        if (found != null && isUpToDate(found, snapshot)) {
-          return found;
+        if (Files.isReadable(file)) { // Another user's file is not ours to rewrite.
+          files.rewrite(file, rewriter);
         }
-        Files.move(
-            temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-      } finally {
-        lock.close();
+      } catch (IOException e) {
+        failure = e;
       }
-    } finally {
-      Files.deleteIfExists(temporary);
     }
-    try (FileChannel entries = FileChannel.open(directory, StandardOpenOption.READ)) {
-      entries.force(true);
-    } catch (IOException e) {
-      // Some platforms cannot open a directory. The rename is still atomic.
+    if (failure != null) {
+      throw failure;
     }
-    return snapshot;
+  }
+
+  /** Follows the credential's rotations until the cache is closed. Needs no server. */
+  public void followCredential(Timer timer, Executor io) {
+    if (keys != null && !isClosed) {
+      followRotation();
+      var unused =
+          timer.after(CREDENTIAL_CHECK_MILLIS, () -> io.execute(() -> followCredential(timer, io)));
+    }
+  }
+
+  /** Encrypts the files of earlier credentials with the current one, if there are any. */
+  private void followRotation() {
+    if (keys == null) {
+      return;
+    }
+    CacheKeys own = keys;
+    own.refresh();
+    List<CacheKey> retired = own.retired();
+    if (retired.isEmpty()) {
+      return;
+    }
+    CacheFiles.Rewriter rotation =
+        stored -> {
+          byte[] plain = CacheKey.isEncrypted(stored) ? CacheKeys.decrypt(stored, retired) : null;
+          return plain == null ? null : own.current().encrypt(plain);
+        };
+    // The write lock waits for the writes that still use a retired key.
+    change(
+        changes.writeLock(),
+        "encrypt the cache with the new credential",
+        () -> {
+          rewriteAll(rotation);
+          own.forget(retired);
+        });
   }
 
   /** Removes a resource from the cache, if it is there. */
   public void delete(String resource) {
-    unlessClosed(() -> remove(resource));
-  }
-
-  private void remove(String resource) {
-    known.remove(resource);
-    try {
-      if (Files.deleteIfExists(file(resource))) {
-        fileCount.decrementAndGet();
-      }
-    } catch (IOException e) {
-      LOG.log(Level.WARNING, "Cannot remove " + resource + " from the cache", e);
-    }
+    change(
+        "remove " + resource + " from the cache",
+        () -> {
+          known.remove(resource);
+          if (Files.deleteIfExists(files.of(resource))) {
+            fileCount.decrementAndGet();
+          }
+        });
   }
 
   /**
@@ -227,35 +253,61 @@ public final class DiskCache {
    * advisory. Returns false if another client holds it.
    */
   public boolean tryLock(String resource) {
-    return locks.tryLock(file(resource, LOCK_SUFFIX));
+    return locks.tryLock(files.lockOf(resource));
   }
 
   public void unlock(String resource) {
-    locks.unlock(file(resource, LOCK_SUFFIX));
+    locks.unlock(files.lockOf(resource));
   }
 
-  private void unlessClosed(Runnable change) {
-    changes.readLock().lock();
+  private void change(String action, Change change) {
+    change(changes.readLock(), action, change);
+  }
+
+  private void change(Lock lock, String action, Change change) {
+    unlessClosed(
+        lock,
+        () -> {
+          try {
+            change.run();
+            failing.remove(action);
+          } catch (IOException | RuntimeException e) {
+            logFailure(action, e);
+          }
+        });
+  }
+
+  private void unlessClosed(Lock lock, Runnable change) {
+    lock.lock();
     try {
       if (!isClosed) {
         change.run();
       }
     } finally {
-      changes.readLock().unlock();
+      lock.unlock();
     }
+  }
+
+  private void logFailure(String action, Exception failure) {
+    LOG.log(failing.add(action) ? Level.WARNING : Level.DEBUG, "Cannot " + action, failure);
   }
 
   /** Waits for the writes in progress and ignores later ones, so the directory can be removed. */
   public void close(long timeoutMillis) {
-    isClosed = true;
-    locks.close();
     try {
       if (changes.writeLock().tryLock(timeoutMillis, TimeUnit.MILLISECONDS)) {
-        changes.writeLock().unlock();
+        try {
+          followRotation();
+          isClosed = true;
+        } finally {
+          changes.writeLock().unlock();
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    isClosed = true;
+    locks.close();
   }
 
   /** Returns the cached revisions, possibly without content. Reads the disk only once. */
@@ -264,95 +316,65 @@ public final class DiskCache {
     return found == null ? read(resource) : found;
   }
 
-  /** Returns the cached version, or null if it is missing or corrupt. */
+  /**
+   * Returns the cached version, or null if it is missing, corrupt or encrypted with another
+   * credential. Encrypts an item that was stored in plain text although it may be a secret.
+   */
   public @Nullable ResourceSnapshot read(String resource) {
-    ResourceSnapshot found = read(resource, file(resource));
-    if (found != null) {
-      known.merge(resource, found.withoutContent(), (a, b) -> a.isNewerThan(b) ? a : b);
+    Stored found = load(resource);
+    if (found == null) {
+      return null;
     }
-    return found;
+    if (keys != null && found.isExposed) {
+      CacheKeys own = keys;
+      change(
+          "encrypt the cache of " + resource,
+          () -> {
+            files.deletePlainTemporaries(resource + "\n");
+            files.rewrite(
+                files.of(resource),
+                stored -> CacheKey.isEncrypted(stored) ? null : own.current().encrypt(stored));
+          });
+    }
+    known.merge(resource, found.snapshot.withoutContent(), (a, b) -> a.isNewerThan(b) ? a : b);
+    return found.snapshot;
   }
 
-  private static @Nullable ResourceSnapshot read(String resource, Path file) {
+  /**
+   * A version in a file.
+   *
+   * @param isExposed whether it is in plain text, although this client would encrypt it
+   */
+  private record Stored(ResourceSnapshot snapshot, boolean isExposed) {}
+
+  private @Nullable Stored load(String resource) {
+    Path file = files.of(resource);
     try {
-      if (Files.size(file) > FILE_BYTES_MAX) {
-        throw new IOException("the file exceeds the size limit");
+      byte[] stored = CacheFiles.read(file);
+      if (stored == null) {
+        return null;
       }
-      return decode(resource, Files.readAllBytes(file));
-    } catch (NoSuchFileException e) {
-      return null;
+      boolean isEncrypted = CacheKey.isEncrypted(stored);
+      CacheFormat.Entry entry = CacheFormat.decode(isEncrypted ? decrypt(stored) : stored);
+      if (!entry.resource().equals(resource)) {
+        throw new IOException("the file belongs to " + entry.resource());
+      }
+      failing.remove(resource);
+      return isEncrypted
+          ? new Stored(entry.snapshot().asSecret(), false)
+          : new Stored(entry.snapshot(), keys != null && entry.snapshot().isSecret());
     } catch (IOException | RuntimeException e) {
       LOG.log(
-          Level.WARNING,
-          "The cache file " + file + " of " + resource + " is corrupt and was ignored: " + e);
+          failing.add(resource) ? Level.WARNING : Level.DEBUG,
+          "The cache file " + file + " of " + resource + " was ignored: " + e);
       return null;
     }
   }
 
-  private Path file(String resource) {
-    return file(resource, SUFFIX);
-  }
-
-  private Path file(String resource, String suffix) {
-    return directory.resolve(sha256(resource.getBytes(StandardCharsets.UTF_8)) + suffix);
-  }
-
-  private static byte[] encode(String resource, ResourceSnapshot snapshot) {
-    ByteArrayOutputStream rest = new ByteArrayOutputStream();
-    rest.writeBytes(
-        String.join(
-                "\n",
-                resource,
-                Long.toString(snapshot.asOf()),
-                Long.toString(snapshot.modified()),
-                snapshot.contentType(),
-                snapshot.cluster(),
-                "")
-            .getBytes(StandardCharsets.UTF_8));
-    rest.writeBytes(snapshot.content());
-    ByteArrayOutputStream all = new ByteArrayOutputStream();
-    all.writeBytes((MAGIC + sha256(rest.toByteArray()) + "\n").getBytes(StandardCharsets.US_ASCII));
-    all.writeBytes(rest.toByteArray());
-    return all.toByteArray();
-  }
-
-  private static ResourceSnapshot decode(String resource, byte[] all) throws IOException {
-    int headChars = MAGIC.length() + SHA256_HEX_CHARS + 1;
-    if (all.length < headChars) {
-      throw new IOException("the file is truncated");
+  private byte[] decrypt(byte[] stored) throws IOException {
+    if (keys == null) {
+      throw new IOException("it is encrypted, and this client has no credential or cache key file");
     }
-    byte[] rest = Arrays.copyOfRange(all, headChars, all.length);
-    String head = new String(all, 0, headChars, StandardCharsets.US_ASCII);
-    boolean hasCluster = head.startsWith(MAGIC);
-    if (!head.equals((hasCluster ? MAGIC : MAGIC_WITHOUT_CLUSTER) + sha256(rest) + "\n")) {
-      throw new IOException("checksum mismatch or unknown format");
-    }
-    String[] lines = new String[hasCluster ? 5 : 4];
-    int start = 0;
-    for (int i = 0; i < lines.length; i++) {
-      int end = start;
-      while (rest[end] != '\n') {
-        end++;
-      }
-      lines[i] = new String(rest, start, end - start, StandardCharsets.UTF_8);
-      start = end + 1;
-    }
-    if (!lines[0].equals(resource)) {
-      throw new IOException("the file belongs to " + lines[0]);
-    }
-    return new ResourceSnapshot(
-        hasCluster ? lines[4] : "",
-        Long.parseLong(lines[1]),
-        Long.parseLong(lines[2]),
-        lines[3],
-        Arrays.copyOfRange(rest, start, rest.length));
-  }
-
-  private static String sha256(byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // Every Java platform has SHA-256.
-    }
+    return keys.decrypt(stored);
   }
 }

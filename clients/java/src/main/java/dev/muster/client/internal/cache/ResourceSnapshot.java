@@ -11,12 +11,24 @@ import java.util.Arrays;
  * @param asOf the store revision that it was read at
  * @param modified the revision that last modified it, or 0 if it does not exist
  * @param contentType empty if it does not exist
+ * @param isSecret whether the content may hold a secret, so that the cache encrypts it
  */
 @SuppressWarnings("ArrayRecordComponent") // The array is never compared or modified.
 public record ResourceSnapshot(
-    String cluster, long asOf, long modified, String contentType, byte[] content) {
+    String cluster,
+    long asOf,
+    long modified,
+    String contentType,
+    byte[] content,
+    boolean isSecret) {
   /** The content type when a response has none. */
   public static final String TYPE_UNKNOWN = "application/octet-stream";
+
+  /** Creates a snapshot that holds no secret. */
+  public ResourceSnapshot(
+      String cluster, long asOf, long modified, String contentType, byte[] content) {
+    this(cluster, asOf, modified, contentType, content, false);
+  }
 
   public static ResourceSnapshot absent(String cluster, long asOf) {
     return new ResourceSnapshot(cluster, asOf, 0, "", new byte[0]);
@@ -28,7 +40,8 @@ public record ResourceSnapshot(
         response.revision(),
         response.etag(),
         response.headers().firstValue("Content-Type").orElse(TYPE_UNKNOWN),
-        response.body());
+        response.body(),
+        response.revealsSecret());
   }
 
   public boolean exists() {
@@ -52,17 +65,23 @@ public record ResourceSnapshot(
   }
 
   ResourceSnapshot withoutContent() {
-    return new ResourceSnapshot(cluster, asOf, modified, "", new byte[0]);
+    return new ResourceSnapshot(cluster, asOf, modified, "", new byte[0], isSecret);
+  }
+
+  public ResourceSnapshot asSecret() {
+    return new ResourceSnapshot(cluster, asOf, modified, contentType, content, true);
   }
 
   public ResourceSnapshot withModified(long tag) {
-    return tag == modified ? this : new ResourceSnapshot(cluster, asOf, tag, contentType, content);
+    return tag == modified
+        ? this
+        : new ResourceSnapshot(cluster, asOf, tag, contentType, content, isSecret);
   }
 
   /** Returns this content as confirmed at a later store revision. */
   public ResourceSnapshot asOf(long revision) {
     return revision <= asOf
         ? this
-        : new ResourceSnapshot(cluster, revision, modified, contentType, content);
+        : new ResourceSnapshot(cluster, revision, modified, contentType, content, isSecret);
   }
 }

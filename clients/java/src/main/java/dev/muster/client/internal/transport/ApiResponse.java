@@ -36,6 +36,11 @@ public record ApiResponse(
     return headers.firstValue(CUT_OFF).isPresent();
   }
 
+  /** Returns whether the response may contain a secret. */
+  public boolean revealsSecret() {
+    return headers.firstValue("Muster-Revealed").isPresent();
+  }
+
   public boolean closesConnection() {
     return headers.allValues("Connection").stream().anyMatch("close"::equalsIgnoreCase);
   }

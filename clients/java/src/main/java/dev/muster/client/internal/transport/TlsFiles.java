@@ -112,7 +112,8 @@ public record TlsFiles(@Nullable Path ca, @Nullable Path certificate, @Nullable 
     }
   }
 
-  private static byte[] read(Path file) {
+  /** Reads a small file with a key or certificates, or throws an IllegalArgumentException. */
+  public static byte[] read(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] content = in.readNBytes(FILE_BYTES_MAX + 1);
       if (content.length > FILE_BYTES_MAX) {
