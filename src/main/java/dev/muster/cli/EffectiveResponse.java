@@ -47,6 +47,25 @@ record EffectiveResponse(JsonNode body, String etag, String cluster, boolean isC
     return revisions;
   }
 
+  /** Returns the names of the secret items among the layers. */
+  List<String> secrets() {
+    return body.path("layers")
+        .valueStream()
+        .filter(layer -> layer.path("secret").asBoolean())
+        .map(layer -> layer.path("item").asText())
+        .toList();
+  }
+
+  /** Returns the merged properties as the server has resolved them. */
+  SortedMap<String, Property> resolved() {
+    SortedMap<String, Property> values = new TreeMap<>();
+    for (JsonNode property : body.path("properties")) {
+      values.put(
+          property.path("key").asText(), asWritten(property.<ObjectNode>deepCopy().without("raw")));
+    }
+    return values;
+  }
+
   /** Returns the layers that are env files, from the lowest precedence to the highest. */
   List<JsonNode> envFiles() {
     return body.path("layers").valueStream().filter(layer -> layer.has("envText")).toList();
@@ -83,13 +102,7 @@ record EffectiveResponse(JsonNode body, String etag, String cluster, boolean isC
   String describeUnresolved(String key, String reference) {
     JsonNode property = Objects.requireNonNull(byKey(each -> each).get(key));
     // In a secret, what looks like a reference may be a part of a password.
-    boolean isSecret =
-        body.path("layers")
-            .valueStream()
-            .anyMatch(
-                layer ->
-                    layer.path("item").equals(property.path("item"))
-                        && layer.path("secret").asBoolean());
+    boolean isSecret = secrets().contains(property.path("item").asText());
     return ("%s, line %d: %s in %s has no value. Define it, give it a default as in"
             + " ${name:default}, or write \\${ for literal text.")
         .formatted(

@@ -19,6 +19,8 @@ import picocli.CommandLine.Mixin;
     description = "Run a program with its configuration in environment variables.",
     showEndOfOptionsDelimiterInUsageHelp = true)
 final class RunCommand implements Callable<Integer> {
+  private static final String PROTECTION = "encrypt the cache";
+
   @Mixin final RunOptions options = new RunOptions();
 
   private final ConnectionOptions connection;
@@ -39,7 +41,7 @@ final class RunCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     options.validate();
     ApiClient api = connection.open();
-    RunCache cache = new RunCache(connection, options);
+    RunCache cache = new RunCache(connection, options, terminal);
     proven =
         cache
             .read()
@@ -121,9 +123,17 @@ final class RunCommand implements Callable<Integer> {
     var watch =
         new RunWatch(
             client, values, served, served == null ? null : failures.get(served.variables()));
-    var outcome =
-        new RunProcess(client, watch, hasFallback, ran -> remember(client, cache, ran))
-            .run(signals);
+    RunClient.Task protection = () -> cache.protect(watch.latest().response());
+    RunProcess.Outcome outcome;
+    client.repeat(PROTECTION, protection);
+    try {
+      outcome =
+          new RunProcess(client, watch, hasFallback, ran -> remember(client, cache, ran))
+              .run(signals);
+    } finally {
+      client.close();
+      client.attempt(PROTECTION, protection);
+    }
     String failure = outcome.failure();
     if (failure != null) {
       client.note(failure);

@@ -116,6 +116,12 @@ final class RunOptions {
       description = "Keeps the last values that ran. Default: ~/.cache/muster/run.")
   Path cacheDirectory = Path.of(home(), ".cache", "muster", "run");
 
+  @Option(
+      names = "--cache-key-file",
+      paramLabel = "FILE",
+      description = "At least 16 random bytes that encrypt cached secrets. Default: the token.")
+  @Nullable Path cacheKeyFile;
+
   /** For a user ID without an account, as in many containers, Java 17 gives "?" as the home. */
   private static String home() {
     String home = System.getProperty("user.home");
