@@ -120,6 +120,14 @@ test("a user without the reveal permission cannot see a secret's content", async
   await page.getByText("You need the reveal permission").waitFor();
   expect(await page.getByRole("button", { name: "Reveal" }).count()).toBe(0);
   expect(await page.getByText("hunter").count()).toBe(0);
+
+  const pay = "namespaces/vault/configs/pay";
+  await muster.call("PUT", `${pay}.properties`, "password=development", admin);
+  await muster.call("PUT", `${pay}-prod.properties?secret=true`, "password=hunter2", admin);
+  await page.goto(`${env.url}/#/ns/vault/applications/pay`);
+  const marks = page.getByText("a secret may override this");
+  await marks.waitFor();
+  expect(await marks.count()).toBe(1);
   browser.expectNoErrors();
 });
 

@@ -2933,6 +2933,8 @@ export interface components {
             profiles: string[];
             /** @description The changed secret items that the application reads. Their values are never listed, and their keys only if they are env files that the caller may reveal */
             secrets: string[];
+            /** @description The unchanged secrets that the application reads. The comparison leaves them out, so they may override any of the `keys`; absent if there are none */
+            withheld?: string[];
         };
         ApplicationDetail: {
             /** @description The items that it includes or requests by name, but that do not exist. Reading its configuration needs `read` on these too */
@@ -13472,6 +13474,8 @@ export interface operations {
                 items?: string;
                 /** @description The client's labels, for example `zone=a,tier=gold` */
                 labels?: string;
+                /** @description `true` leaves out the secrets that the caller may not reveal, and lists them in `ignored`. They may override any value. Requires `as=json` */
+                partial?: boolean;
                 /** @description Comma-separated profiles. Later profiles override earlier ones */
                 profile?: string;
                 /** @description `false` leaves references unresolved */
@@ -13603,6 +13607,8 @@ export interface operations {
                 items?: string;
                 /** @description The client's labels, for example `zone=a,tier=gold` */
                 labels?: string;
+                /** @description `true` leaves out the secrets that the caller may not reveal, and lists them in `ignored`. They may override any value. Requires `as=json` */
+                partial?: boolean;
                 /** @description Comma-separated profiles. Later profiles override earlier ones */
                 profile?: string;
                 /** @description `false` leaves references unresolved */

@@ -14,6 +14,7 @@ import {
 } from "./api";
 import { SelectionFields } from "./SelectionFields";
 import { Value } from "./Value";
+import { Withheld } from "./Withheld";
 
 const TITLE = "Enable application-named layers";
 
@@ -78,7 +79,8 @@ export function AppNamedLayersDialog({
   );
 }
 
-function Changes({ preview: { changes = [], problemBefore } }: { preview: Configuration }) {
+function Changes({ preview }: { preview: Configuration }) {
+  const { changes = [], problemBefore } = preview;
   if (problemBefore !== undefined) {
     return (
       <Alert
@@ -91,14 +93,21 @@ function Changes({ preview: { changes = [], problemBefore } }: { preview: Config
       </Alert>
     );
   }
-  if (changes.length === 0) return <p>No property changes.</p>;
+  if (changes.length === 0) {
+    return (
+      <p>
+        No property changes. <Withheld configuration={preview} />
+      </p>
+    );
+  }
   const cell = (name: string, property: Property | undefined) => (
     <Td modifier="breakWord">
       {property ? (
         <Value name={name} property={property} />
       ) : (
         <span className="muster-subtle">not set</span>
-      )}
+      )}{" "}
+      <Withheld configuration={preview} />
     </Td>
   );
   return (

@@ -6,6 +6,7 @@ import { useSidePanel } from "../../ui/useSidePanel";
 import { useKeyUsage, type ValueColumn } from "./api";
 import { SourceLink } from "./SourceLink";
 import { Value } from "./Value";
+import { Withheld } from "./Withheld";
 import "./values.css";
 
 const SHOWN_MAX = 100;
@@ -92,6 +93,7 @@ function ColumnValue({ name, column }: { name: string; column: ValueColumn }) {
     <PanelSection title={`With ${title}`} hint="">
       <li>
         <Value name={`value of ${name} for ${title}`} property={property} />
+        <Withheld configuration={column} />
         {property.raw !== undefined && (
           <span>
             Raw:{" "}

@@ -7,11 +7,12 @@ import type { Cell } from "./matrix";
 import type { PendingValue } from "./pendingValues";
 import { PropertyValue } from "./PropertyValue";
 import { SourceLink } from "./SourceLink";
+import { Withheld } from "./Withheld";
 
 /** A value above its origin, or a pending or canary value above the published one. */
 export function ValueCell({
   name,
-  column: { namespace, title, unresolved, canary },
+  column: { namespace, title, unresolved, canary, ignored },
   cell: { property, differs, other },
   pending,
   onEdit,
@@ -74,6 +75,7 @@ export function ValueCell({
           )}
         </>
       )}
+      <Withheld configuration={{ ignored }} />
       <span className="application-cell-actions">
         {edit && (
           <Button

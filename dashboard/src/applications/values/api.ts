@@ -48,7 +48,7 @@ async function getEffective(
   signal: AbortSignal,
   canaries?: true,
 ): Promise<Configuration> {
-  const query = { profile, labels, asApplication: true, canaries };
+  const query = { profile, labels, asApplication: true, partial: true, canaries };
   const options = { path: { namespace, app }, query, signal };
   return formWith("activeProfiles", await get(EFFECTIVE, options));
 }
@@ -85,7 +85,7 @@ export function useAppNamedLayersPreview(namespace: string, typed: ConfigSelecti
     queryKey: ["effective", "preview", namespace, app, profile, labels],
     queryFn: async ({ signal }) => {
       const path = { namespace, app };
-      const query = { profile, labels, diff: true };
+      const query = { profile, labels, diff: true, partial: true };
       const body = { appNamedLayers: true };
       return (await call("POST", EFFECTIVE, { path, query, body, signal })).data;
     },

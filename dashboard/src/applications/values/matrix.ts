@@ -1,4 +1,4 @@
-import type { Property, Scope } from "./api";
+import type { Configuration, Property, Scope } from "./api";
 
 export interface Row {
   readonly key: string;
@@ -50,6 +50,11 @@ export function matrixOf(
     });
     return { key, cells };
   });
+}
+
+/** Returns the secrets that a partial configuration lacks. They may override any of its values. */
+export function withheldSecrets({ ignored }: Pick<Configuration, "ignored">): string[] {
+  return ignored.filter(({ withheld }) => withheld).map(({ item }) => item);
 }
 
 /** Returns the properties that a canary adds or changes, and null for each that it removes. */

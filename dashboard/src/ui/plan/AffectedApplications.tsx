@@ -99,6 +99,9 @@ function Entry({
             <p className="muster-subtle">and {formatCount(keyCount - keys.length, "more key")}</p>
           )}
           {secrets.length > 0 && <p>Secret values may change in {formatList(secrets)}.</p>}
+          {application.withheld && (
+            <p>These values may be overridden by secrets in {formatList(application.withheld)}.</p>
+          )}
           {instanceCount > 0 && (
             <ul className="plan-instances" aria-label={`Instances of ${name}`}>
               {instances.map(({ id, address, port, health }) => (

@@ -255,7 +255,7 @@ EffectiveLayer:
 
 Ignored:
   reason: Why the item or document does not apply
-  withheld: True for a secret that the caller may not reveal; otherwise absent
+  withheld: True for a secret that the caller may not reveal, with `partial=true`; otherwise absent
   optIn: True if it would apply with the namespace setting `appNamedLayers`; otherwise absent
 
 EffectiveProperty:
@@ -427,7 +427,7 @@ AffectedApplication:
   line: The line of that definition; absent if there is none
   value: The key's effective value; absent if it is not defined
   through: The keys whose values depend on the key, directly or indirectly
-  problem: Why the configuration cannot be computed; absent if it can
+  problem: Why the value is unknown, as when the configuration fails to load or has a secret; absent otherwise
 
 TimelinePage:
   changes: The changes, newest first

@@ -7,6 +7,7 @@ ApplicationChange:
   keyCount: The number of keys whose effective value changes
   keys: The changed keys, without list entries that an insertion or a removal has only moved; fewer than `keyCount` if a limit is reached
   secrets: The changed secret items that the application reads. Their values are never listed, and their keys only if they are env files that the caller may reveal
+  withheld: The unchanged secrets that the application reads. The comparison leaves them out, so they may override any of the `keys`; absent if there are none
   problem: Why the application's configuration would fail to load; absent if it loads
   instanceCount: The number of registered instances of the service with this name that the labels select, without those that are known to run other profiles
   instances: The first of these instances

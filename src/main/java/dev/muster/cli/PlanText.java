@@ -185,6 +185,8 @@ final class PlanText {
       lines.add("  changed keys that are not shown: " + omittedKeys);
     }
     app.path("secrets").forEach(item -> lines.add("  the secret " + item.asText() + " changes"));
+    app.path("withheld")
+        .forEach(item -> lines.add("  the secret " + item.asText() + " may override these values"));
     if (app.hasNonNull("problem")) {
       lines.add("  would fail to load: " + app.path("problem").asText());
     }

@@ -6,7 +6,6 @@ import dev.muster.bridge.engine.Bridge;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.bridge.engine.RemoteRegistry.RejectedCopyException;
 import dev.muster.bridge.engine.SyncContext;
-import dev.muster.config.ConfigLimits;
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.Layer;
@@ -15,9 +14,12 @@ import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.merge.EffectiveConfig;
 import dev.muster.config.effective.search.EncryptedValues;
 import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
 import dev.muster.config.secret.TextCipher;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.format.Property;
 import dev.muster.format.edit.PropertyForm;
 import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteResponse;
@@ -28,15 +30,18 @@ import dev.muster.store.memory.Heap;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,11 +143,31 @@ final class ConfigFiller {
         : String.valueOf(rejected.getMessage());
   }
 
+  /**
+   * Returns the values that do not come from a secret. A key that a secret overrides is absent, and
+   * so is the whole of a list with a secret element.
+   */
+  private static SortedMap<String, Property> plainValues(EffectiveConfig effective) {
+    UnaryOperator<String> listOf = key -> key.replaceFirst("(?s)\\[\\d+].*", "");
+    Set<String> secret = new HashSet<>();
+    effective
+        .properties()
+        .forEach(
+            (key, setting) -> {
+              if (setting.isSecret()) {
+                secret.add(listOf.apply(key));
+              }
+            });
+    SortedMap<String, Property> values = effective.values();
+    values.keySet().removeIf(key -> secret.contains(listOf.apply(key)));
+    return values;
+  }
+
+  /** Returns whether a secret has a release that is plain, or was rewritten to encrypt it. */
   private static boolean wasPlain(State state, String namespace, String item) {
-    return Releases.page(state, namespace, item, Long.MAX_VALUE, ConfigLimits.RETAINED_RELEASES_MAX)
-        .entries()
-        .stream()
-        .anyMatch(at -> at.action() != Releases.Action.DELETED && !at.metadata().isSecret());
+    return state.tree().children(Releases.path(namespace, item)).values().stream()
+        .filter(Configs::isItem)
+        .anyMatch(release -> !Content.of(release).isEncrypted() || release.stat().version() > 0);
   }
 
   /** The work of one round. The failure of an object does not keep the others from being filled. */
@@ -199,17 +224,16 @@ final class ConfigFiller {
      */
     private void fillOrEmpty(ConfigObject object) {
       Set<String> secrets = new TreeSet<>();
-      boolean mayReveal = object.kind() == ConfigObject.Kind.SECRET;
       Viewer viewer =
           item -> {
             secrets.add(item);
-            return mayReveal;
+            return true; // A ConfigMap needs them to know which of the other values they override.
           };
       try {
         fill(object, viewer);
       } catch (MusterException broken) {
         byte[] empty = {};
-        if (!mayReveal
+        if (object.kind() != ConfigObject.Kind.SECRET
             && !object.bridge().isEmpty()
             && !object.checksum().equals(Sha256.hex(empty))
             && secrets.stream().anyMatch(item -> wasPlain(state, bridge.namespace(), item))) {
@@ -228,7 +252,7 @@ final class ConfigFiller {
         layers = EncryptedValues.decrypt(layers, cipher, viewer);
       }
       Set<String> items = layers.revisions().keySet();
-      if (layers.layers().stream().allMatch(Layer::isInactive) && layers.withheld().isEmpty()) {
+      if (layers.layers().stream().allMatch(Layer::isInactive)) {
         throw new RejectedCopyException("No item applies to the application " + application + ".");
       }
       ApplicationIndex index = ApplicationIndex.of(state, bridge.namespace());
@@ -241,11 +265,15 @@ final class ConfigFiller {
       // Spring and Quarkus resolve references in their own formats, also from the pod's
       // environment.
       boolean resolves = form == PropertyForm.TYPED || form == PropertyForm.ENV;
-      byte[] content = object.content(EffectiveConfig.of(layers, resolves).values());
+      EffectiveConfig effective = EffectiveConfig.of(layers, resolves);
+      boolean lacksSecrets =
+          object.kind() != ConfigObject.Kind.SECRET
+              && layers.layers().stream().anyMatch(Layer::isSecret);
+      byte[] content = object.content(lacksSecrets ? plainValues(effective) : effective.values());
       if (!writer.hasFilled(object) || !object.checksum().equals(Sha256.hex(content))) {
         write(object, content);
       }
-      if (!layers.withheld().isEmpty()) {
+      if (lacksSecrets) {
         report(
             object,
             "It lacks the values of secret items. Label a Secret instead, and enable 'secrets'.");

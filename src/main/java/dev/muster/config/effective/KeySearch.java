@@ -254,6 +254,11 @@ public final class KeySearch {
           ? null
           : new AffectedApplication(app, profile, null, null, null, through, null);
     }
+    List<String> secrets = effective.layers().withheld();
+    if (!secrets.isEmpty()) {
+      String problem = "The value may come from a secret: " + String.join(", ", secrets) + ".";
+      return new AffectedApplication(app, profile, null, null, null, through, problem);
+    }
     Property property = winner.property();
     return new AffectedApplication(
         app, profile, winner.layer().item(), property.line(), property.value(), through, null);

@@ -14,10 +14,13 @@ import dev.muster.bridge.engine.KubernetesSettings;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.bridge.engine.SyncContext;
 import dev.muster.config.change.DirectChanges;
+import dev.muster.config.change.SecretPast;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
+import dev.muster.config.secret.Encryptor;
+import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.config.secret.TextCipher;
@@ -39,7 +42,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ConfigFillerTest extends BridgeFixture {
-  private final Secrets secrets = new Secrets(TestMasterKeys.of("a"));
+  private final MasterKeys keys = TestMasterKeys.of("a");
+  private final Secrets secrets = new Secrets(keys);
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
   private final List<AuditEntry> audited = new ArrayList<>();
@@ -110,6 +114,15 @@ class ConfigFillerTest extends BridgeFixture {
         api.lastBody);
   }
 
+  @Test
+  void aConfigMapLacksTheKeysThatASecretOverrides() {
+    allow("*");
+    publish("application.yaml", "{password: dev-only, hosts: [dev-only], pool: 5}", false);
+    publish("cart.yaml", "{password: hunter2, hosts: [hunter2]}", true);
+    assertEquals(1, round(object("cart")).problems().size());
+    assertTrue(api.lastBody.contains("\"pool=5\\n\""), api.lastBody);
+  }
+
   private List<String> auditedObjects() {
     return audited.stream()
         .map(at -> at.action() + " " + at.facts().get("object") + " " + at.outcome().text())
@@ -134,10 +147,21 @@ class ConfigFillerTest extends BridgeFixture {
     assertEquals(List.of(), requests, "without a secret, the last good content stays");
 
     publish("application.yaml", "password: hunter2", true);
+    new Encryptor(store, keys, List.of(new SecretPast(secrets))).catchUp();
     fill("hunter2");
     assertLinesMatch(List.of("PATCH /configmaps/cart.*"), requests);
     fill("");
     assertEquals(1, requests.size(), "an empty key is not written again");
+  }
+
+  @Test
+  void keepsAConfigMapThatCannotBeFilledIfItsSecretWasNeverPlain() {
+    allow("*");
+    publish("application.yaml", "password: hunter2", true);
+    publish("application.yaml", "password: hunter3", true);
+    publish("cart.yaml", "muster.include: missing.yaml", false);
+    fill("{}");
+    assertEquals(List.of(), requests);
   }
 
   private void publish(String item, String text, boolean isSecret) {

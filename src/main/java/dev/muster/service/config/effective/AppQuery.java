@@ -25,13 +25,16 @@ public record AppQuery(ClientSpec client, boolean resolve, boolean partial, bool
 
   Layers requireNoWithheldSecrets(Layers layers) {
     if (!partial && !layers.withheld().isEmpty()) {
-      throw new MusterException(
-              ErrorCode.NOT_ALLOWED,
-              "This configuration needs the reveal permission on: "
-                  + String.join(", ", layers.withheld()))
-          .with("verb", Verb.REVEAL.text());
+      throw new MusterException(ErrorCode.NOT_ALLOWED, needsReveal(layers))
+          .with("verb", Verb.REVEAL.text())
+          .with("item", layers.withheld().get(0));
     }
     return layers;
+  }
+
+  static String needsReveal(Layers layers) {
+    return "This configuration needs the reveal permission on: "
+        + String.join(", ", layers.withheld());
   }
 
   String cacheKey() {

@@ -217,7 +217,11 @@ public class EffectiveService {
     if (diff) {
       try {
         Layers before = configs.layers(state, query.client(), viewer);
-        changes = EffectiveDiff.between(EffectiveConfig.of(before, query.resolve()), after);
+        if (after.layers().withheld().containsAll(before.withheld())) {
+          changes = EffectiveDiff.between(EffectiveConfig.of(before, query.resolve()), after);
+        } else {
+          problemBefore = AppQuery.needsReveal(before); // The edits remove that secret.
+        }
       } catch (EffectiveException e) {
         problemBefore = e.detail();
       }

@@ -19,6 +19,7 @@ public record Impact(List<ApplicationChange> applications, boolean truncated) {
    *
    * @param labels the client labels that lead to this change; empty for all other clients
    * @param keys the first of {@code keyCount} keys
+   * @param withheld the unchanged secrets that may override these keys, or null if there are none
    * @param instances the first of {@code instanceCount} instances of the service with this name
    * @param mayRestart whether a process that may see the change has opted in to restarts
    * @param downDuringRestart true if no other process would serve meanwhile, and otherwise null
@@ -30,6 +31,7 @@ public record Impact(List<ApplicationChange> applications, boolean truncated) {
       int keyCount,
       List<ValueChange> keys,
       List<String> secrets,
+      @Nullable List<String> withheld,
       @Nullable String problem,
       int instanceCount,
       List<AffectedInstance> instances,

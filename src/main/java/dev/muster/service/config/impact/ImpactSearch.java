@@ -13,6 +13,8 @@ import dev.muster.config.application.process.Processes;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
 import dev.muster.config.restart.Restarts;
 import dev.muster.service.Addresses;
 import dev.muster.service.config.impact.Impact.AffectedInstance;
@@ -56,10 +58,12 @@ public final class ImpactSearch {
   private boolean truncated;
   private @Nullable Processes processes;
 
-  /** An effect, and the fewest labels that lead to it. */
-  private record Outcome(SortedMap<String, String> labels, Effect effect) {
+  /** An effect, the secrets that may override its keys, and the fewest labels that lead to it. */
+  private record Outcome(SortedMap<String, String> labels, Effect effect, List<String> withheld) {
     boolean covers(Outcome other) {
-      return other.labels.entrySet().containsAll(labels.entrySet()) && effect.equals(other.effect);
+      return other.labels.entrySet().containsAll(labels.entrySet())
+          && effect.equals(other.effect)
+          && withheld.equals(other.withheld);
     }
   }
 
@@ -194,7 +198,7 @@ public final class ImpactSearch {
           truncated = true;
           continue;
         }
-        Outcome own = new Outcome(labels, comparison.effect());
+        Outcome own = new Outcome(labels, comparison.effect(), withheld(comparison));
         Outcome outcome = outcomes.stream().filter(o -> o.covers(own)).findFirst().orElse(own);
         outcomes.add(outcome);
         Clients clients =
@@ -205,6 +209,22 @@ public final class ImpactSearch {
       }
     }
     return groups;
+  }
+
+  /** Returns the unchanged secrets among a client's items, which the comparison takes for empty. */
+  private List<String> withheld(Comparison comparison) {
+    return comparison.effect().edits().isEmpty()
+        ? List.of()
+        : comparison.items().stream()
+            .filter(item -> !comparison.effect().secrets().contains(item))
+            .filter(this::isSecret)
+            .sorted()
+            .toList();
+  }
+
+  private boolean isSecret(String item) {
+    Node node = Configs.find(state, namespace, item);
+    return node != null && Content.of(node).isEncrypted();
   }
 
   private boolean mayReadAll(Collection<String> items) {
@@ -226,6 +246,7 @@ public final class ImpactSearch {
             .filter(this::tryReserve)
             .toList(),
         effect.secrets(),
+        outcome.withheld.isEmpty() ? null : outcome.withheld,
         effect.problem(),
         affected.size(),
         affected.stream().limit(EffectiveLimits.IMPACT_INSTANCES_MAX).toList(),

@@ -115,6 +115,7 @@ class SecretsTest {
         "/configs/db.yaml?release=1",
         "/properties/db.yaml?key=db.password",
         "/diff/db.yaml?from=0&to=1",
+        "/effective/web",
         "/effective/web?as=properties",
         "/effective/web?as=yaml",
         "/effective/web?as=flat",
@@ -184,13 +185,76 @@ class SecretsTest {
         .body("properties.secret", contains(true, true))
         .body("layers.secret", contains(true, null));
     as(reader)
-        .get(shop + "/effective/web")
+        .get(shop + "/effective/web?partial=true")
         .then()
         .statusCode(200)
         .body("ignored.item", equalTo(List.of("db.yaml")))
         .body("ignored.withheld", contains(true))
         .body("properties", hasSize(1));
     as(reader).get(shop + "/keys?key=db.password").then().body("definitions", hasSize(0));
+  }
+
+  private void overrideDevelopmentPassword() {
+    as(writer).body("password: dev-only").put(shop + "/configs/pay.yaml").then().statusCode(201);
+    as(writer)
+        .body("password: hunter2")
+        .put(shop + "/configs/pay-prod.yaml?secret=true")
+        .then()
+        .statusCode(201);
+  }
+
+  @Test
+  void noFormServesTheValueThatASecretOverrides() {
+    overrideDevelopmentPassword();
+    String path = shop + "/effective/pay?profile=prod";
+    for (String form : List.of("json", "properties", "yaml", "flat", "typed", "env", "spring")) {
+      as(reader).get(path + "&as=" + form).then().statusCode(403);
+      as(reader)
+          .get(path + "&partial=true&as=" + form)
+          .then()
+          .statusCode(form.equals("json") ? 200 : 400);
+    }
+    for (String option : List.of("asApplication=true", "canaries=true", "resolve=false")) {
+      as(reader).get(path + "&" + option).then().statusCode(403);
+    }
+    as(reader).header("Prefer", "return=minimal").get(path).then().statusCode(403);
+    as(reader)
+        .contentType("application/json")
+        .body("{\"watches\":[{\"path\":\"%s\"}]}".formatted(path.substring(API.length() + 1)))
+        .post(API + "/poll")
+        .then()
+        .body("watches.status", contains(403));
+    as(reader).get(shop + "/effective/pay").then().body("properties.value", contains("dev-only"));
+
+    for (String token : List.of(reader, app)) {
+      as(token)
+          .get(shop + "/keys?key=password")
+          .then()
+          .body("affected.find { it.app == 'pay' && !it.profile }.value", equalTo("dev-only"))
+          .body("affected.find { it.profile == 'prod' }.value", equalTo(null))
+          .body("affected.find { it.profile == 'prod' }.problem", containsString("pay-prod.yaml"));
+    }
+  }
+
+  @Test
+  void aPreviewIsWholeOnBothSides() {
+    overrideDevelopmentPassword();
+    String path = shop + "/effective/pay?profile=prod&diff=true";
+    String edit = "{\"changes\":[{\"item\":\"pay.yaml\",\"content\":\"password: other\"}]}";
+    as(reader).contentType("application/json").body(edit).post(path).then().statusCode(403);
+    as(reader)
+        .contentType("application/json")
+        .body(edit)
+        .post(path + "&partial=true")
+        .then()
+        .body("ignored.withheld", contains(true));
+    as(reader)
+        .contentType("application/json")
+        .body("{\"changes\":[{\"item\":\"pay-prod.yaml\",\"delete\":true}]}")
+        .post(path)
+        .then()
+        .body("changes", equalTo(null))
+        .body("problemBefore", containsString("pay-prod.yaml"));
   }
 
   @Test
@@ -212,8 +276,8 @@ class SecretsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"/configs/cart.yaml, 403", "/configs, 200"})
-  void reportsCanaryWithUnreadableIncludeAsFailed(String readable, int status) {
+  @CsvSource({"/configs/cart.yaml, false, 403", "/configs, false, 403", "/configs, true, 200"})
+  void reportsCanaryWithUnreadableIncludeAsFailed(String readable, boolean partial, int status) {
     String client =
         token("client-" + NAMES.get(), "\"read\"", shop.substring(API.length()) + readable);
     as(writer).body("k: 1").put(shop + "/configs/cart.yaml").then().statusCode(201);
@@ -224,7 +288,7 @@ class SecretsTest {
         .statusCode(201);
     as(client)
         .header("Muster-Client", "cart-1")
-        .get(shop + "/effective/cart")
+        .get(shop + "/effective/cart?partial=" + partial)
         .then()
         .statusCode(status);
     Await.until(

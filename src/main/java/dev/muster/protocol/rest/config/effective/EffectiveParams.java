@@ -52,7 +52,12 @@ public record EffectiveParams(
         @Nullable String extensions,
     @Parameter(description = "Comma-separated items to read as `.env` files, above all layers")
         @RestQuery
-        @Nullable String envFiles) {
+        @Nullable String envFiles,
+    @Parameter(
+            description =
+                "`true` leaves out the secrets that the caller may not reveal, and lists them in `ignored`. They may override any value. Requires `as=json`")
+        @RestQuery
+        boolean partial) {
   private static final Pattern EXTENSION_LIST = Pattern.compile("\\w[\\w.-]*(,\\w[\\w.-]*){0,15}");
   private static final Pattern LABEL =
       Pattern.compile(
@@ -76,6 +81,13 @@ public record EffectiveParams(
         envPrefix, rule -> MusterException.invalidParameter("envPrefix", rule));
   }
 
+  private boolean isPartial() {
+    if (partial && !isDetailed()) {
+      throw MusterException.invalidParameter("partial", "requires as=json");
+    }
+    return partial;
+  }
+
   AppQuery query() {
     return new AppQuery(
         new ClientSpec(
@@ -87,7 +99,7 @@ public record EffectiveParams(
                 parseExtensions(extensions))
             .withEnvFiles(parseItems("envFiles", envFiles)),
         resolve,
-        isDetailed());
+        isPartial());
   }
 
   /** Returns whether the request chooses the loader or the layers itself. */
@@ -120,7 +132,7 @@ public record EffectiveParams(
             ClientSpec.EXTENSIONS,
             List.of(),
             settings.rules(List.of(app), profiles, null));
-    return new AppQuery(client, false, false);
+    return new AppQuery(client, false, isPartial());
   }
 
   private static List<String> parseProfiles(@Nullable String text) {
