@@ -3,11 +3,14 @@ package dev.muster.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.format.edit.PropertyForm;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -85,11 +88,7 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
               description =
                   "properties (default), yaml, flat, typed, env, or json with each value's origin.")
           @Nullable String form,
-      @Option(
-              names = "--show-secrets",
-              description =
-                  "Do not mask secrets on a terminal. --as, --json and redirected output never mask them.")
-          boolean showSecrets)
+      @Mixin SecretMask mask)
       throws IOException {
     ApiClient api = connection.open();
     // Any name has an effective configuration, so a typing error would print the defaults.
@@ -109,21 +108,18 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
                 .param("profile", profile)
                 .param("labels", labels)
                 .param("as", as);
-    byte[] content;
-    try (InputStream body =
-        api.send(effective.apply(form != null ? form : terminal.json ? "json" : "properties"))
-            .body()) {
-      content = body.readAllBytes();
-    }
-    if (terminal.isOnScreen() && form == null && !showSecrets) {
-      // Only JSON marks secrets, but unlike the read above it does not fail if one is withheld.
-      JsonNode properties = api.json(effective.apply("json")).path("properties");
-      if (properties.valueStream().anyMatch(property -> property.has("secret"))) {
-        printMasked(properties);
-        return;
+    String as = form != null ? form : terminal.json ? "json" : "properties";
+    var response = api.send(effective.apply(as));
+    try (InputStream body = response.body()) {
+      if (mask.appliesTo(response)) {
+        // Only JSON marks the secrets.
+        printMasked(
+            EffectiveResponse.of(as.equals("json") ? response : api.send(effective.apply("json"))),
+            as);
+      } else {
+        terminal.content(body.readAllBytes());
       }
     }
-    terminal.content(content);
   }
 
   /** Replaces the status {@code rolling-out}, which the API also gives after a halt. */
@@ -134,12 +130,13 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
     return isHalted ? application.put("status", "halted") : application;
   }
 
-  private void printMasked(JsonNode properties) {
-    for (JsonNode property : properties) {
-      String value = property.has("secret") ? "********" : property.path("value").asText();
-      terminal.result(property, property.path("key").asText() + "=" + value.replace("\n", "\\n"));
-    }
-    terminal.note("Secrets are masked. Add --show-secrets to print them.");
+  private void printMasked(EffectiveResponse configuration, String form) {
+    SecretMask.maskConfiguration(configuration.body());
+    terminal.content(
+        PropertyForm.named(form)
+            .map(known -> known.write(configuration.resolved(), ""))
+            .orElseGet(() -> (configuration.body() + "\n").getBytes(StandardCharsets.UTF_8)));
+    terminal.note(SecretMask.NOTE);
   }
 
   private void noteHalts(JsonNode items, String shownReason) throws IOException {

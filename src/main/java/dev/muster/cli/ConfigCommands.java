@@ -127,19 +127,40 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
       @Parameters(paramLabel = "FILE", arity = "0..1") @Nullable String file,
       @Option(names = "--from", description = "The older release.") @Nullable Long from,
       @Option(names = "--to", description = "The newer release, if there is no file.")
-          @Nullable Long to)
+          @Nullable Long to,
+      @Mixin SecretMask mask)
       throws IOException {
     ApiRequest request =
         file == null
             ? request("GET", "diff", item)
             : request("POST", "diff", item).asRead().body(BodyPublishers.ofByteArray(bytes(file)));
-    JsonNode diff = connection.open().json(request.param("from", from).param("to", to));
+    var response = connection.open().send(request.param("from", from).param("to", to));
+    JsonNode diff = ApiClient.json(response);
     boolean same = diff.path("same").asBoolean();
-    String lines = diff.path("unified").asText("").stripTrailing();
-    terminal.result(
-        diff, same || !lines.isEmpty() ? lines : "The binary content or its type differs.");
+    if (mask.appliesTo(response)) {
+      SecretMask.maskDiff(diff);
+      terminal.result(diff, same ? "" : maskedChanges(item, diff));
+      if (!same || !diff.path("problems").isEmpty()) {
+        terminal.note(SecretMask.NOTE);
+      }
+    } else {
+      String lines = diff.path("unified").asText("").stripTrailing();
+      terminal.result(
+          diff, same || !lines.isEmpty() ? lines : "The binary content or its type differs.");
+    }
     terminal.problems(diff);
     return same ? 0 : Cli.EXIT_CHECK_FAILED;
+  }
+
+  private static String maskedChanges(String item, JsonNode diff) {
+    StringBuilder text = new StringBuilder("The secret " + item + " differs.");
+    for (JsonNode key : diff.path("keys")) {
+      text.append('\n')
+          .append(
+              PlanText.change(
+                  key.path("key").asText(), key.at("/before/value"), key.at("/after/value")));
+    }
+    return text.toString();
   }
 
   @Command(description = "List an item's releases, newest first.")

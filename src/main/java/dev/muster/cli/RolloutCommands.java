@@ -57,8 +57,13 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
   }
 
   @Command(description = "Show a rollout's progress. Exits with 3 if it is halted.")
-  int status(@Parameters(paramLabel = "ITEM") String item) throws IOException {
-    JsonNode status = connection.open().json(connection.itemRequest("GET", "rollouts", item));
+  int status(@Parameters(paramLabel = "ITEM") String item, @Mixin SecretMask mask)
+      throws IOException {
+    var response = connection.open().send(connection.itemRequest("GET", "rollouts", item));
+    JsonNode status = ApiClient.json(response);
+    if (mask.appliesTo(response)) {
+      SecretMask.maskRollout(status);
+    }
     JsonNode rollout = status.path("rollout");
     terminal.result(
         status,

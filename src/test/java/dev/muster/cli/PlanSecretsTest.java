@@ -2,6 +2,8 @@ package dev.muster.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.Await;
@@ -10,8 +12,11 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
@@ -71,17 +76,105 @@ class PlanSecretsTest extends CliFixture {
     assertFalse(aborted.toString().contains("hunter"), aborted::toString);
   }
 
-  @Test
-  void masksSecretValuesOnlyOnAScreen() throws IOException {
-    ok("config", "put", "application.yaml", file("secret", "password: hunter2"), "--secret");
-    ok("config", "put", "web.yaml", file("plain", "pool: 1\nurl: db://${password}"));
-    String plaintext = "password=hunter2\npool=1\nurl=db://hunter2\n";
-    assertEquals(plaintext, ok("app", "config", "web").out());
+  private static void assertMasked(Run run) {
+    assertFalse((run.out() + run.err()).contains("hunter"), run::toString);
+  }
 
-    attached = new Terminal.Attached(true, false);
-    assertEquals("password=********\npool=1\nurl=********\n", ok("app", "config", "web").out());
-    assertEquals(plaintext, ok("app", "config", "web", "--show-secrets").out());
-    assertEquals(plaintext, ok("app", "config", "web", "--as", "properties").out());
+  @Test
+  void appConfigMasksSecretsInEveryForm() throws IOException {
+    String secret = "password: hunter2\npool: hunter3\nodd: a${hunter4}\n";
+    ok("config", "put", "application.yaml", file("secret", secret), "--secret");
+    ok("config", "put", "web.yaml", file("plain", "pool: 1\nurl: db://${password}"));
+    assertEquals(
+        "odd=********\npassword=********\npool=1\nurl=********\n",
+        ok("app", "config", "web").out());
+    assertEquals(1, ok("app", "config", "web", "--as=typed").json().path("pool").intValue());
+    assertMasked(ok("app", "config", "web", "--json"));
+    for (String form : List.of("properties", "yaml", "flat", "typed", "env", "json")) {
+      Run masked = ok("app", "config", "web", "--as", form);
+      assertMasked(masked);
+      assertContains("--show-secrets", masked.err());
+      assertContains("hunter2", ok("app", "config", "web", "--as", form, "--show-secrets").out());
+    }
+
+    ok("config", "delete", "application.yaml");
+    assertEquals("", ok("app", "config", "web").err());
+  }
+
+  @Test
+  void diffsRolloutsAndErrorsMaskASecret() throws IOException {
+    ok("config", "put", "db.yaml", file("a", "password: hunter2\nuser: a\n"), "--secret");
+    String next = file("b", "password: hunter3\nuser: a\n");
+    assertEquals(
+        "The secret db.yaml differs.\n  password: \"********\" -> \"********\"\n",
+        exits(3, "config", "diff", "db.yaml", next).out());
+    assertMasked(exits(3, "config", "diff", "db.yaml", "--json"));
+    assertContains("hunter3", exits(3, "config", "diff", "db.yaml", next, "--show-secrets").out());
+
+    String broken = file("c", "password: *hunter4\n");
+    assertMasked(exits(3, "config", "diff", "db.yaml", broken));
+    assertMasked(exits(1, "config", "put", "db.yaml", broken, "--json"));
+    assertMasked(exits(1, "rollout", "start", "db.yaml", broken, "--percent", "5"));
+    assertMasked(exits(1, "config", "put", "new.yaml", broken, "--secret", "--review"));
+    assertContains("hunter4", exits(1, "config", "put", "plain.yaml", broken).err());
+    assertContains(
+        "hunter4", exits(3, "config", "diff", "db.yaml", broken, "--show-secrets").err());
+
+    assertMasked(ok("rollout", "start", "db.yaml", next, "--percent", "5", "--json"));
+    assertMasked(ok("rollout", "list", "--json"));
+    assertMasked(ok("rollout", "status", "db.yaml", "--json"));
+    assertContains("hunter3", ok("rollout", "status", "db.yaml", "--json", "--show-secrets").out());
+    assertMasked(ok("rollout", "promote", "db.yaml", "--json"));
+    assertMasked(ok("config", "history", "db.yaml", "--json"));
+    assertMasked(ok("config", "rollback", "db.yaml", "1", "--dry-run", "--json"));
+    assertMasked(ok("changes", "--diff", "--json"));
+    assertContains("hunter3", ok("config", "get", "db.yaml").out());
+  }
+
+  @Test
+  void aPlanNamesTheSecretsThatMayOverrideItsValues() throws IOException {
+    ok("config", "put", "web.yaml", file("a", "password: dev\n"));
+    ok("config", "put", "web-prod.yaml", file("a", "password: hunter2\n"), "--secret");
+    file("in/web.yaml", "password: test\n");
+    String files = directory.resolve("in").toString();
+    JsonNode plan = ok("apply", files, "--dry-run", "--json").json().path("applications");
+    assertEquals("[[\"default\"], [\"prod\"]]", plan.findValues("profiles").toString());
+    assertFalse(plan.get(0).has("withheld"));
+    assertContains("web-prod.yaml may override", ok("apply", files, "--dry-run").out());
+  }
+
+  @Test
+  void runStartsFromItsEncryptedCacheAfterARotationDuringAnOutage() throws IOException {
+    ok("config", "put", "web.yaml", file("a", "password: hunter2\n"), "--secret");
+    String token = file("token", Files.readString(Path.of(tokenFile)));
+    Path cache = directory.resolve("cache");
+    // The server is down from the second start on, in which the program rotates the token.
+    try (RunProxy proxy = new RunProxy(URI.create(url()))) {
+      environment.put("MUSTER_URL", "http://127.0.0.1:" + proxy.port());
+      runWithPassword(token, cache, "true");
+    }
+    runWithPassword(token, cache, "echo rotated >" + token);
+    runWithPassword(token, cache, "true");
+    try (Stream<Path> files = Files.list(cache)) {
+      String stored = Files.readString(files.findFirst().orElseThrow());
+      assertTrue(stored.matches("\\{\"encrypted\":\"[^\"]+\"}"), stored);
+    }
+  }
+
+  private void runWithPassword(String token, Path cache, String then) {
+    var out = new ByteArrayOutputStream();
+    String[] command = {
+      "run",
+      "--app=web",
+      "--token-file=" + token,
+      "--cache-dir=" + cache,
+      "--",
+      "sh",
+      "-c",
+      "[ $PASSWORD = hunter2 ] && " + then
+    };
+    Run run = assertTimeoutPreemptively(Duration.ofSeconds(60), () -> run(out, out, command));
+    assertEquals(0, run.exit(), run::toString);
   }
 
   @Test

@@ -117,7 +117,7 @@ public final class Planner {
           default -> null;
         };
     if (malformed != null) {
-      return malformed;
+      return version.metadata().isSecret() ? ContentValidator.withoutQuotes(malformed) : malformed;
     }
     if (version.metadata().isSecret()) {
       Limits.requireAtMost("secret.bytes", content.data().length(), Secrets.BYTES_MAX, "bytes");

@@ -16,6 +16,7 @@ import dev.muster.format.parse.Syntax;
 import dev.muster.format.schema.SchemaCheck;
 import dev.muster.store.core.Bytes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +91,28 @@ public final class ContentValidator {
         ErrorCode.INVALID_CONTENT,
         "Invalid %s. %s%s".formatted(format, problems.get(0), remedy),
         Map.of("format", format.contentType(), "problems", problems));
+  }
+
+  /**
+   * Keeps only the positions of a secret's syntax errors. A parser's message can quote a password,
+   * as in "Undefined alias *hunter2", and errors end up in logs.
+   */
+  public static Rejected withoutQuotes(Rejected malformed) {
+    if (!(malformed.members().get("problems") instanceof List<?> quoting)) {
+      return malformed;
+    }
+    List<Problem> problems =
+        quoting.stream()
+            .map(Problem.class::cast)
+            .map(each -> new Problem(each.line(), each.column(), "The syntax is invalid."))
+            .toList();
+    Map<String, Object> members = new HashMap<>(malformed.members());
+    members.put("problems", problems);
+    return new Rejected(
+        malformed.code(),
+        "Invalid secret. %s The cause may quote it, so only 'muster config diff ITEM FILE --show-secrets' prints that."
+            .formatted(problems.get(0)),
+        members);
   }
 
   /** Returns the schema violations as a rejection, or null if there are none. */

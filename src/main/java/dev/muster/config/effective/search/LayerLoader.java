@@ -112,9 +112,14 @@ final class LayerLoader {
         "bytes of layers", size.bytes() + node.data().length(), EffectiveLimits.LAYERS_BYTES_MAX);
     ParsedItem parsed = reader.read(item, node);
     if (parsed.error() != null) {
+      // A parser's message can quote a password, and clients log this error.
+      String cause =
+          Content.of(node).isEncrypted()
+              ? "The secret cannot be parsed."
+              : parsed.error().message();
       throw new EffectiveException(
               ErrorCode.UNREADABLE_LAYER,
-              "%s, line %d: %s".formatted(item, parsed.error().line(), parsed.error().message()))
+              "%s, line %d: %s".formatted(item, parsed.error().line(), cause))
           .with("item", item)
           .with("line", parsed.error().line());
     }
