@@ -146,9 +146,15 @@ public class DirectChanges {
     content.validated();
     metadata.applyTo(ItemMetadata.NONE);
     ItemEdit edit = ItemEdits.put(content, metadata, Validation.SCHEMAS);
+    UnaryOperator<Rejected> mask =
+        malformed ->
+            Boolean.TRUE.equals(metadata.secret())
+                    || Releases.wasSecret(store.local(), namespace, item)
+                ? ContentValidator.withoutQuotes(malformed)
+                : malformed;
     return ParseExecutor.run(
             ParseExecutor.isLarge(content.data().length()),
-            () -> Optional.ofNullable(ContentValidator.checkSyntax(item, content)))
+            () -> Optional.ofNullable(ContentValidator.checkSyntax(item, content)).map(mask))
         .thenCompose(
             rejection ->
                 rejection.isPresent()
