@@ -178,7 +178,7 @@ class PlanSecretsTest extends CliFixture {
   }
 
   @Test
-  void rollbackNeedsTheSamePermissionAsItsDryRun() throws IOException {
+  void aDeletedSecretIsRestoredAsASecretWithoutShowingIt() throws IOException {
     ok("config", "put", "db.yaml", file("plain", "a: 1\n"));
     ok("config", "put", "db.yaml", file("secret", "a: 2\n"), "--secret");
     ok("config", "delete", "db.yaml");
@@ -186,13 +186,12 @@ class PlanSecretsTest extends CliFixture {
     String admin = tokenFile;
 
     tokenFile = file("token", ok("token", "create", namespace, "--role", namespace).out());
-    assertContains("reveal", exits(1, "config", "rollback", "db.yaml", "1", "--dry-run").err());
-    assertContains("reveal", exits(1, "config", "rollback", "db.yaml", "1").err());
+    assertFalse(ok("config", "rollback", "db.yaml", "1", "--dry-run").out().contains("a: 1"));
+    assertFalse(ok("config", "rollback", "db.yaml", "1").out().contains("a: 1"));
+    assertContains("reveal", exits(1, "config", "get", "db.yaml").err());
 
     tokenFile = admin;
-    ok("config", "rollback", "db.yaml", "1", "--dry-run");
-    ok("config", "rollback", "db.yaml", "1");
-    assertEquals("a: 1\n", ok("config", "get", "db.yaml").out());
+assertEquals("a: 1\n", ok("config", "get", "db.yaml").out());
   }
 
   @Test
