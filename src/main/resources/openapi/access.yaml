@@ -109,14 +109,16 @@ AuditPage:
 AuditRecord:
   at: When the node wrote the record (RFC 3339)
   kind: How the caller authenticated; absent if it did not
-  outcome: "The result: `refused` means not authenticated or not permitted, and `unknown` that the request timed out and may have committed"
+  items: The items that the action has changed or revealed, relative to `/api/v1/`. A long list continues in further records, which the fact `part` numbers
+  outcome: "The result: `refused` means not authenticated or not permitted, and `unknown` that the request may have committed, wholly or in part"
 
 CheckedJournal:
   node: The node's name
   first: The number of the oldest record; 0 if the log is empty
   last: The number of the newest record
-  intact: Whether the node's audit log passed verification
-  fault: What is wrong with the log; absent if it is intact
+  intact: Whether the node's audit log has neither a fault nor gaps
+  fault: How the log was modified or damaged; absent if its hash chain is unbroken
+  gaps: "The newest 100 records that say that others are or may be missing: `audit.gap` after an unclean stop, and `audit.lose`"
 
 CheckedJournals:
   nodes: The result for each node that responded

@@ -1,6 +1,8 @@
 package dev.muster.audit;
 
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param code the error code, or null on success
  * @param revision the revision that the action created, or 0
  * @param facts machine-readable details
+ * @param items the configuration items that the action has changed or revealed, as resources
  */
 public record AuditEntry(
     String who,
@@ -33,7 +36,8 @@ public record AuditEntry(
     AuditOutcome outcome,
     @Nullable String code,
     long revision,
-    Map<String, String> facts) {
+    Map<String, String> facts,
+    List<String> items) {
   /**
    * Matches Muster tokens and JWTs. The groups capture the part that is not secret: a token's
    * prefix and name, or a JWT without its signature. The quantifiers are bounded or possessive to
@@ -55,6 +59,64 @@ public record AuditEntry(
     SortedMap<String, String> sanitized = new TreeMap<>();
     facts.forEach((name, value) -> sanitized.put(name, sanitize(value)));
     facts = Collections.unmodifiableSortedMap(sanitized);
+    items = items.stream().map(AuditEntry::sanitize).toList();
+  }
+
+  /** Creates an entry without items. */
+  public AuditEntry(
+      String who,
+      String kind,
+      String author,
+      String from,
+      String action,
+      String subject,
+      String message,
+      AuditOutcome outcome,
+      @Nullable String code,
+      long revision,
+      Map<String, String> facts) {
+    this(
+        who, kind, author, from, action, subject, message, outcome, code, revision, facts,
+        List.of());
+  }
+
+  public AuditEntry withItems(List<String> other) {
+    return with(facts, other);
+  }
+
+  private AuditEntry with(Map<String, String> newFacts, List<String> newItems) {
+    return new AuditEntry(
+        who, kind, author, from, action, subject, message, outcome, code, revision, newFacts,
+        newItems);
+  }
+
+  /**
+   * Spreads the items over as many entries as their names need. If there are several, each has a
+   * fact such as {@code part: 2/7}.
+   */
+  List<AuditEntry> split() {
+    List<List<String>> parts = new ArrayList<>();
+    int start = 0;
+    int chars = 0;
+    for (int i = 0; i < items.size(); i++) {
+      chars += items.get(i).length();
+      if (chars > AuditLimits.ITEMS_CHARS_MAX) {
+        parts.add(items.subList(start, i));
+        start = i;
+        chars = items.get(i).length();
+      }
+    }
+    if (parts.isEmpty()) {
+      return List.of(this);
+    }
+    parts.add(items.subList(start, items.size()));
+    List<AuditEntry> entries = new ArrayList<>();
+    for (List<String> part : parts) {
+      Map<String, String> numbered = new TreeMap<>(facts);
+      numbered.put("part", (entries.size() + 1) + "/" + parts.size());
+      entries.add(with(numbered, part));
+    }
+    return entries;
   }
 
   /** Creates an entry for the node's own maintenance of its audit log. */

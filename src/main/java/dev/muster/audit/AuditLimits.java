@@ -7,6 +7,15 @@ public final class AuditLimits {
   /** The length at which a text field is truncated. */
   public static final int TEXT_CHARS_MAX = 2_048;
 
+  /** The total length of the item names in one record. Further items get further records. */
+  public static final int ITEMS_CHARS_MAX = 8_192;
+
+  /** How often a program's reads of the same secret version are recorded. */
+  public static final Duration REPEATED_REVEAL_INTERVAL = Duration.ofDays(1);
+
+  /** The newest gaps that a verification lists. */
+  static final int LISTED_GAPS_MAX = 100;
+
   /** The size at which a file is rotated. Retention deletes whole files. */
   static final int FILE_BYTES_MAX = 4 << 20;
 

@@ -12,6 +12,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,6 +34,19 @@ final class AuditLine {
   static final String DELETION_ACTION = "audit.forget";
 
   static final String BEFORE_FACT = "before";
+
+  /** The action recorded after an unclean stop. */
+  static final String GAP_ACTION = "audit.gap";
+
+  /** The action recorded after entries could not be written. */
+  static final String LOSS_ACTION = "audit.lose";
+
+  static final String ITEMS = "items";
+
+  private static final List<String> GAP_FIELDS =
+      List.of(
+          fieldPrefix(AuditFilter.ACTION, GAP_ACTION),
+          fieldPrefix(AuditFilter.ACTION, LOSS_ACTION));
 
   private static final JsonFactory JSON = new JsonFactory();
 
@@ -77,6 +91,13 @@ final class AuditLine {
         json.writeNumberField("revision", entry.revision());
       }
       writeIfPresent(json, "message", entry.message());
+      if (!entry.items().isEmpty()) {
+        json.writeArrayFieldStart(ITEMS);
+        for (String item : entry.items()) {
+          json.writeString(item);
+        }
+        json.writeEndArray();
+      }
       json.writeObjectFieldStart("facts");
       for (Map.Entry<String, String> fact : entry.facts().entrySet()) {
         json.writeStringField(fact.getKey(), fact.getValue());
@@ -122,12 +143,22 @@ final class AuditLine {
     return match.find() ? Long.parseLong(match.group(1)) : 0;
   }
 
+  /** Returns whether the line says that the records of changes are or may be missing. */
+  static boolean isGap(String line) {
+    return GAP_FIELDS.stream().anyMatch(line::contains);
+  }
+
   /**
    * Returns the encoded start of a field whose value begins with this text. Quotes within JSON
    * strings are escaped, so the result cannot match inside another field's value.
    */
   static String fieldPrefix(String name, String value) {
-    return "\"" + name + "\":\"" + new String(JsonStringEncoder.getInstance().quoteAsString(value));
+    return "\"" + name + "\":\"" + escape(value);
+  }
+
+  /** Returns a text as it appears within a field. */
+  static String escape(String text) {
+    return new String(JsonStringEncoder.getInstance().quoteAsString(text));
   }
 
   static String hash(String line) {

@@ -2,6 +2,7 @@ package dev.muster.audit;
 
 import dev.muster.concurrent.Scheduler;
 import dev.muster.store.replicated.ClusterClock;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -45,6 +46,7 @@ public final class AuditLog implements AutoCloseable {
   private final Scheduler fsyncThread = new Scheduler("muster-audit-disk");
 
   private volatile boolean failing;
+  private volatile @Nullable AuditWatermark watermark;
 
   private record QueuedEntry(AuditEntry entry, CompletableFuture<Void> written) {}
 
@@ -64,6 +66,30 @@ public final class AuditLog implements AutoCloseable {
   private AuditLog(Path directory, AuditWriter writer) {
     this.directory = directory;
     this.writer = writer;
+  }
+
+  /**
+   * Records the possible gap if the last stop was unclean, and prepares for the next one. Call it
+   * before the node handles requests.
+   */
+  public void detectGaps(ReplicatedStore store) throws IOException {
+    watermark = new AuditWatermark(directory, store, this::recordDurably);
+    fsync();
+  }
+
+  /**
+   * Announces an operation that may change something. Run the result once its record is written.
+   * Until then, the gap after a crash includes the operation.
+   */
+  public Runnable expectRecord() {
+    AuditWatermark current = watermark;
+    return current == null ? () -> {} : current.hold();
+  }
+
+  /** Completes once any gap of the last stop is in the log. */
+  CompletableFuture<Void> gapRecorded() {
+    AuditWatermark current = watermark;
+    return current == null ? CompletableFuture.completedFuture(null) : current.gapRecorded();
   }
 
   /**
@@ -145,7 +171,7 @@ public final class AuditLog implements AutoCloseable {
     int lostCount = lost.get();
     List<AuditEntry> entries = new ArrayList<>(batch.size() + 1);
     if (lostCount > 0) {
-      entries.add(AuditEntry.system("audit.lose", countFacts(lostCount)));
+      entries.add(AuditEntry.system(AuditLine.LOSS_ACTION, countFacts(lostCount)));
     }
     batch.forEach(queued -> entries.add(queued.entry));
     List<String> lines;
@@ -183,8 +209,14 @@ public final class AuditLog implements AutoCloseable {
   }
 
   void fsync() {
+    AuditWatermark current = watermark;
+    long recorded = current == null ? 0 : current.current();
+    boolean isComplete = lost.get() == 0;
     try {
       writer.fsync();
+      if (current != null && isComplete) {
+        current.advance(recorded);
+      }
     } catch (IOException failure) {
       logFailure(failure);
     }
@@ -259,6 +291,10 @@ public final class AuditLog implements AutoCloseable {
     writeQueued();
     try {
       writer.close();
+      AuditWatermark current = watermark;
+      if (current != null) {
+        current.close(lost.get() == 0);
+      }
     } catch (IOException failure) {
       logFailure(failure);
     }

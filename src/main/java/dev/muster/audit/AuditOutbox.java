@@ -80,6 +80,11 @@ public final class AuditOutbox implements LeaderTask {
     return put(operation, AuditOutcome.FAILED);
   }
 
+  /** Returns those of a transaction's changes that record an operation. */
+  public static List<Change> eventsIn(List<Change> changes) {
+    return changes.stream().filter(change -> change.path().isAtOrUnder(PATH)).toList();
+  }
+
   private static List<Change> put(AuditedOperation operation, AuditOutcome outcome) {
     var attributes = AuditEvents.toAttributes(operation).plus(OUTCOME, outcome.name());
     return List.of(
@@ -135,7 +140,7 @@ public final class AuditOutbox implements LeaderTask {
     return entries.isEmpty() ? CompletableFuture.completedFuture(null) : auditLog.apply(entries);
   }
 
-  private static AuditEntry toEntry(Node node) {
+  static AuditEntry toEntry(Node node) {
     AuditedOperation operation = AuditEvents.toOperation(node);
     Map<String, String> facts = new HashMap<>(operation.facts());
     facts.put("happened", Instant.ofEpochMilli(node.stat().createdMillis()).toString());
@@ -162,7 +167,8 @@ public final class AuditOutbox implements LeaderTask {
       throw new CompletionException(failure);
     }
     return recordSuccess(
-        new AuditedOperation("audit.lose", "audit", "", "", "", AuditLog.countFacts(count)));
+        new AuditedOperation(
+            AuditLine.LOSS_ACTION, "audit", "", "", "", AuditLog.countFacts(count)));
   }
 
   private static Command deletion(LeaderTerm term, List<String> names, List<Change> extraChanges) {

@@ -93,7 +93,7 @@ final class AuditWriter {
       }
       file = rotate(AuditFile.at(directory, next, atMillis));
     }
-    all.addAll(entries);
+    entries.forEach(entry -> all.addAll(entry.split()));
 
     AuditPosition position = last;
     String hash = lastHash;

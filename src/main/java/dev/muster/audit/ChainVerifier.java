@@ -3,7 +3,9 @@ package dev.muster.audit;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,7 @@ final class ChainVerifier {
   private static final int ATTEMPTS_MAX = 10;
 
   private final List<Anchor> anchors;
+  private final Deque<String> gaps = new ArrayDeque<>();
   private long first;
   private long last;
   private String lastHash = "";
@@ -48,7 +51,8 @@ final class ChainVerifier {
             ? new ChainVerification(
                 result.first(),
                 result.last(),
-                "Record " + result.last() + " was not written by this node.")
+                "Record " + result.last() + " was not written by this node.",
+                result.gaps())
             : result;
       } catch (NoSuchFileException deleted) {
         // Retry with a new listing, which includes the file that records the deletion.
@@ -64,11 +68,11 @@ final class ChainVerifier {
       for (String line : file.lines()) {
         String fault = verifyLine(line);
         if (!fault.isEmpty()) {
-          return new ChainVerification(first, last, fault);
+          return new ChainVerification(first, last, fault, List.copyOf(gaps));
         }
       }
     }
-    return new ChainVerification(first, last, findMissingRecords());
+    return new ChainVerification(first, last, findMissingRecords(), List.copyOf(gaps));
   }
 
   /** Checks whether the log contains the record with this number and hash. */
@@ -107,6 +111,12 @@ final class ChainVerifier {
     last = number;
     lastHash = AuditLine.hash(line);
     firstRetained = Math.max(firstRetained, AuditLine.firstRetained(line));
+    if (AuditLine.isGap(line)) {
+      gaps.add(line);
+      if (gaps.size() > AuditLimits.LISTED_GAPS_MAX) {
+        gaps.remove();
+      }
+    }
     for (Anchor anchor : anchors) {
       if (anchor.head.number() == number && !anchor.head.hash().equals(lastHash)) {
         return "Record " + number + " differs from the one that " + anchor.source + ".";

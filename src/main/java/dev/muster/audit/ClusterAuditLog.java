@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * non-blocking. Callbacks on the returned futures must not block.
  */
 public final class ClusterAuditLog implements AutoCloseable {
-  private static final int VERSION = 1;
+  private static final int VERSION = 2;
 
   private static final long SEARCH_TIMEOUT_MILLIS = 5_000;
 
@@ -71,8 +71,9 @@ public final class ClusterAuditLog implements AutoCloseable {
       return CompletableFuture.supplyAsync(
           () -> respond(receivedNanos, SEARCH_TIMEOUT_MILLIS, search), searchThread);
     }
-    return store
-        .linearizable()
+    return localLog
+        .gapRecorded()
+        .thenCompose(recorded -> store.linearizable())
         .thenApplyAsync(
             state ->
                 respond(

@@ -27,11 +27,16 @@ class AuditProducer {
   @Produces
   @Singleton
   AuditLog auditLog(
-      MusterConfig config, ClusterClock clock, Peers peers, AuthenticationMode authenticationMode) {
+      MusterConfig config,
+      ClusterClock clock,
+      ReplicatedStore store,
+      Peers peers,
+      AuthenticationMode authenticationMode) {
     Path directory = config.data().dir().resolve(DIRECTORY);
     AuditLog auditLog;
     try {
       auditLog = AuditLog.open(directory, peers.self(), retention(config.audit()), clock);
+      auditLog.detectGaps(store);
     } catch (IOException failure) {
       throw StartFailures.storeFailure(failure, directory.toAbsolutePath(), "");
     }

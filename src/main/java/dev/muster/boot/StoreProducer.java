@@ -1,5 +1,6 @@
 package dev.muster.boot;
 
+import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditLog;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.boot.observe.BridgeMetrics;
@@ -19,6 +20,7 @@ import dev.muster.concurrent.Scheduler;
 import dev.muster.config.application.process.Contacts;
 import dev.muster.config.application.process.Presence;
 import dev.muster.config.application.process.ProcessReaper;
+import dev.muster.config.change.ChangedItems;
 import dev.muster.config.change.request.ScheduledRequests;
 import dev.muster.config.history.EvictingStore;
 import dev.muster.config.history.HistoryReaper;
@@ -188,7 +190,7 @@ class StoreProducer {
                       clock,
                       entry -> {
                         // The audit log reports its own failures.
-                        var unused = auditLog.get().record(entry);
+                        var unused = auditLog.get().record(withItems(entry));
                       },
                       metrics,
                       requests,
@@ -218,10 +220,18 @@ class StoreProducer {
                   webhooks,
                   // Must come after the tasks that add audit events.
                   new AuditOutbox(
-                      taskStore, operations -> auditLog.get().recordDurably(operations))));
+                      taskStore,
+                      entries ->
+                          auditLog
+                              .get()
+                              .recordDurably(entries.stream().map(this::withItems).toList()))));
       heartbeats.start();
       leaderTasks.start();
       lagExchange.repeat(RegionLag.EXCHANGE_INTERVAL, regionLag::exchange);
+    }
+
+    private AuditEntry withItems(AuditEntry entry) {
+      return ChangedItems.addTo(entry, store.local());
     }
   }
 

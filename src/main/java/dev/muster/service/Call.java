@@ -4,6 +4,7 @@ import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.audit.AuditedOperation;
+import dev.muster.config.change.AuditedStore;
 import dev.muster.config.harm.Harm;
 import dev.muster.config.item.Publication;
 import dev.muster.config.label.LabelView;
@@ -13,6 +14,7 @@ import dev.muster.coordination.sync.SyncKey;
 import dev.muster.discovery.Registrant;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.State;
 import dev.muster.store.memory.MemoryAccount;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -35,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * service, which runs its work through {@link #perform}.
  */
 public final class Call {
+  private static final String COMMAND_LINE = "muster-cli";
+
   private final Policy policy;
   private volatile Caller caller;
   private Supplier<Identity> credentials;
@@ -54,6 +58,8 @@ public final class Call {
   private volatile @Nullable ServiceOperation operation;
   private volatile @Nullable AuditedOperation auditRecord;
   private volatile boolean revealedSecret;
+  private @Nullable Reveals reveals;
+  private boolean isFromBrowser;
   private volatile boolean filtered;
   private volatile Duration waited = Duration.ZERO;
   private volatile boolean leavesCutOffNode;
@@ -112,6 +118,24 @@ public final class Call {
   /** Returns the application of {@link #fromProcessOf}, or null. */
   public @Nullable String application() {
     return application;
+  }
+
+  /** Marks a request that has the cookie of a sign-in. */
+  public Call fromBrowser() {
+    isFromBrowser = true;
+    return this;
+  }
+
+  /**
+   * Returns whether the caller is evidently a person. A caller can hide that, so it may only decide
+   * whether a repetition is audited too.
+   */
+  boolean isInteractive() {
+    Caller current = caller;
+    return isFromBrowser
+        || (protocol.equals(Protocols.REST)
+            && current.clientId() == null
+            && (current.identity().kind().isPerson() || current.userAgent().equals(COMMAND_LINE)));
   }
 
   /** Sets the protocol that the request arrived through. The default is the REST API. */
@@ -209,6 +233,7 @@ public final class Call {
     copy.credentials = credentials;
     copy.memory = memory;
     copy.protocol = protocol;
+    copy.isFromBrowser = isFromBrowser;
     return copy;
   }
 
@@ -417,14 +442,23 @@ public final class Call {
     }
   }
 
-  /** Returns the writer or, if the call has fencing tokens, a copy that checks them. */
+  /** Returns the store to write items through, so that the audit record names them. */
+  public ReplicatedStore store() {
+    ServiceOperation current = operation;
+    return current == null ? policy.store() : current.store();
+  }
+
+  /** Returns a writer that uses the call's {@link #store}, and checks its fencing tokens. */
   public <T> T fenced(T writer, Function<ReplicatedStore, T> withStore) {
     for (Fence fence : fences) {
       // The outcome would disclose who holds the lock.
       SyncKey lock = fence.key();
       require(null, Addresses.namespace(lock.namespace(), lock.kind().collection(), lock.name()));
     }
-    return fences.isEmpty() ? writer : withStore.apply(new FencedStore(policy.store(), fences));
+    if (!fences.isEmpty()) {
+      return withStore.apply(new FencedStore(store(), fences));
+    }
+    return store() instanceof AuditedStore audited ? withStore.apply(audited) : writer;
   }
 
   /** Returns the author to store with a change, such as {@code ann via deploy-token}. */
@@ -464,8 +498,36 @@ public final class Call {
     return created;
   }
 
+  /** Marks a result with a secret that is no item, such as a credential. */
   public void markSecretRevealed() {
+    var unused = reveals();
+  }
+
+  /** Marks a result that may contain the secrets of an item. */
+  public void markSecretRevealed(String namespace, String item) {
+    reveals().addPermitted(namespace, item);
+  }
+
+  /** Marks a result that contains the plain text of an item's stored content. */
+  public void markDecrypted(String namespace, String item, Bytes ciphertext) {
+    reveals().addDecrypted(namespace, item, ciphertext);
+  }
+
+  private synchronized Reveals reveals() {
     revealedSecret = true;
+    Reveals current = reveals;
+    if (current == null) {
+      current = new Reveals();
+      reveals = current;
+    }
+    return current;
+  }
+
+  /** Returns the secrets that were marked since the last operation ended, or null if none were. */
+  synchronized @Nullable Reveals takeReveals() {
+    Reveals taken = reveals;
+    reveals = null;
+    return taken;
   }
 
   public void markWaited(Duration timeout) {

@@ -25,6 +25,7 @@ public class Policy {
   private final Authorizer authorizer;
   private final RateLimits rateLimits;
   private final AuditLog auditLog;
+  private final RepeatedReveals repeatedReveals = new RepeatedReveals(System::nanoTime);
   private volatile BiConsumer<Call, Permission> refusals = (call, needed) -> {};
 
   public Policy(
@@ -104,6 +105,10 @@ public class Policy {
 
   AuditLog auditLog() {
     return auditLog;
+  }
+
+  RepeatedReveals repeatedReveals() {
+    return repeatedReveals;
   }
 
   ReplicatedStore store() {

@@ -5,16 +5,19 @@ import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditOutcome;
+import dev.muster.config.change.AuditedStore;
 import dev.muster.config.harm.Harm;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -31,14 +34,25 @@ public final class ServiceOperation {
   private final List<Permission> permissions = new ArrayList<>(1);
   private final AtomicBoolean audited = new AtomicBoolean();
 
+  /** Null unless the action is always audited. */
+  private final @Nullable AuditedStore writes;
+
+  private volatile Runnable onRecorded = () -> {};
+
   ServiceOperation(Policy policy, Call call, Action action) {
     this.policy = policy;
     this.call = call;
     this.action = action;
+    this.writes =
+        action.isAlwaysAudited() ? new AuditedStore(policy.store(), this::auditLateWrite) : null;
   }
 
   public Action action() {
     return action;
+  }
+
+  ReplicatedStore store() {
+    return writes == null ? policy.store() : writes;
   }
 
   public List<Permission> permissions() {
@@ -67,6 +81,9 @@ public final class ServiceOperation {
                 () -> {
                   checkPermissions();
                   policy.checkRateLimit(call, action, call.auditAddressOr(address()));
+                  if (action.isAlwaysAudited()) {
+                    onRecorded = policy.auditLog().expectRecord();
+                  }
                   return needsDefaultNamespace()
                       ? createDefaultNamespace().chain(work::get)
                       : work.get();
@@ -76,7 +93,7 @@ public final class ServiceOperation {
                 (value, failure) -> failure == null ? succeed(value) : fail(Errors.of(failure)));
     // A write may still be applied after its client has disconnected.
     return action.isAlwaysAudited()
-        ? result.onCancellation().call(() -> audit(action, AuditOutcome.UNKNOWN, null, 0))
+        ? result.onCancellation().call(() -> audit(AuditOutcome.UNKNOWN, null, 0))
         : result;
   }
 
@@ -124,20 +141,47 @@ public final class ServiceOperation {
   }
 
   private <T> Uni<Versioned<T>> succeed(Versioned<T> result) {
-    boolean revealed =
-        call.hasRevealedSecret()
-            && !result.isUnchanged()
-            && call.caller().identity().kind().isPerson();
-    if (!action.isAlwaysAudited() && !revealed) {
+    Reveals reveals = call.takeReveals();
+    if (!action.isAlwaysAudited() && (reveals == null || result.isUnchanged())) {
       return Uni.createFrom().item(result);
     }
-    Action recorded = action.isAlwaysAudited() ? action : Action.SECRET_REVEAL;
-    return audit(recorded, AuditOutcome.DONE, null, Math.max(0, result.revision()))
+    Uni<Void> done =
+        action.isAlwaysAudited()
+            ? audit(AuditOutcome.DONE, null, Math.max(0, result.revision()))
+            : Uni.createFrom().voidItem();
+    return (reveals == null ? done : done.call(() -> auditReveal(reveals, result, null)))
         .replaceWith(result);
   }
 
   private <T> Uni<T> fail(MusterException error) {
-    return auditFailure(error).replaceWith(Uni.createFrom().<T>failure(error));
+    Reveals reveals = call.takeReveals();
+    Uni<Void> recorded = auditFailure(error);
+    // An error about a secret's content can quote it.
+    if (reveals != null && outcome(error) == AuditOutcome.FAILED) {
+      recorded = recorded.call(() -> auditReveal(reveals, Versioned.of(error), error));
+    }
+    return recorded.replaceWith(Uni.createFrom().<T>failure(error));
+  }
+
+  private Uni<Void> auditReveal(
+      Reveals reveals, Versioned<?> result, @Nullable MusterException error) {
+    AuditOutcome outcome = error == null ? AuditOutcome.DONE : AuditOutcome.FAILED;
+    // A write asks for the permission to reveal so that it can edit a secret, and not to return it.
+    List<String> items = action.isAlwaysAudited() ? reveals.decrypted() : reveals.all();
+    if (action.isAlwaysAudited() ? items.isEmpty() : isRepeated(reveals, result, outcome)) {
+      return Uni.createFrom().voidItem();
+    }
+    long revision = Math.max(0, result.revision());
+    return await(record(Action.SECRET_REVEAL, outcome, error, revision, items));
+  }
+
+  private boolean isRepeated(Reveals reveals, Versioned<?> result, AuditOutcome outcome) {
+    if (call.isInteractive()) {
+      return false;
+    }
+    String ofItems = reveals.versions(policy.store().local(), result.revision());
+    String versions = ofItems.isEmpty() ? subject() + "@" + result.version() : ofItems;
+    return policy.repeatedReveals().isRepeated(call.caller(), outcome + "\n" + versions);
   }
 
   Uni<Void> auditFailure(MusterException error) {
@@ -149,7 +193,7 @@ public final class ServiceOperation {
       policy.refused(call, permissions.isEmpty() ? any : permissions.get(0));
     }
     return denied || action.isAlwaysAudited()
-        ? audit(action, outcome, error, 0)
+        ? audit(outcome, error, 0)
         : Uni.createFrom().voidItem();
   }
 
@@ -167,12 +211,44 @@ public final class ServiceOperation {
     };
   }
 
-  private Uni<Void> audit(
-      Action recorded, AuditOutcome outcome, @Nullable MusterException error, long revision) {
-    Caller caller = call.caller();
-    if (audited.getAndSet(true) || !policy.auditLog().shouldRecord(outcome, caller.address())) {
+  /** Writes the operation's record, unless it has one. */
+  private Uni<Void> audit(AuditOutcome outcome, @Nullable MusterException error, long revision) {
+    if (audited.getAndSet(true)) {
+      onRecorded.run();
       return Uni.createFrom().voidItem();
     }
+    // The other outcomes of an error say that nothing has changed.
+    AuditOutcome actual =
+        error != null && writes != null && writes.hasCommitted() ? AuditOutcome.UNKNOWN : outcome;
+    List<String> items = writes == null ? List.of() : writes.itemsForRecord(subject());
+    CompletableFuture<Void> written =
+        policy.auditLog().shouldRecord(actual, call.caller().address())
+            ? record(action, actual, error, revision, items)
+            : CompletableFuture.completedFuture(null);
+    return await(written.thenRun(onRecorded));
+  }
+
+  private void auditLateWrite(long revision, List<String> items) {
+    AuditOutcome outcome = revision == 0 ? AuditOutcome.UNKNOWN : AuditOutcome.DONE;
+    var unused = record(action, outcome, null, revision, items);
+  }
+
+  /** Waits for a copy, because cancellation must not reach the audit log's future. */
+  private static Uni<Void> await(CompletableFuture<Void> written) {
+    return Workers.resumeOnEventLoop(Uni.createFrom().completionStage(written.copy()));
+  }
+
+  private String subject() {
+    return call.auditSubject(address());
+  }
+
+  private CompletableFuture<Void> record(
+      Action recorded,
+      AuditOutcome outcome,
+      @Nullable MusterException error,
+      long revision,
+      List<String> items) {
+    Caller caller = call.caller();
     Map<String, String> details = new TreeMap<>(call.auditDetails());
     if (call.skipsCanary()) {
       details.put("steps", "none");
@@ -191,14 +267,13 @@ public final class ServiceOperation {
             call.declaredAuthor(),
             caller.address(),
             recorded.auditName(),
-            call.auditSubject(address()),
+            subject(),
             call.message(),
             outcome,
             error == null ? null : error.code().text(),
             revision,
-            details);
-    // Cancellation must not reach the audit log's future.
-    return Workers.resumeOnEventLoop(
-        Uni.createFrom().completionStage(policy.auditLog().record(event).copy()));
+            details,
+            items);
+    return policy.auditLog().record(event);
   }
 }

@@ -16,6 +16,7 @@ class AuditLimitsPageTest {
         "Audit log, per node",
         List.of(
             row("Text field (truncated)", number(AuditLimits.TEXT_CHARS_MAX) + " characters"),
+            row("Item names per record", number(AuditLimits.ITEMS_CHARS_MAX) + " characters"),
             row(
                 "Denied or failed requests recorded per address",
                 number(AuditLimits.FAILURES_PER_ADDRESS_MAX) + " a minute"),

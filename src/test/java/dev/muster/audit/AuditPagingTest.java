@@ -44,7 +44,7 @@ class AuditPagingTest extends AuditLogFixture {
       assertEquals(List.of(3L, 4L, 5L), numbers(searchAll(log, timeRange)));
       assertEquals(
           List.of(),
-          searchAll(log, new AuditFilter(0, Long.MAX_VALUE, Map.of(AuditFilter.ACTION, "conf"))));
+          searchAll(log, new AuditFilter(0, Long.MAX_VALUE, Map.of(AuditFilter.ACTION, "delete"))));
     }
   }
 

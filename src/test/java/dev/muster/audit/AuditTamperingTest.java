@@ -61,7 +61,7 @@ class AuditTamperingTest extends AuditLogFixture {
         record(log, entry("a/" + i, "", AuditOutcome.DONE));
       }
       head = new ChainHead(6, AuditLine.hash(searchAll(log, AuditFilter.ALL).get(5)));
-      assertEquals(new ChainVerification(1, 6, ""), log.verify(head));
+      assertEquals(new ChainVerification(1, 6, "", List.of()), log.verify(head));
     }
     Path file = AuditFile.list(directory).get(0).path();
     List<String> lines = new ArrayList<>(Files.readAllLines(file));

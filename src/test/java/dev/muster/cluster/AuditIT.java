@@ -84,10 +84,40 @@ class AuditIT {
             check.set(client.get(other, "/api/v1/audit/check").expect(200).json());
             return check.get().path("nodes").size() == 3;
           });
-      check
-          .get()
-          .path("nodes")
-          .forEach(node -> assertTrue(node.path("intact").asBoolean(), check::toString));
+      for (JsonNode node : check.get().path("nodes")) {
+        boolean wasKilled = node.path("node").asText().equals("n2");
+        assertFalse(node.has("fault"), check::toString);
+        assertEquals(!wasKilled, node.path("intact").asBoolean(), check::toString);
+        assertEquals(wasKilled ? 1 : 0, node.path("gaps").size(), check::toString);
+      }
+      assertGapCovers(check.get().at("/nodes/1/gaps/0/facts"), other, recorded);
+
+      killed.stop();
+      cluster.start();
+      Await.until(
+          Duration.ofSeconds(60),
+          () -> "a clean stop has added no gap: " + check,
+          () -> {
+            check.set(client.get(other, "/api/v1/audit/check").expect(200).json());
+            return check.get().at("/nodes/1/gaps").size() == 1;
+          });
+    }
+  }
+
+  /** Checks that every item without a record was written within the gap. */
+  private void assertGapCovers(JsonNode gap, URI node, Set<String> recorded) throws IOException {
+    long after = gap.path("afterRevision").asLong();
+    long through = gap.path("throughRevision").asLong();
+    JsonNode items =
+        client.get(node, "/api/v1/namespaces/shop/configs?limit=1000").expect(200).json();
+    assertTrue(items.path("items").size() >= 100, items::toString);
+    for (JsonNode item : items.path("items")) {
+      long revision = item.required("revision").asLong();
+      assertTrue(revision <= through, item + " is after " + gap);
+      assertTrue(
+          revision > after
+              || recorded.contains("namespaces/shop/configs/" + item.path("name").asText()),
+          item + " has no record, and is before " + gap);
     }
   }
 

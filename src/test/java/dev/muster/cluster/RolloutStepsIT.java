@@ -286,6 +286,7 @@ class RolloutStepsIT {
     Map<String, Integer> times = new TreeMap<>();
     for (JsonNode record : client.get(anyNode(), query).expect(200).json().path("records")) {
       String subject = record.path("subject").asText();
+      assertEquals(subject.replace("/rollouts/", "/configs/"), record.at("/items/0").asText());
       if (events.add(subject + " " + record.path("revision").asText())) {
         times.merge(subject, 1, Integer::sum);
       }

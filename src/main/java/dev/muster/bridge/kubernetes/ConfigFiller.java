@@ -7,6 +7,7 @@ import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.bridge.engine.RemoteRegistry.RejectedCopyException;
 import dev.muster.bridge.engine.SyncContext;
 import dev.muster.config.application.ApplicationIndex;
+import dev.muster.config.change.ChangedItems;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.Layer;
 import dev.muster.config.effective.layer.Layers;
@@ -237,7 +238,7 @@ final class ConfigFiller {
             && !object.bridge().isEmpty()
             && !object.checksum().equals(Sha256.hex(empty))
             && secrets.stream().anyMatch(item -> wasPlain(state, bridge.namespace(), item))) {
-          write(object, empty);
+          write(object, empty, List.of());
         }
         throw broken;
       }
@@ -271,7 +272,7 @@ final class ConfigFiller {
               && layers.layers().stream().anyMatch(Layer::isSecret);
       byte[] content = object.content(lacksSecrets ? plainValues(effective) : effective.values());
       if (!writer.hasFilled(object) || !object.checksum().equals(Sha256.hex(content))) {
-        write(object, content);
+        write(object, content, layers.layers());
       }
       if (lacksSecrets) {
         report(
@@ -287,7 +288,7 @@ final class ConfigFiller {
     }
 
     /** Sends the content, and audits the write unless the API server has refused it. */
-    private void write(ConfigObject object, byte[] content) {
+    private void write(ConfigObject object, byte[] content, List<Layer> layers) {
       if (!context.isCurrent(bridge)) {
         throw new RemoteException("The leader or the bridge's settings have changed");
       }
@@ -295,15 +296,16 @@ final class ConfigFiller {
         Heap.FETCHES.run(() -> apply(object, object.patch(writer, content)));
       } catch (RemoteException failure) {
         if (failure.status() / 100 != 4) {
-          audit(object, content, AuditOutcome.UNKNOWN);
+          audit(object, content, layers, AuditOutcome.UNKNOWN);
         }
         throw failure;
       }
       ownership.recordWrite(object);
-      audit(object, content, AuditOutcome.DONE);
+      audit(object, content, layers, AuditOutcome.DONE);
     }
 
-    private void audit(ConfigObject object, byte[] content, AuditOutcome outcome) {
+    private void audit(
+        ConfigObject object, byte[] content, List<Layer> layers, AuditOutcome outcome) {
       String subject = "namespaces/%s/bridges/%s".formatted(bridge.namespace(), bridge.name());
       Map<String, String> facts =
           Map.of(
@@ -312,8 +314,14 @@ final class ConfigFiller {
               "application", object.application(),
               "profiles", object.profiles(),
               "bytes", Integer.toString(content.length));
+      List<String> items =
+          layers.stream()
+              .map(layer -> ChangedItems.resource(bridge.namespace(), layer.item()))
+              .distinct()
+              .toList();
       audit.accept(
-          new AuditEntry("", "", "", "", "bridge.fill", subject, "", outcome, null, 0, facts));
+          new AuditEntry(
+              "", "", "", "", "bridge.fill", subject, "", outcome, null, 0, facts, items));
     }
   }
 

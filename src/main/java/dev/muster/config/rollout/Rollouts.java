@@ -81,6 +81,11 @@ public final class Rollouts {
         : "";
   }
 
+  /** Returns the change request of the shared plan that a path is at or below. */
+  public static long sharedPlanRequest(Path plan) {
+    return Long.parseLong(plan.segment(ALL.depth() + 1).substring(SHARED_PLAN.length()));
+  }
+
   public static boolean isRolloutPath(Path path) {
     return path.isAtOrUnder(ALL);
   }

@@ -163,6 +163,9 @@ public class RequestGate {
     if (subject != null) {
       call.withAuditSubject(subject);
     }
+    if (Cookies.session(context) != null) {
+      call.fromBrowser();
+    }
     if (authenticationMode == AuthenticationMode.THIS_MACHINE) {
       Origins.requireLocalHost(context.request());
     }

@@ -3,6 +3,7 @@ package dev.muster.service.audit;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -33,6 +34,7 @@ public record AuditRecord(
     @Schema(description = "The error code") @Nullable String code,
     @Schema(description = "The revision created by the action") @Nullable Long revision,
     @Schema(description = "The reason given by the caller") @Nullable String message,
+    @Nullable List<String> items,
     Map<String, String> facts,
     @Schema(description = "The SHA-256 hash of the previous record's line") String previous) {
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -44,7 +44,12 @@ public class AuditService {
           List<String> silentNodes) {}
 
   public record CheckedJournal(
-      String node, long first, long last, boolean intact, @Nullable String fault) {}
+      String node,
+      long first,
+      long last,
+      boolean intact,
+      @Nullable String fault,
+      List<AuditRecord> gaps) {}
 
   public record CheckedJournals(List<CheckedJournal> nodes, Set<String> silentNodes) {}
 
@@ -123,9 +128,10 @@ public class AuditService {
   }
 
   private static CheckedJournal toCheckedJournal(String node, ChainVerification result) {
-    boolean intact = result.fault().isEmpty();
+    String fault = result.fault().isEmpty() ? null : result.fault();
+    List<AuditRecord> gaps = result.gaps().stream().flatMap(AuditRecord::parse).toList();
     return new CheckedJournal(
-        node, result.first(), result.last(), intact, intact ? null : result.fault());
+        node, result.first(), result.last(), fault == null && gaps.isEmpty(), fault, gaps);
   }
 
   private static AuditEventPage eventPage(State state, Cursor cursor) {

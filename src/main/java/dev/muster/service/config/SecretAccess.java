@@ -5,6 +5,7 @@ import dev.muster.config.history.Releases;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.Secrets;
 import dev.muster.service.Call;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.State;
 import jakarta.inject.Singleton;
 
@@ -23,8 +24,19 @@ public class SecretAccess {
       return stored;
     }
     requireReveal(call, key);
-    return stored.withData(
-        secrets.decrypt(state, key.namespace(), key.name(), stored.data()), false);
+    call.markDecrypted(key.namespace(), key.name(), stored.data());
+    return stored.withData(decrypt(state, key, stored), false);
+  }
+
+  /** Compares stored content with a value. A secret equals nothing unless the caller may see it. */
+  public boolean hasValue(Call call, State state, ItemKey key, Content stored, Bytes value) {
+    return stored.isEncrypted()
+        ? tryReveal(call, key) && decrypt(state, key, stored).equals(value)
+        : stored.data().equals(value);
+  }
+
+  private Bytes decrypt(State state, ItemKey key, Content stored) {
+    return secrets.decrypt(state, key.namespace(), key.name(), stored.data());
   }
 
   /** Requires the reveal permission for the past of a secret, which may not be encrypted yet. */
@@ -37,7 +49,7 @@ public class SecretAccess {
   /** Requires the reveal permission, which even a "not modified" response for a secret needs. */
   public static void requireReveal(Call call, ItemKey key) {
     call.require(Verb.REVEAL, key.address());
-    call.markSecretRevealed();
+    call.markSecretRevealed(key.namespace(), key.name());
   }
 
   /**
@@ -46,7 +58,7 @@ public class SecretAccess {
   public static boolean tryReveal(Call call, ItemKey key) {
     boolean allowed = call.isAllowed(Verb.REVEAL, key.address());
     if (allowed) {
-      call.markSecretRevealed();
+      call.markSecretRevealed(key.namespace(), key.name());
     }
     return allowed;
   }

@@ -116,7 +116,7 @@ public class NamespaceService {
       Call call, String name, boolean force, Precondition precondition) {
     Uni<Versioned<Deleted>> delete =
         Uni.createFrom()
-            .completionStage(() -> namespaces.delete(name, force, precondition))
+            .completionStage(() -> new Namespaces(call.store()).delete(name, force, precondition))
             .map(result -> WriteResults.deleted(result, name));
     // The bridges are deleted only once nothing else prevents the deletion.
     return call.perform(Action.NAMESPACE_DELETE, address(name))

@@ -84,6 +84,7 @@ class ConfigFillerTest extends BridgeFixture {
             .toList());
     assertEquals(1, requests.size());
     assertEquals(List.of("bridge.fill shop/cart done"), auditedObjects());
+    assertLinesMatch(List.of("namespaces/\\w+/configs/cart.yaml"), audited.get(0).items());
   }
 
   @Test

@@ -194,7 +194,12 @@ class AdapterContractTest {
     assertDenialsAudited("read", 1);
     ProtocolClient privileged = client(protocol, "read", "reveal");
     if (protocol.has(Capability.REVEAL)) {
-      assertEquals("hunter2", privileged.read(protocol.item("key.txt")));
+      for (int poll = 0; poll < 3; poll++) {
+        assertEquals("hunter2", privileged.read(protocol.item("key.txt")));
+      }
+      assertEquals(
+          List.of(List.of(base.substring(1) + "/configs/" + protocol.item("key.txt"))),
+          admin("GET", "/audit?action=reveal&subject=" + base, "").getList("records.items"));
     } else {
       assertRejected(Reason.DENIED, () -> privileged.read(protocol.item("key.txt")));
     }

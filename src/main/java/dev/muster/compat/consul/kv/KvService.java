@@ -54,7 +54,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,8 +64,6 @@ public class KvService {
 
   /** Folders with more nodes are listed on a worker. */
   private static final int INLINE_NODES_MAX = 64;
-
-  private static final int AUDITED_KEYS_CHARS_MAX = 1_024;
 
   private final BlockingQueries queries;
   private final OptimisticWriter writer;
@@ -266,9 +263,6 @@ public class KvService {
       }
     }
     operation.requiring(null, Addresses.configs(namespace));
-    if (writes.size() > 1 || writes.stream().anyMatch(write -> write.verb().isTree())) {
-      auditKeys(call, operation.action(), namespace, writes);
-    }
     return operation;
   }
 
@@ -281,6 +275,7 @@ public class KvService {
         only != null && only.verb().isSet() && !ParseExecutor.isLarge(only.value().length());
     Predicate<State> isSlow =
         state -> !setsSmallValue || planner.isSlowToPublish(state, namespace, firstItem);
+    OptimisticWriter writer = this.writer.withStore(call.store());
     Executor workers = Infrastructure.getDefaultWorkerPool();
     if (!operations.stream().allMatch(operation -> operation.verb().ignoresValue())) {
       return writer.run(
@@ -322,23 +317,6 @@ public class KvService {
     return writes.stream().anyMatch(write -> write.verb().isSet())
         ? Action.CONFIG_PUT
         : Action.CONFIG_DELETE;
-  }
-
-  /** Lists the keys and prefixes in the audit event, up to a length limit. */
-  private static void auditKeys(
-      Call call, Action action, String namespace, List<KvOperation> writes) {
-    String keys =
-        writes.stream()
-            .map(write -> KeyNames.item(write.key() + (write.verb().isTree() ? "*" : "")))
-            .collect(Collectors.joining(" "))
-            .codePoints()
-            .limit(AUDITED_KEYS_CHARS_MAX)
-            .mapToObj(Character::toString)
-            .collect(Collectors.joining());
-    call.recordAuditDetails(
-        action,
-        String.join("/", writes.get(0).address(namespace).segments()),
-        Map.of("keys", keys, "operations", Integer.toString(writes.size())));
   }
 
   private <T> Uni<Versioned<T>> poll(

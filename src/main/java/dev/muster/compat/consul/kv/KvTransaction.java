@@ -292,8 +292,7 @@ final class KvTransaction {
   private boolean hasValue(StoredKey stored, Bytes value) {
     Content content = Content.of(Objects.requireNonNull(stored.item()));
     try {
-      return (!content.isEncrypted() || SecretAccess.tryReveal(call, stored.id()))
-          && secrets.decryptIfSecret(call, state, stored.id(), content).data().equals(value);
+      return secrets.hasValue(call, state, stored.id(), content, value);
     } catch (SecretException unreadable) {
       return false;
     }

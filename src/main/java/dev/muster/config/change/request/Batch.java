@@ -1,5 +1,6 @@
 package dev.muster.config.change.request;
 
+import dev.muster.audit.AuditOutbox;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.CheckedPlan;
 import dev.muster.config.change.Plan;
@@ -43,9 +44,8 @@ record Batch(CheckedPlan part, List<Change> alongside) {
       if (recordsProgress) {
         alongside.addAll(progress.after(published));
       }
-      if (published == items.size()) {
-        alongside.addAll(last);
-      }
+      // Each batch is audited, because the last one may never be written.
+      alongside.addAll(published == items.size() ? last : AuditOutbox.eventsIn(last));
       batches.add(new Batch(checked.batch(part.steps()), alongside));
     }
     return batches;

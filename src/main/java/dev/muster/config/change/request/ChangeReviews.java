@@ -14,7 +14,6 @@ import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
-import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /** Approves, rejects and comments on open change requests. */
-@Singleton
 public class ChangeReviews {
   private final ChangeRequests requests;
 

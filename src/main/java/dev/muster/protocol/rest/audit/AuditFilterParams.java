@@ -1,14 +1,15 @@
 package dev.muster.protocol.rest.audit;
 
-import static dev.muster.protocol.rest.binding.CurrentRequest.context;
-
 import dev.muster.access.identity.Identity;
 import dev.muster.audit.AuditFilter;
 import dev.muster.audit.AuditLimits;
 import dev.muster.audit.AuditOutcome;
 import dev.muster.error.MusterException;
-import dev.muster.protocol.http.Query;
-import dev.muster.protocol.rest.binding.RequestBinder;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The parameters that select audit records. An empty value matches everything. */
 public record AuditFilterParams(
-    @Parameter(description = "The name of a token, user, certificate or single sign-on identity")
-        @RestQuery
+    @Parameter(description = "Part of the caller's name, in any case") @RestQuery
         @Nullable String who,
     @Parameter(
             description = "The kind of identity. A token and a user can have the same name",
@@ -39,12 +39,16 @@ public record AuditFilterParams(
                     }))
         @RestQuery
         @Nullable String kind,
-    @Parameter(description = "The author given by the caller") @RestQuery @Nullable String author,
+    @Parameter(description = "Part of the author given by the caller, in any case") @RestQuery
+        @Nullable String author,
     @Parameter(description = "The caller's address") @RestQuery @Nullable String from,
-    @Parameter(description = "An action such as `config.put`, or a category such as `config`")
+    @Parameter(description = "Part of an action, such as `config.put` or `reveal`, in any case")
         @RestQuery
         @Nullable String action,
-    @Parameter(description = "A resource such as `namespaces/shop`, including everything under it")
+    @Parameter(
+            description =
+                "Part of a subject or an item, such as `cart.yml`, in any case. A path such as"
+                    + " `namespaces/shop` selects that resource and everything under it")
         @RestQuery
         @Nullable String subject,
     @Parameter(
@@ -55,10 +59,15 @@ public record AuditFilterParams(
                     enumeration = {"done", "refused", "failed", "unknown"}))
         @RestQuery
         @Nullable String outcome,
-    @Parameter(description = "The start of the time range, for example `2027-01-31T08:00:00Z`")
+    @Parameter(
+            description =
+                "The start of the time range, such as `2027-01-31T08:00:00Z`, or its first day in UTC,"
+                    + " such as `2027-01-31`")
         @RestQuery
         @Nullable String since,
-    @Parameter(description = "The end of the time range") @RestQuery @Nullable String until) {
+    @Parameter(description = "The end of the time range, or its last day in UTC") @RestQuery
+        @Nullable String until) {
+  private static final int DATE_CHARS = "2027-01-31".length();
   private static final List<String> KINDS =
       Stream.of(Identity.Kind.values())
           .filter(kind -> kind != Identity.Kind.ANYONE)
@@ -76,11 +85,26 @@ public record AuditFilterParams(
     add(fields, AuditFilter.ACTION, action);
     add(fields, AuditFilter.SUBJECT, subject == null ? null : subject.replaceFirst("^/", ""));
     add(fields, AuditFilter.OUTCOME, oneOf(OUTCOMES, AuditFilter.OUTCOME, outcome));
-    Query query = RequestBinder.query(context());
     return new AuditFilter(
-        since == null || since.isEmpty() ? 0 : query.epochMillis("since"),
-        until == null || until.isEmpty() ? Long.MAX_VALUE : query.epochMillis("until"),
+        since == null || since.isEmpty() ? 0 : epochMillis("since", since, LocalTime.MIN),
+        until == null || until.isEmpty()
+            ? Long.MAX_VALUE
+            : epochMillis("until", until, LocalTime.MAX),
         fields);
+  }
+
+  /** Parses a timestamp, or a date, which stands for that time of its day. */
+  private static long epochMillis(String name, String value, LocalTime timeOfDate) {
+    try {
+      OffsetDateTime time =
+          value.length() == DATE_CHARS
+              ? LocalDate.parse(value).atTime(timeOfDate).atOffset(ZoneOffset.UTC)
+              : OffsetDateTime.parse(value);
+      return time.toInstant().toEpochMilli();
+    } catch (DateTimeException | ArithmeticException malformed) {
+      throw MusterException.invalidParameter(
+          name, "must be a date or a timestamp, such as 2027-01-31 or 2027-01-31T06:00:00Z");
+    }
   }
 
   private static void add(Map<String, String> fields, String name, @Nullable String value) {

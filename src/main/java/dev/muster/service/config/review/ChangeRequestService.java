@@ -49,19 +49,16 @@ public class ChangeRequestService {
 
   private final ReplicatedStore store;
   private final ChangeRequests requests;
-  private final ChangeReviews reviews;
   private final ChangeService previews;
   private final PublishWarnings warnings;
 
   ChangeRequestService(
       ReplicatedStore store,
       ChangeRequests requests,
-      ChangeReviews reviews,
       ChangeService previews,
       PublishWarnings warnings) {
     this.store = store;
     this.requests = requests;
-    this.reviews = reviews;
     this.previews = previews;
     this.warnings = warnings;
   }
@@ -151,7 +148,9 @@ public class ChangeRequestService {
         call,
         Action.CHANGE_REQUEST_DELETE,
         ref,
-        () -> requests.withdraw(ref.namespace, ref.number, publisher(call, ref)));
+        () ->
+            requestsOf(call, ref.namespace)
+                .withdraw(ref.namespace, ref.number, publisher(call, ref)));
   }
 
   public Uni<Versioned<RequestWritten>> rebase(Call call, RequestRef ref) {
@@ -180,6 +179,7 @@ public class ChangeRequestService {
               AuditedOperation override =
                   force ? call.recordAuditDetails(action, subject(ref), Map.of()) : null;
               return requests
+                  .withStore(call.store())
                   .withInitiator(report)
                   .publish(ref.namespace, ref.number, publisher(call, ref), override);
             },
@@ -187,7 +187,9 @@ public class ChangeRequestService {
   }
 
   private ChangeRequests requestsOf(Call call, String namespace) {
-    return requests.withInitiator(new CallInitiator(call, store.local(), namespace));
+    return requests
+        .withStore(call.store())
+        .withInitiator(new CallInitiator(call, store.local(), namespace));
   }
 
   public Uni<Versioned<RequestWritten>> schedule(Call call, RequestRef ref, Instant at) {
@@ -229,6 +231,7 @@ public class ChangeRequestService {
         review == Review.COMMENT
             ? actor(call, ref, Verb.APPROVE, Verb.PUBLISH)
             : actor(call, ref, Verb.APPROVE);
+    var reviews = new ChangeReviews(requests.withStore(call.store()));
     return switch (review) {
       case APPROVE -> reviews.approve(ref.namespace, ref.number, ref.version, actor, message);
       case UNAPPROVE -> reviews.unapprove(ref.namespace, ref.number, actor, message);

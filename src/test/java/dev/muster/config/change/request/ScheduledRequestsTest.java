@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditEvents;
 import dev.muster.audit.AuditOutbox;
+import dev.muster.audit.PendingEvents;
 import dev.muster.cluster.Await;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.DirectChanges;
@@ -152,6 +153,7 @@ class ScheduledRequestsTest {
     var events = AuditEvents.newest(store.local(), "", 9);
     assertEquals(1, events.size());
     assertEquals("change-request.publish", events.get(0).operation().action());
+    assertEquals(List.of("namespaces/n/configs/x"), PendingEvents.of(store.local()).get(0).items());
     assertEquals(1, flushAuditEvents().size());
     assertEquals(events.get(0).revision(), auditLog.get(0).revision());
   }

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.muster.audit.AuditOutbox;
+import dev.muster.audit.AuditedOperation;
+import dev.muster.audit.PendingEvents;
 import dev.muster.config.change.ChangeTimeline;
 import dev.muster.config.change.Rollback;
 import dev.muster.config.history.UnfinishedChangeReaper;
@@ -20,6 +23,7 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
@@ -83,6 +87,24 @@ class UnfinishedChangesTest extends PipelineFixture {
   private int records() {
     Node all = store.local().tree().find(Path.of("/muster/unfinished-changes/n"));
     return all == null ? 0 : all.children().size();
+  }
+
+  @Test
+  void theWrittenBatchesOfAnAutomaticChangeAreAudited() {
+    Submission submission = prepare(FILES, DIRECT);
+    concurrentWrites.add(() -> {});
+    concurrentWrites.add(() -> {});
+    concurrentWrites.add(
+        () -> {
+          throw new IllegalStateException("the server stopped");
+        });
+    var event = new AuditedOperation("source.apply", "namespaces/n/source", "", "", "", Map.of());
+    assertThrows(
+        CompletionException.class,
+        () -> submission.run(request -> AuditOutbox.recordSuccess(event)).join());
+    assertEquals(
+        FILES.keySet().stream().limit(300).map("namespaces/n/configs/"::concat).toList(),
+        PendingEvents.of(store.local()).stream().flatMap(entry -> entry.items().stream()).toList());
   }
 
   @Test

@@ -98,7 +98,8 @@ class ConsulKvAccessTest {
     expect(200, web.txn(List.of("'Verb':'set','Key':'web/b'", "'Verb':'delete','Key':'web/a'")));
     JsonPath audit = sendAsAdmin(200, "GET", "/audit?who=" + namespace, "");
     assertEquals(List.of("config.put"), audit.getList("records.action"));
-    assertEquals("web/b web/a", audit.getString("records[0].facts.keys"));
+    String configs = "namespaces/" + namespace + "/configs/";
+    assertEquals(List.of(configs + "web/a", configs + "web/b"), audit.getList("records[0].items"));
   }
 
   @Test

@@ -25,6 +25,8 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -119,6 +121,18 @@ class AuditResourceTest {
         .body("records[0].revision", notNullValue())
         .body("records[1].action", equalTo("namespace.put"))
         .body(not(containsString("hunter2")));
+  }
+
+  @Test
+  void filtersByPartsOfNamesAndByDate() {
+    as(admin).body("a: 1").put(item(namespace + "-Cart.yml")).then().statusCode(201);
+    String query = API + "/audit?who=ADM&action=put&subject=" + namespace + "-cart.yml";
+    String at =
+        as(admin).get(query).then().body("records", hasSize(1)).extract().path("records[0].at");
+    LocalDate day = OffsetDateTime.parse(at).toLocalDate();
+    as(admin).get(query + "&since=" + day + "&until=" + day).then().body("records", hasSize(1));
+    as(admin).get(query + "&since=" + day.plusDays(1)).then().body("records", hasSize(0));
+    as(admin).get(query + "&until=" + day.minusDays(1)).then().body("records", hasSize(0));
   }
 
   @Test
@@ -267,8 +281,9 @@ class AuditResourceTest {
     assertTrue(AuditorsScript.run(directory, lines).contains("local is broken between"));
   }
 
+  /** The log has gaps if an earlier test run was killed. {@code AuditIT} checks those. */
   @Test
-  void reportsIntactLog() {
+  void reportsUnbrokenChain() {
     as(admin)
         .get(API + "/audit/check")
         .then()
@@ -276,7 +291,8 @@ class AuditResourceTest {
         .body("nodes", hasSize(1))
         .body("nodes[0].node", equalTo("local"))
         .body("nodes[0].first", equalTo(1))
-        .body("nodes[0].intact", equalTo(true))
+        .body("nodes[0].fault", nullValue())
+        .body("nodes.every { it.intact == it.gaps.isEmpty() }", equalTo(true))
         .body("silentNodes", hasSize(0));
   }
 
@@ -349,7 +365,13 @@ class AuditResourceTest {
   @Test
   void rejectsInvalidFiltersAndUnauthorizedCallers() {
     for (String query :
-        List.of("since=yesterday", "outcome=good", "kind=sso", "cursor=abc", "whom=x")) {
+        List.of(
+            "since=yesterday",
+            "until=2027-02-30",
+            "outcome=good",
+            "kind=sso",
+            "cursor=abc",
+            "whom=x")) {
       as(admin).get(API + "/audit?" + query).then().statusCode(400);
     }
     as(admin).get(API + "/audit/export?node=n9").then().statusCode(400);
