@@ -143,6 +143,10 @@ test("the audit log is listed, filtered and verified", async () => {
   await page.getByRole("combobox", { name: "Authentication method" }).selectOption("Tokens");
   await page.getByRole("heading", { name: "No matching audit records" }).waitFor();
   await page.getByRole("combobox", { name: "Authentication method" }).selectOption("");
+  await page.getByLabel("To", { exact: true }).fill("2020-01-01");
+  await page.getByRole("heading", { name: "No matching audit records" }).waitFor();
+  await page.getByLabel("To", { exact: true }).fill("");
+  await page.getByRole("textbox", { name: "Resource" }).fill("Audited.yaml");
   await page.getByRole("link", { name: /audited.yaml/ }).click();
   await page.waitForURL(/\/ns\/shop\/configs\/audited.yaml$/);
   browser.expectNoErrors();
@@ -163,6 +167,7 @@ test("the audit log links to rollouts and change requests", async () => {
   await page.getByRole("link", { name: request }).first().click();
   await page.getByRole("heading", { name: `Change request ${String(number)}` }).waitFor();
   await page.goBack();
+  await page.getByRole("link", { name: "namespaces/shop/configs/other.yaml" }).first().waitFor();
   await page.getByRole("link", { name: "namespaces/shop/rollouts/asked.yaml" }).click();
   await page.getByRole("heading", { name: "Test targeting" }).waitFor();
   browser.expectNoErrors();

@@ -20,7 +20,7 @@ export type Liveness =
   /** `sinceMillis` is the `Date.now()` at which the stream disconnected. */
   | { readonly live: false; readonly sinceMillis: number };
 
-interface Listener {
+export interface Listener {
   /** Receives events in order. The events of one revision are always delivered together. */
   changes?(events: readonly TreeEvent[]): void;
   /** Signals that events were missed, so the listener must reload its data. */

@@ -122,3 +122,31 @@ test("a 401 shows the sign-in page, and a later one leaves it alone", async () =
   }
   unsubscribe();
 });
+
+test("leaves the stream when the session ends, and returns after a sign-in", async () => {
+  const client = createQueryClient();
+  let listeners = 0;
+  const stream = {
+    subscribe: () => {
+      listeners++;
+      return () => listeners--;
+    },
+  };
+  const stop = refetchOnChanges(client, stream as unknown as LiveStream);
+  const failWith = (status: number) =>
+    expect(
+      client.query({
+        queryKey: [ME],
+        queryFn: () => Promise.reject(new ApiProblem(status, "", "")),
+      }),
+    ).rejects.toThrow();
+
+  await failWith(500);
+  expect(listeners).toBe(1);
+  await failWith(401);
+  expect(listeners).toBe(0);
+  await client.resetQueries();
+  expect(listeners).toBe(1);
+  stop();
+  expect(listeners).toBe(0);
+});

@@ -1,6 +1,6 @@
 import { notifyManager, QueryCache, QueryClient, type Query } from "@tanstack/react-query";
 import { ApiProblem } from "./http";
-import type { LiveStream, TreeEvent } from "./live";
+import type { Listener, LiveStream, TreeEvent } from "./live";
 import { ME } from "./me";
 
 declare module "@tanstack/react-query" {
@@ -20,6 +20,10 @@ declare module "@tanstack/react-query" {
 /** The minimum interval between refetches caused by events. */
 const THROTTLE_MILLIS = 1_000;
 
+function isSignedOut(client: QueryClient): boolean {
+  return client.getQueryState([ME])?.error?.status === 401;
+}
+
 export function createQueryClient(): QueryClient {
   // Notifies at once, so that a button is disabled before it can be clicked twice.
   notifyManager.setScheduler(queueMicrotask);
@@ -28,8 +32,7 @@ export function createQueryClient(): QueryClient {
       // The credentials have expired. Refetching the current user shows the sign-in page.
       // Once that is shown, another refetch would unmount it and lose what the user has typed.
       onError: (problem, { queryKey }) => {
-        const isSignedOut = client.getQueryState([ME])?.error?.status === 401;
-        if (problem.status === 401 && queryKey[0] !== ME && !isSignedOut) {
+        if (problem.status === 401 && queryKey[0] !== ME && !isSignedOut(client)) {
           void client.invalidateQueries({ queryKey: [ME] });
         }
       },
@@ -86,6 +89,7 @@ export function affectsQuery(events: readonly TreeEvent[], query: Pick<Query, "m
 
 /**
  * Refetches queries when the paths that they watch change. Returns the function that stops this.
+ * It leaves the stream while the user is signed out, because each denied reconnection is audited.
  */
 export function refetchOnChanges(client: QueryClient, stream: LiveStream): () => void {
   let pending: TreeEvent[] = [];
@@ -114,7 +118,7 @@ export function refetchOnChanges(client: QueryClient, stream: LiveStream): () =>
     });
   };
 
-  const unsubscribe = stream.subscribe({
+  const listener: Listener = {
     changes(events) {
       pending.push(...events);
       if (throttleTimer === undefined) flush();
@@ -126,9 +130,21 @@ export function refetchOnChanges(client: QueryClient, stream: LiveStream): () =>
         void client.invalidateQueries({ predicate: (query) => query.state.status === "error" });
       }
     },
-  });
+  };
+  let unsubscribe: (() => void) | undefined;
+  const followSession = () => {
+    if (isSignedOut(client)) {
+      unsubscribe?.();
+      unsubscribe = undefined;
+    } else {
+      unsubscribe ??= stream.subscribe(listener);
+    }
+  };
+  followSession();
+  const stopFollowing = client.getQueryCache().subscribe(followSession);
   return () => {
     clearTimeout(throttleTimer);
-    unsubscribe();
+    stopFollowing();
+    unsubscribe?.();
   };
 }

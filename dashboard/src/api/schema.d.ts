@@ -3143,6 +3143,8 @@ export interface components {
             };
             /** @description The caller's address */
             from?: string;
+            /** @description The items that the action has changed or revealed, relative to `/api/v1/`. A long list continues in further records, which the fact `part` numbers */
+            items?: string[];
             /**
              * @description How the caller authenticated; absent if it did not
              * @enum {string}
@@ -3792,6 +3794,8 @@ export interface components {
              * @description The number of the oldest record; 0 if the log is empty
              */
             first: number;
+            /** @description The newest 100 records that say that others are or may be missing: `audit.gap` after an unclean stop, and `audit.lose` */
+            gaps: components["schemas"]["AuditRecord"][];
             /** @description Whether the node's audit log passed verification */
             intact: boolean;
             /**

@@ -1,5 +1,6 @@
 import { Alert, Button, Label } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
+import { useState } from "react";
 import { Link } from "react-router";
 import { apiUrl, type Schemas } from "../api/http";
 import { itemAddress, requestAddress, rolloutAddress, serviceAddress } from "../ui/addresses";
@@ -10,6 +11,7 @@ import { UrlTextInput } from "../ui/UrlTextInput";
 import { useDebounced } from "../ui/useDebounced";
 import { useUrlState } from "../ui/useUrlState";
 import { useAudit, useAuditCheck } from "./api";
+import { formatFacts } from "./facts";
 import { KindFilter } from "./KindFilter";
 import { LoadOlder } from "./LoadOlder";
 import { OutcomeFilter } from "./OutcomeFilter";
@@ -25,19 +27,23 @@ export function Audit() {
   const [action, setAction] = useUrlState("action");
   const [outcome, setOutcome] = useUrlState("outcome");
   const [kind, setKind] = useUrlState("kind");
+  const [since, setSince] = useUrlState("since");
+  const [until, setUntil] = useUrlState("until");
   const audit = useAudit({
     subject: useDebounced(subject, DEBOUNCE_MILLIS),
     who: useDebounced(who, DEBOUNCE_MILLIS),
     action: useDebounced(action, DEBOUNCE_MILLIS),
     outcome,
     kind,
+    since,
+    until,
   });
   return (
     <>
       <div className="events-bar">
         <UrlTextInput
           aria-label="Resource"
-          placeholder="Resource, e.g. namespaces/shop"
+          placeholder="Resource, e.g. cart.yml"
           value={subject}
           onChange={setSubject}
         />
@@ -45,11 +51,17 @@ export function Audit() {
         <KindFilter value={kind} onChange={setKind} />
         <UrlTextInput
           aria-label="Action"
-          placeholder="Action, e.g. config"
+          placeholder="Action, e.g. reveal"
           value={action}
           onChange={setAction}
         />
         <OutcomeFilter value={outcome} onChange={setOutcome} />
+        <label className="events-day">
+          From <UrlTextInput type="date" aria-label="From" value={since} onChange={setSince} />
+        </label>
+        <label className="events-day">
+          To <UrlTextInput type="date" aria-label="To" value={until} onChange={setUntil} />
+        </label>
       </div>
       <IntegrityCheck />
       <Loaded query={audit}>
@@ -66,10 +78,10 @@ export function Audit() {
                   title={`Records are incomplete: ${unresponsive.join(", ")} did not respond`}
                 />
               )}
-              {found.length > 0 && <Records records={found} />}
+              {found.length > 0 && <Records records={found} search={subject} />}
               {found.length === 0 && unresponsive.length === 0 && !audit.hasNextPage && (
                 <EmptyHelp title="No matching audit records" curl="curl '$api/audit?action=config'">
-                  The audit log records changes and denied requests.
+                  The audit log records changes, reveals of secrets and denied requests.
                 </EmptyHelp>
               )}
               <LoadOlder query={audit} />
@@ -113,9 +125,10 @@ function IntegrityResult({
 }: {
   checked: Schemas["CheckedJournals"];
 }) {
-  const broken = nodes.filter(({ intact }) => !intact);
+  const broken = nodes.filter(({ fault }) => fault !== undefined);
   const problems = [
     ...broken.map(({ node, fault }) => `${node}: ${fault}`),
+    ...nodes.flatMap(({ gaps }) => gaps.map(describeGap)),
     ...silentNodes.map((node) => `${node} did not respond`),
   ];
   return (
@@ -130,7 +143,13 @@ function IntegrityResult({
   );
 }
 
-function Records({ records }: { records: readonly Entry[] }) {
+function describeGap({ node, action, facts }: Entry): string {
+  return action === "audit.gap"
+    ? `${node} stopped uncleanly, and may lack records after revision ${facts.afterRevision} through ${facts.throughRevision}`
+    : `${node} could not write ${facts.records} records`;
+}
+
+function Records({ records, search }: { records: readonly Entry[]; search: string }) {
   return (
     <Table aria-label="Audit log" variant="compact">
       <Thead>
@@ -159,6 +178,10 @@ function Records({ records }: { records: readonly Entry[] }) {
                 {record.message !== undefined && (
                   <span className="muster-message muster-subtle"> {record.message}</span>
                 )}
+                {record.subject === "audit" && (
+                  <span className="muster-subtle"> {formatFacts(record.facts)}</span>
+                )}
+                <Items record={record} search={search} />
               </div>
             </Td>
             <Td dataLabel="Outcome">
@@ -198,6 +221,30 @@ function Actor({ record: { who, author, from, node, facts } }: { record: Entry }
         <span className="muster-subtle"> on behalf of {author}</span>
       )}
     </div>
+  );
+}
+
+const ITEMS_SHOWN = 3;
+
+/** Lists the items of a record, starting with those that the user has searched for. */
+function Items({ record: { subject, items = [] }, search }: { record: Entry; search: string }) {
+  const [isExpanded, setExpanded] = useState(false);
+  if (items.length === 1 && items[0] === subject) return null;
+  const rank = (item: string) => (item.toLowerCase().includes(search.toLowerCase()) ? 0 : 1);
+  const sorted = [...items].sort((a, b) => rank(a) - rank(b));
+  return (
+    <>
+      {(isExpanded ? sorted : sorted.slice(0, ITEMS_SHOWN)).map((item) => (
+        <div key={item}>
+          <Subject subject={item} />
+        </div>
+      ))}
+      {items.length > ITEMS_SHOWN && (
+        <Button variant="link" isInline onClick={() => setExpanded(!isExpanded)}>
+          {isExpanded ? "Show fewer" : `Show ${items.length - ITEMS_SHOWN} more`}
+        </Button>
+      )}
+    </>
   );
 }
 

@@ -20,11 +20,26 @@ function render<T>(hook: () => T) {
 
 const advance = (millis: number) => act(() => vi.advanceTimersByTimeAsync(millis));
 
+const NO_FILTER = { who: "", action: "", subject: "", outcome: "", kind: "", since: "", until: "" };
+
+test("filters the audit log by whole local days", async () => {
+  const page = JSON.stringify({ records: [], silentNodes: [] });
+  const send = vi.fn<(request: Request) => Promise<Response>>(() =>
+    Promise.resolve(new Response(page)),
+  );
+  vi.stubGlobal("fetch", send);
+  render(() => useAudit({ ...NO_FILTER, since: "2027-01-30", until: "2027-01-31" }));
+  await advance(0);
+  const query = new URL(send.mock.calls[0]?.[0].url ?? "").searchParams;
+  expect(query.get("since")).toBe(new Date(2027, 0, 30).toISOString());
+  expect(query.get("until")).toBe(new Date(2027, 0, 31, 23, 59, 59, 999).toISOString());
+});
+
 test("polls the audit log until the user loads older pages", async () => {
   const page = JSON.stringify({ records: [], silentNodes: [], next: "older" });
   const send = vi.fn(() => Promise.resolve(new Response(page)));
   vi.stubGlobal("fetch", send);
-  const audit = render(() => useAudit({ who: "", action: "", subject: "", outcome: "", kind: "" }));
+  const audit = render(() => useAudit(NO_FILTER));
   await advance(15_000);
   expect(send).toHaveBeenCalledTimes(2);
   await act(() => audit.current.fetchNextPage());

@@ -61,6 +61,15 @@ export interface AuditFilter {
   readonly outcome: string;
   /** The authentication method. */
   readonly kind: string;
+  /** The first and the last day in the user's time zone, such as `2027-01-31`. */
+  readonly since: string;
+  readonly until: string;
+}
+
+/** Returns a local time of a day as a timestamp. The server reports a malformed day. */
+function timestamp(day: string, time: string): string {
+  const date = new Date(`${day}T${time}`);
+  return Number.isNaN(date.getTime()) ? day : date.toISOString();
 }
 
 const AUDIT_REFRESH_MILLIS = 10_000;
@@ -75,7 +84,11 @@ export function useAudit(filter: AuditFilter) {
     queryFn: ({ signal, pageParam }) =>
       get("audit", {
         query: { limit: PAGE_SIZE, cursor: pageParam },
-        userQuery: filter,
+        userQuery: {
+          ...filter,
+          since: timestamp(filter.since, "00:00:00.000"),
+          until: timestamp(filter.until, "23:59:59.999"),
+        },
         signal,
       }),
     initialPageParam: undefined as string | undefined,
