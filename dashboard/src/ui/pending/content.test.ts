@@ -31,3 +31,11 @@ test("does not decode binary content", () => {
   expect(decode(new Uint8Array([0x50, 0x4b, 0xff, 0xfe])).text).toBeUndefined();
   expect(decode(bytesOf("a\0b")).text).toBeUndefined();
 });
+
+test.each([
+  ["ISO-8859-1", [0xef, 0xbb, 0xbf, 0xc3, 0xb6]],
+  ["UTF-16", [0xfe, 0xff, 0x00, 0xf6]],
+  ["UTF-16", [0xff, 0xfe, 0xf6, 0x00]],
+])("a byte order mark counts as on the server, with %s declared", (charset, bytes) => {
+  expect(decodeItem(new Uint8Array(bytes), `text/plain; charset=${charset}`).text).toBe("\uFEFFö");
+});

@@ -31,7 +31,10 @@ export function decodeItem(
   bytes: Uint8Array,
   contentType: string,
 ): Pick<Content, "text" | "lineBreak" | "contentType"> {
-  const decoded = decode(bytes, OTHER_CHARSET.exec(contentType)?.[1]);
+  // As on the server, a UTF-8 byte order mark overrides the declaration.
+  const hasMark = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
+  const declared = OTHER_CHARSET.exec(contentType)?.[1];
+  const decoded = decode(bytes, hasMark ? undefined : browserName(declared, bytes));
   return {
     ...decoded,
     contentType:
@@ -39,6 +42,13 @@ export function decodeItem(
         ? contentType
         : contentType.replace(OTHER_CHARSET, "charset=utf-8"),
   };
+}
+
+/** Browsers take ASCII for Windows-1252, and UTF-16 for little-endian whatever its mark says. */
+function browserName(charset: string | undefined, bytes: Uint8Array): string | undefined {
+  if (/^(us-)?ascii$/i.test(charset ?? "")) return "utf-8";
+  const isLittleEndian = bytes[0] === 0xff && bytes[1] === 0xfe;
+  return /^utf-16$/i.test(charset ?? "") && !isLittleEndian ? "utf-16be" : charset;
 }
 
 /** Decodes bytes; there is no text if they are not valid in the charset. */

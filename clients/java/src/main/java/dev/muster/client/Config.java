@@ -1,7 +1,7 @@
 package dev.muster.client;
 
 import dev.muster.client.internal.cache.ResourceSnapshot;
-import dev.muster.client.internal.codec.Texts;
+import dev.muster.client.internal.codec.ItemText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.Properties;
@@ -79,23 +79,24 @@ public final class Config {
   }
 
   /**
-   * Returns the content as text.
+   * Returns the content as text, in the charset that its type declares, or its byte order mark's,
+   * or UTF-8.
    *
-   * @throws IllegalStateException if it is not valid UTF-8
+   * @throws IllegalStateException if it is not valid in that charset
    */
   public String text() {
-    return Texts.decode(snapshot.content(), this, contentType());
+    return ItemText.decode(snapshot.content(), contentType(), this);
   }
 
   /**
    * Parses the content as Java properties.
    *
-   * @throws IllegalStateException if it is not valid UTF-8 or not a properties file
+   * @throws IllegalStateException if it is not {@link #text} or not a properties file
    */
   public Settings settings() {
     Properties properties = new Properties();
     try {
-      properties.load(new StringReader(text()));
+      properties.load(new StringReader(text().replaceFirst("^\uFEFF", "")));
     } catch (IOException | IllegalArgumentException e) {
       throw new IllegalStateException(
           "the content of " + this + " is not valid Java properties: " + e.getMessage(), e);
