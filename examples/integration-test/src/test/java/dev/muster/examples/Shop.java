@@ -47,6 +47,7 @@ final class Shop implements AutoCloseable {
     builder.environment().put("CART_PORT", Integer.toString(cartPort));
     builder.environment().put("STOREFRONT_PORT", Integer.toString(storefrontPort));
     builder.environment().put("KIOSK_PORT", Integer.toString(kioskPort));
+    builder.environment().put("MUSTER_OUTBOUND_ALLOW", "127.0.0.1/32");
     builder.environment().put("MUSTER_REGISTRATION_DRAIN_TIMEOUT_SECONDS", "60");
     script = builder.start();
     BufferedReader lines = script.inputReader();
@@ -60,7 +61,7 @@ final class Shop implements AutoCloseable {
   }
 
   /** Stays below the ephemeral range, where another socket could take the port before its use. */
-  private static ServerSocket freePort() throws IOException {
+  static ServerSocket freePort() throws IOException {
     for (int port = 12_000; port < 15_000; port++) {
       try {
         return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
@@ -72,7 +73,30 @@ final class Shop implements AutoCloseable {
   }
 
   RequestSpecification muster() {
-    return at(serverPort).basePath("/api/v1/namespaces/shop");
+    return muster("shop");
+  }
+
+  RequestSpecification muster(String namespace) {
+    return at(serverPort).basePath("/api/v1/namespaces/" + namespace);
+  }
+
+  /** Starts another kiosk under an application's name. It does not register. */
+  Process startKiosk(String application, int port) throws IOException {
+    return new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Xmx256m",
+            "-XX:TieredStopAtLevel=1",
+            "-DMUSTER_URL=http://127.0.0.1:" + serverPort,
+            "-Dspring.application.name=" + application,
+            "-Dserver.address=127.0.0.1",
+            "-Dserver.port=" + port,
+            "-Dspring.cloud.inetutils.ignored-interfaces=.*",
+            "-Deureka.client.register-with-eureka=false",
+            "-jar",
+            ROOT.resolve("examples/kiosk/target/kiosk.jar").toString())
+        .redirectErrorStream(true)
+        .redirectOutput(Path.of(printedAfter("Logs: "), application + ".log").toFile())
+        .start();
   }
 
   RequestSpecification cart() {
@@ -92,7 +116,7 @@ final class Shop implements AutoCloseable {
     return at(muster().get("/services/catalog/instances/" + id).jsonPath().getInt("port"));
   }
 
-  private static RequestSpecification at(int port) {
+  static RequestSpecification at(int port) {
     return given().baseUri("http://127.0.0.1").port(port);
   }
 

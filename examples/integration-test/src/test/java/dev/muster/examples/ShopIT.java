@@ -10,6 +10,8 @@ import static org.hamcrest.Matchers.oneOf;
 
 import io.restassured.response.ValidatableResponse;
 import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +19,7 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the README against real processes. The tests share one shop and run in any order. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -78,6 +81,38 @@ class ShopIT {
         .get("/services/kiosk/instances")
         .then()
         .body("instances.health", equalTo(List.of("passing")));
+  }
+
+  @Test
+  void everyKindOfClientReadsTextUnchanged(@TempDir Path directory) throws Exception {
+    new TextJourney(shop::muster, directory).travelTo("shop");
+    awaitCurrency(TextJourney.TEXT);
+
+    // A client of Spring Cloud Config reads its values only at its start.
+    int port;
+    try (ServerSocket free = Shop.freePort()) {
+      port = free.getLocalPort();
+    }
+    Process stand = shop.startKiosk("stand", port);
+    try {
+      await()
+          .atMost(Duration.ofSeconds(120))
+          .ignoreExceptions()
+          .untilAsserted(
+              () -> Shop.at(port).get("/").then().body("greeting", equalTo(TextJourney.TEXT)));
+    } finally {
+      stand.destroyForcibly().onExit().join();
+    }
+
+    for (String item : TextJourney.ITEMS.subList(0, 2)) {
+      shop.muster().delete("/configs/" + item).then().statusCode(200);
+    }
+    awaitCurrency("EUR");
+  }
+
+  private void awaitCurrency(String currency) {
+    eventually(() -> orderTea(1).body("currency", equalTo(currency)));
+    eventually(() -> shop.storefront().get("/").then().body("currency", equalTo(currency)));
   }
 
   @Test
