@@ -4742,6 +4742,8 @@ export interface components {
         GitSource: {
             /** @description The PEM certificates to trust for HTTPS, instead of the JVM's */
             caCertificate: string;
+            /** @description The charsets of text files that are not valid UTF-8, each as a pattern of `.gitignore` and a name, such as `*.properties ISO-8859-1`; the last match decides, and it is kept if omitted */
+            charset: string[];
             /** @description The first 200 changes that clients do not get, because they are under way, waiting or halted */
             changes: components["schemas"]["UnpublishedChange"][];
             /** @description The last commit that reached all clients, from any of the repositories; absent before the first one */
@@ -8489,6 +8491,8 @@ export interface components {
         SourceBody: {
             /** @description The PEM certificates to trust for HTTPS, instead of the JVM's */
             caCertificate?: string;
+            /** @description The charsets of text files that are not valid UTF-8, each as a pattern of `.gitignore` and a name, such as `*.properties ISO-8859-1`; the last match decides, and it is kept if omitted */
+            charset?: string[];
             /** @description The files to leave out, as patterns of `.gitignore`; a sync leaves their items alone */
             exclude?: string[];
             /** @description The folder of the repository to read; empty for all of it */

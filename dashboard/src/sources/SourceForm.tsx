@@ -48,6 +48,12 @@ export function SourceForm({
     >
       <RemoteFields draft={draft} onChange={(remote) => setDraft({ ...draft, ...remote })} />
       {field("into", "Namespace folder", "Empty for the whole namespace")}
+      {field(
+        "charset",
+        "Charsets",
+        "For files that are not UTF-8, one per line, such as *.properties ISO-8859-1",
+        "lines",
+      )}
       {field("labels", "Spring labels", "Further branches and tags, such as * or release/* !*-rc")}
       {body.labels && field("labelsMax", "Maximum number of labels", "", "number")}
       {field("intervalSeconds", "Polling interval in seconds", "", "number")}

@@ -189,6 +189,7 @@ export function SourceStatus({ source }: { source: Source }) {
         {source.exclude.length > 0 && (
           <Fact term="Excluded files">{source.exclude.join(", ")}</Fact>
         )}
+        {source.charset.length > 0 && <Fact term="Charsets">{source.charset.join(", ")}</Fact>}
         {source.folder !== "" && <Fact term="Repository folder">{source.folder}</Fact>}
         {source.into !== "" && <Fact term="Namespace folder">{source.into}</Fact>}
         {source.repositories.map(({ name, url, ref, patterns, commit: current }) => (

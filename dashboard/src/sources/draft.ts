@@ -35,6 +35,7 @@ export function draftOf(source: Source | null) {
   return {
     ...remoteOf(source),
     into: source?.into ?? "",
+    charset: source?.charset.join("\n") ?? "",
     intervalSeconds: String(source?.intervalSeconds ?? 30),
     labels: source?.labels.join(" ") ?? "",
     labelsMax: String(source?.labelsMax ?? 100),
@@ -87,6 +88,7 @@ export function bodyOf(draft: Draft): SourceBody {
   return {
     ...remoteBody(draft),
     into,
+    charset: split(draft.charset, "\n"),
     intervalSeconds: Number(draft.intervalSeconds),
     overtaking: draft.overtaking,
     ...(labels.length > 0 && { labels, labelsMax: Number(draft.labelsMax) }),

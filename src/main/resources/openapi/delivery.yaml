@@ -11,7 +11,8 @@ ProposedChange, RequestedItem:
 ProposedChange:
   contentType: The content's media type; inferred from the name if omitted
   content: The new text; send exactly one of `content`, `contentBase64`, `property` and `delete`, or `properties`
-  contentBase64: The new content in base64, for binary items
+  contentBase64: The new content in base64, for binary items and text that is not UTF-8
+  charset: The charset of `contentBase64`, such as `ISO-8859-1` or `GBK`, which is added to its content type
   delete: Deletes the item
   owner: The item's new owner; keeps its value if omitted
   description: The item's new description; keeps its value if omitted

@@ -13,6 +13,7 @@ SourceBody, GitSource, RepositoryBody, FurtherRepository:
 SourceBody, GitSource:
   into: The folder of the namespace that mirrors the files; empty for the whole namespace
   intervalSeconds: How often the leader asks for a new commit; 30 by default
+  charset: The charsets of text files that are not valid UTF-8, each as a pattern of `.gitignore` and a name, such as `*.properties ISO-8859-1`; the last match decides, and it is kept if omitted
   repositories: Further repositories, highest precedence first
   labels: The branches and tags to serve as Spring labels, as patterns with `*`; a leading `!` leaves them out
   labelsMax: How many labels get a namespace; 100 by default

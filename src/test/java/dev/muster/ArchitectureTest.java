@@ -30,6 +30,7 @@ import dev.muster.concurrent.Scheduler;
 import dev.muster.config.application.process.ProcessReaper;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.item.Content;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.write.PlanWriter;
 import dev.muster.config.write.PlannedWrite;
@@ -129,7 +130,7 @@ class ArchitectureTest {
       store.leader store.memory store.namespace store.replicated
       webhook config discovery outbound outbox service store.core store.leader store.namespace \
       store.replicated
-      upgrade bridge config discovery gitsource store.core store.leader store.namespace \
+      upgrade bridge config discovery format gitsource store.core store.leader store.namespace \
       store.replicated supervision
       protocol access audit backup bridge compat config coordination discovery format gitsource \
       service subscription supervision webhook store.core store.memory store.namespace \
@@ -218,6 +219,26 @@ class ArchitectureTest {
                     access.getTargetOwner().isEquivalentTo(Feature.class)
                         && released.contains(access.getName())))
         .check(MAIN);
+  }
+
+  /** A method that decodes an item's bytes by itself ignores their charset. */
+  @Test
+  void onlyContentDecodesAnItem() {
+    List<String> decoders =
+        MAIN.get(Content.class).getMethod("data").getCallsOfSelf().stream()
+            .map(JavaMethodCall::getOrigin)
+            .filter(
+                method -> method.getCallsFromSelf().stream().anyMatch(ArchitectureTest::decodes))
+            .map(method -> method.getFullName())
+            .toList();
+    assertEquals(List.of(), decoders);
+  }
+
+  private static boolean decodes(JavaAccess<?> call) {
+    return call.getTarget()
+        .getFullName()
+        .matches(
+            ".*(Bytes\\.utf8\\(\\)|String\\.<init>\\(\\[B.*|Charset\\.(newDecoder|decode)\\(.*)");
   }
 
   /** The exception: a bridge reads other products' registries, so it needs their data models. */

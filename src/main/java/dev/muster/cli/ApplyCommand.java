@@ -41,6 +41,7 @@ final class ApplyCommand implements Callable<Integer> {
       description = "With keep, store files that do not parse and skip oversized ones.")
   String invalid = "reject";
 
+  @Mixin CharsetOption charset = new CharsetOption();
   @Mixin PlanOptions plan = new PlanOptions();
   @Mixin AttributionOptions attribution = new AttributionOptions();
 
@@ -79,7 +80,7 @@ final class ApplyCommand implements Callable<Integer> {
             .param("invalid", invalid)
             .header("Content-Type", "application/zip")
             .body(BodyPublishers.fromPublisher(upload, bytes.length));
-    return plan.runWithNotice(connection, terminal, request);
+    return plan.runWithNotice(connection, terminal, charset.applyTo(request));
   }
 
   /** Adds the files in a folder, of the hidden ones only metadata, and counts the items. */

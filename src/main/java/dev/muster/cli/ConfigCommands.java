@@ -78,6 +78,7 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
           String file,
       @Option(names = "--type", description = "The media type. Default: by the item's extension.")
           @Nullable String type,
+      @Mixin CharsetOption charset,
       @Option(names = "--secret", description = "Encrypt the item.") boolean secret,
       @Option(names = "--if-revision", description = "Require this revision, or 0 for a new item.")
           @Nullable Long revision,
@@ -98,7 +99,8 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
             .put("contentType", type)
             .put("secret", secret ? true : null)
             .put("base", revision);
-    return new ItemWrite(connection, terminal, options).run(direct, change);
+    return new ItemWrite(connection, terminal, options)
+        .run(charset.applyTo(direct), charset.applyTo(change));
   }
 
   @Command(description = "Delete an item. Its history is kept.")
@@ -128,12 +130,16 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
       @Option(names = "--from", description = "The older release.") @Nullable Long from,
       @Option(names = "--to", description = "The newer release, if there is no file.")
           @Nullable Long to,
+      @Mixin CharsetOption charset,
       @Mixin SecretMask mask)
       throws IOException {
     ApiRequest request =
         file == null
             ? request("GET", "diff", item)
-            : request("POST", "diff", item).asRead().body(BodyPublishers.ofByteArray(bytes(file)));
+            : charset
+                .applyTo(request("POST", "diff", item))
+                .asRead()
+                .body(BodyPublishers.ofByteArray(bytes(file)));
     var response = connection.open().send(request.param("from", from).param("to", to));
     JsonNode diff = ApiClient.json(response);
     boolean same = diff.path("same").asBoolean();

@@ -97,6 +97,7 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
       @Parameters(paramLabel = "ITEM") String item,
       @Parameters(paramLabel = "FILE", description = "The content, or - for standard input.")
           String file,
+      @Mixin CharsetOption charset,
       @Mixin Targeting targeting,
       @Mixin AllowOption allow,
       @Mixin WaitOptions wait,
@@ -107,10 +108,12 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
       LossNotice.show(
           connection,
           terminal,
-          ApiClient.JSON.createObjectNode().put("item", item).put("contentBase64", content));
+          charset.applyTo(
+              ApiClient.JSON.createObjectNode().put("item", item).put("contentBase64", content)));
     }
     ApiRequest request = allow.applyTo(targeting.applyTo(request("PUT", item, attribution)));
-    JsonNode started = connection.open().json(request.body(BodyPublishers.ofByteArray(content)));
+    JsonNode started =
+        connection.open().json(charset.applyTo(request).body(BodyPublishers.ofByteArray(content)));
     terminal.result(started, "Started the rollout of " + item + ".");
     if (started.path("result").asText().equals("replaced") && !terminal.json) {
       terminal.note(

@@ -1,6 +1,9 @@
 package dev.muster.format;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
@@ -10,36 +13,56 @@ import java.nio.charset.CharsetDecoder;
 import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Converts between bytes and text strictly: nothing is guessed or replaced. */
 public final class TextEncoding {
   static final String BOM = "\uFEFF";
 
   private static final Pattern CHARSET =
-      Pattern.compile(";\\s*charset=\"?([^\";]*)", Pattern.CASE_INSENSITIVE);
+      Pattern.compile("\\s*;\\s*charset=\"?([^\";]*)\"?", Pattern.CASE_INSENSITIVE);
 
   /**
-   * Returns the charset that a content type declares, or UTF-8. A UTF-8 byte order mark overrides
-   * the declaration, because some HTTP clients declare ISO-8859-1 by default.
+   * Returns the charset of some content: the one that its type declares, or its byte order mark's,
+   * or UTF-8. A UTF-8 byte order mark overrides the declaration, because some HTTP clients declare
+   * ISO-8859-1 by default.
    *
    * @throws FormatException if the charset is not supported
    */
   public static Charset charset(String contentType, byte[] content) {
-    Matcher declared = CHARSET.matcher(contentType);
-    if (!declared.find() || startsWith(content, BOM.getBytes(UTF_8))) {
+    if (startsWith(content, BOM.getBytes(UTF_8))) {
       return UTF_8;
     }
+    String declared = declaredName(contentType);
+    if (declared != null) {
+      return forName(declared);
+    }
+    return hasUtf16Mark(content) ? UTF_16 : UTF_8;
+  }
+
+  /**
+   * Returns the charset with a name or alias. ASCII counts as UTF-8, which includes it.
+   *
+   * @throws FormatException if the charset is not supported
+   */
+  public static Charset forName(String name) {
     try {
-      Charset charset = Charset.forName(declared.group(1).strip());
+      Charset charset = Charset.forName(name);
       return charset.equals(US_ASCII) ? UTF_8 : charset;
     } catch (IllegalArgumentException e) {
-      throw new FormatException("Unsupported charset '" + declared.group(1) + "'.");
+      throw new FormatException("Unsupported charset '" + name + "'.");
     }
   }
 
-  /** Returns whether the content type or a byte order mark names the charset. */
-  public static boolean isDeclared(String contentType, byte[] content) {
-    return CHARSET.matcher(contentType).find() || startsWith(content, BOM.getBytes(UTF_8));
+  /** Returns the value of a content type's parameter {@code charset}, or null if it has none. */
+  public static @Nullable String declaredName(String contentType) {
+    Matcher declared = CHARSET.matcher(contentType);
+    return declared.find() ? declared.group(1).strip() : null;
+  }
+
+  /** Returns a content type that declares a charset instead of its own, or none for null. */
+  public static String withCharset(String contentType, @Nullable String name) {
+    return CHARSET.matcher(contentType).replaceAll("") + (name == null ? "" : "; charset=" + name);
   }
 
   /**
@@ -61,12 +84,10 @@ public final class TextEncoding {
       decoder.flush(out);
       return out.flip().toString();
     }
-    boolean utf16 =
-        startsWith(bytes, (byte) 0xFE, (byte) 0xFF) || startsWith(bytes, (byte) 0xFF, (byte) 0xFE);
     String message =
-        utf16 && in.position() == 0
-            ? "The text is UTF-16. Save it as UTF-8."
-            : "Byte 0x%02X is not valid %s. Convert the file or declare its charset."
+        hasUtf16Mark(bytes) && in.position() == 0
+            ? "The text is UTF-16, but its 'charset' is %s. Save it as UTF-8.".formatted(charset)
+            : "Byte 0x%02X is not valid %s. Save the file as UTF-8, or set 'charset' to its encoding, such as ISO-8859-1 or GBK."
                 .formatted(bytes[in.position()], charset);
     String valid = withoutBom(out.flip().toString());
     throw new FormatException(new SourceText(valid).problem(valid.length(), message));
@@ -82,7 +103,10 @@ public final class TextEncoding {
    *
    * @throws FormatException if the charset lacks a character, or if unedited bytes would change
    */
-  public static byte[] encodeLike(byte[] original, Charset charset, String edited) {
+  public static byte[] encodeLike(byte[] original, Charset declared, String edited) {
+    // Java's UTF-16 encoder always writes a big-endian mark.
+    Charset ordered = startsWith(original, BOM.getBytes(UTF_16LE)) ? UTF_16LE : UTF_16BE;
+    Charset charset = declared.equals(UTF_16) ? ordered : declared;
     String before = decode(original, charset);
     if (!charset.canEncode() || !Arrays.equals(before.getBytes(charset), original)) {
       throw new FormatException(
@@ -94,14 +118,21 @@ public final class TextEncoding {
               + charset
               + " cannot encode. Publish the file as UTF-8 first.");
     }
-    return (before.startsWith(BOM) ? BOM + edited : edited).getBytes(charset);
+    return (before.startsWith(BOM) ? BOM + withoutBom(edited) : edited).getBytes(charset);
   }
 
   public static String withoutBom(String text) {
     return text.startsWith(BOM) ? text.substring(1) : text;
   }
 
-  private static boolean startsWith(byte[] bytes, byte... prefix) {
+  /** The mark of UTF-32LE starts with that of UTF-16LE. */
+  private static boolean hasUtf16Mark(byte[] bytes) {
+    return startsWith(bytes, BOM.getBytes(UTF_16BE))
+        || (startsWith(bytes, BOM.getBytes(UTF_16LE))
+            && !startsWith(bytes, (BOM + '\0').getBytes(UTF_16LE)));
+  }
+
+  private static boolean startsWith(byte[] bytes, byte[] prefix) {
     return bytes.length >= prefix.length
         && Arrays.equals(bytes, 0, prefix.length, prefix, 0, prefix.length);
   }

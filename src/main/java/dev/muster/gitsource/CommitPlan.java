@@ -1,23 +1,20 @@
 package dev.muster.gitsource;
 
 import dev.muster.config.DisplayText;
-import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.application.process.EnvFileReaders;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.CheckedPlan;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdit;
-import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.Plan;
-import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.Planner;
 import dev.muster.config.change.source.Backlog;
 import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.effective.layer.LayerName;
-import dev.muster.config.effective.parse.SpringItems;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.BundleChanges;
@@ -27,6 +24,8 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.git.Commit;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,6 +40,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The files of a commit as changes to a namespace, with the rules of an import. */
 final class CommitPlan {
@@ -96,6 +96,11 @@ final class CommitPlan {
           at.file(), CommitProblem.syntax(at.file(), at.message(), secrets.contains(at.file())));
     }
 
+    invalid.replaceAll(
+        (item, problem) ->
+            isUndecodable(files.items().get(item))
+                ? CommitProblem.charset(item, problem.detail(), secrets.contains(item))
+                : problem);
     this.fingerprints = fingerprint(items, fingerprintKey);
     this.lacksFingerprintKey = fingerprintKey.isEmpty() && !secrets.isEmpty();
     BundleChanges.of(
@@ -112,6 +117,13 @@ final class CommitPlan {
           };
       changes.put(problem.item(), new ItemChange(problem.item(), refusal));
     }
+  }
+
+  private static boolean isUndecodable(Bundle.@Nullable Item file) {
+    return file != null
+        && file.content().data().length() <= Limits.NODE_DATA_BYTES_MAX
+        && file.content().format(file.name()).isText()
+        && file.content().text() == null;
   }
 
   /** Returns the edits that make these items mirror the commit. */
@@ -144,6 +156,9 @@ final class CommitPlan {
         revertsDrift || !commit.hasFilesOf(before)
             ? otherDifferences(planner, revertsDrift)
             : new HashSet<>();
+    if (source.hasNewSettings()) {
+      others.addAll(differing(planner, itemsInOtherCharset()));
+    }
     others.removeAll(backlog.items());
     Set<String> changed = isFirst ? new HashSet<>() : changedItems();
     changed.addAll(others);
@@ -198,6 +213,31 @@ final class CommitPlan {
     if (!revertsDrift) {
       candidates.removeIf(item -> fingerprints.isComplete(item) && before.isComplete(item));
     }
+    return differing(planner, candidates);
+  }
+
+  /** Returns the items that were stored before the source's settings gave them their charset. */
+  private Set<String> itemsInOtherCharset() {
+    Set<String> found = new HashSet<>();
+    for (Bundle.Item file : bundle.items().values()) {
+      String charset = file.content().declaredCharset();
+      Node node = charset == null ? null : Configs.find(state, namespace, file.name());
+      if (node != null) {
+        Content stored = Content.of(node);
+        String before = stored.declaredCharset();
+        // An item that was edited by hand is UTF-8, and keeps that edit.
+        if (stored.isOpaque()
+            || (before != null
+                && !before.equalsIgnoreCase("utf-8")
+                && !before.equalsIgnoreCase(charset))) {
+          found.add(file.name());
+        }
+      }
+    }
+    return found;
+  }
+
+  private Set<String> differing(Planner planner, Set<String> candidates) {
     Plan plan = planner.plan(state, changeSet(candidates, Publication.ANONYMOUS));
     return Stream.concat(
             plan.changedSteps().stream().map(Plan.Step::item), plan.invalidItems().stream())
@@ -237,17 +277,10 @@ final class CommitPlan {
   }
 
   private void addLayerWarnings(Plan plan) {
-    boolean mayMisdecode = false;
     for (Plan.Step step : plan.changedSteps()) {
-      ItemVersion after = step.after();
-      if (after != null && !EnvFileReaders.isEnvFile(plan.state(), namespace, step.item())) {
+      if (step.after() != null && !EnvFileReaders.isEnvFile(plan.state(), namespace, step.item())) {
         Optional.ofNullable(LayerName.misspelling(step.item())).ifPresent(layerWarnings::add);
-        mayMisdecode |= SpringItems.misdecodes(step.item(), after.content());
       }
-    }
-    if (mayMisdecode) {
-      var edits = plan.changedSteps().stream().map(PlanReaders::edit).toList();
-      layerWarnings.addAll(ChangeAnalysis.of(plan.state(), namespace, edits).encodingWarnings());
     }
   }
 

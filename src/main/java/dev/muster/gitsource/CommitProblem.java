@@ -20,6 +20,8 @@ record CommitProblem(String item, String cause, String detail) {
   private static final String SECRET =
       "This secret cannot be published. A dry run of its import shows why.";
   private static final String SYNTAX = "The file does not parse.";
+  private static final String CHARSET =
+      "The file is not valid in its charset. Save it as UTF-8, or list it in the source's 'charset', as in '*.properties ISO-8859-1'.";
 
   static CommitProblem of(String item, String cause) {
     return new CommitProblem(item, cause, cause);
@@ -27,6 +29,11 @@ record CommitProblem(String item, String cause, String detail) {
 
   static CommitProblem syntax(String item, String detail, boolean isSecret) {
     return new CommitProblem(item, SYNTAX, isSecret ? SECRET : detail);
+  }
+
+  /** Names the cause for a secret too, because it quotes nothing. */
+  static CommitProblem charset(String item, String detail, boolean isSecret) {
+    return new CommitProblem(item, CHARSET, isSecret ? CHARSET : detail);
   }
 
   /** Returns this problem with a sentence that says how to go on. */

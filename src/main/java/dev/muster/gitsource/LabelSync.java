@@ -215,7 +215,6 @@ final class LabelSync {
         .map(edit -> LayerName.misspelling(edit.item()))
         .filter(Objects::nonNull)
         .forEach(warnings::add);
-    warnings.addAll(analysis.encodingWarnings());
   }
 
   /** Refuses to break a running process. The error omits {@code allow}, which a label lacks. */

@@ -255,6 +255,21 @@ public record Source(String namespace, Node node) {
     return put(NamespaceNodes.source(namespace), encode(definition));
   }
 
+  /** Returns the transaction that sets the {@link SourceCharsets}, and asks for a sync. */
+  public Command.Transact setCharsets(List<String> rules) {
+    Definition old = definition();
+    var next =
+        new Definition(
+            old.settings().withCharset(rules),
+            old.credential(),
+            old.webhookSecret(),
+            old.credentials(),
+            old.owner());
+    return new Command.Transact(
+        List.of(definitionUnchanged()),
+        List.of(putDefinition(namespace, next), putTrigger(namespace, wantsReapply())));
+  }
+
   static Change putTrigger(String namespace, boolean reapply) {
     return new Change.Put(
         NamespaceNodes.source(namespace).child(TRIGGER),

@@ -114,13 +114,14 @@ record SourceFiles(SourceSettings settings, Commit commit, Map<String, Checkout>
     var bundle = new Bundle.Builder();
     Map<String, String> unreadable = new HashMap<>();
     String owner = source.definition().owner();
+    var charsets = new SourceCharsets(settings.charsetRules());
     for (SourceRepository repository : settings.allRepositories()) {
       Checkout checkout = checkouts.get(repository.name());
       if (checkout == null) {
         continue;
       }
       String prefix = settings.prefix() + repository.prefix();
-      Bundle files = read(checkout);
+      Bundle files = read(checkout).withCharsets(path -> charsets.of(repository.prefix() + path));
       Map<String, String> skipped = new LinkedHashMap<>(checkout.unreadable());
       // The readers of a label need only the permissions that they have in its owner.
       Predicate<String> isOwnersSecret =
@@ -197,7 +198,7 @@ record SourceFiles(SourceSettings settings, Commit commit, Map<String, Checkout>
         }
       }
     }
-    return DirectoryArchive.read(files, unreadableMetadata).withLatin1Properties();
+    return DirectoryArchive.read(files, unreadableMetadata);
   }
 
   private static Bundle.Item named(String name, Bundle.Item file, boolean isSecret) {

@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param repositories the further repositories, highest precedence first
  * @param labels the patterns of the branches and tags that get {@link LabelNamespaces}
  * @param overtaking null in a request that omits it, and in a source from before the setting
+ * @param charset the {@link SourceCharsets}; null in a request that omits them, and until they are
+ *     set
  */
 public record SourceSettings(
     String url,
@@ -52,7 +54,8 @@ public record SourceSettings(
     List<SourceRepository> repositories,
     List<String> labels,
     int labelsMax,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean overtaking) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean overtaking,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> charset) {
   public static final String REF_DEFAULT = "HEAD";
   public static final int INTERVAL_SECONDS_DEFAULT = 30;
   public static final int INTERVAL_SECONDS_MAX = 86_400;
@@ -113,7 +116,7 @@ public record SourceSettings(
   /** Compares the settings that apply to the credentials of all repositories with new ones. */
   CredentialScope credentialScope(SourceSettings next) {
     return CredentialScope.compare(this, next)
-        .allow("into", "intervalSeconds", "canary", "labelsMax", "overtaking")
+        .allow("into", "intervalSeconds", "canary", "labelsMax", "overtaking", "charset")
         .allowIf("labels", next.labels.isEmpty())
         // Each repository compares these for its own credential.
         .allow("repositories", "url", "ref", "pin", "folder", "exclude")
@@ -159,25 +162,40 @@ public record SourceSettings(
         repositories.stream().map(repository -> repository.at(label)).toList(),
         List.of(),
         LABELS_DEFAULT,
-        null);
+        null,
+        charset);
   }
 
   public boolean allowsOvertaking() {
     return Boolean.TRUE.equals(overtaking);
   }
 
-  /** Fills in an omitted {@link #overtaking}, which a new source allows and a stored one keeps. */
+  public List<String> charsetRules() {
+    return Objects.requireNonNullElse(charset, List.of());
+  }
+
+  /**
+   * Fills in an omitted {@link #overtaking} and {@link #charset}, which a stored source keeps. A
+   * new source allows overtaking.
+   */
   SourceSettings replacing(@Nullable Source stored) {
-    return overtaking != null
-        ? this
-        : with(labels, stored == null || stored.settings().allowsOvertaking());
+    SourceSettings before = stored == null ? null : stored.settings();
+    return with(
+        labels,
+        Objects.requireNonNullElse(overtaking, before == null || before.allowsOvertaking()),
+        charset != null || before == null ? charset : before.charset);
   }
 
   SourceSettings withoutLabels() {
-    return with(List.of(), overtaking);
+    return with(List.of(), overtaking, charset);
   }
 
-  private SourceSettings with(List<String> newLabels, @Nullable Boolean newOvertaking) {
+  SourceSettings withCharset(List<String> rules) {
+    return with(labels, overtaking, rules);
+  }
+
+  private SourceSettings with(
+      List<String> newLabels, @Nullable Boolean newOvertaking, @Nullable List<String> newCharset) {
     return new SourceSettings(
         url,
         ref,
@@ -193,7 +211,8 @@ public record SourceSettings(
         repositories,
         newLabels,
         labelsMax,
-        newOvertaking);
+        newOvertaking,
+        newCharset);
   }
 
   /**
@@ -248,6 +267,7 @@ public record SourceSettings(
     if (!into.isEmpty() && !repositories.isEmpty()) {
       throw MusterException.invalidField("into", "cannot be combined with 'repositories'");
     }
+    checkPatterns("charset", charsetRules(), rule -> new SourceCharsets(List.of(rule)));
     checkPatterns("labels", labels, SourceSettings::checkWord);
     Limits.requireBetween("source.labelsMax", labelsMax, 1, LABELS_MAX, "labels");
     Limits.requireBetween(

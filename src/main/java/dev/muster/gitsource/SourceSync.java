@@ -144,7 +144,9 @@ final class SourceSync {
 
   /** Returns whether the commit must be planned even if its files have been seen before. */
   private boolean needsFiles(SourceProgress progress) {
-    return atStart.wantsReapply() || progress.backlog().mayAdvance();
+    boolean mayHaveNewCharsets =
+        atStart.hasNewSettings() && !atStart.settings().charsetRules().isEmpty();
+    return atStart.wantsReapply() || mayHaveNewCharsets || progress.backlog().mayAdvance();
   }
 
   /** Delivers fetched files, and records the result. */

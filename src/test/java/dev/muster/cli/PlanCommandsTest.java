@@ -9,11 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import com.sun.net.httpserver.HttpServer;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -203,13 +206,33 @@ class PlanCommandsTest extends CliFixture {
     assertContains("2 created, 1 replaced, 0 deleted, 3 unchanged", ok("apply", files).out());
     assertContains("6 unchanged", ok("apply", files).out());
     assertEquals("tea: 茶\r\n", ok("config", "get", "put.yaml").out());
-    assertEquals("\uFEFFtea=茶", ok("config", "get", "shop.properties").out());
+    assertEquals("tea=茶", ok("config", "get", "shop.properties").out());
     assertContains("n\0e\0w\0", ok("config", "get", "declared.txt").out());
     assertContains("n\0e\0w\0", ok("config", "get", "image.bin").out());
 
     utf16("kept.txt", "new");
     assertContains("1 created, 0 replaced", ok("apply", files, "--invalid=keep").out());
     assertContains("n\0e\0w\0", ok("config", "get", "kept.txt").out());
+  }
+
+  @Test
+  void takesTheCharsetOfFilesThatAreNotUtf8() throws IOException {
+    Path file = Path.of(files, "shop.properties");
+    String name = Files.writeString(file, "city=上海", Charset.forName("GBK")).toString();
+    assertContains("'charset'", run(new ByteArrayOutputStream(), "apply", files).err());
+    assertContains(
+        "'charset'",
+        run(new ByteArrayOutputStream(), "config", "put", "put.properties", name).err());
+
+    ok("apply", files, "--charset", "GBK");
+    ok("config", "put", "put.properties", name, "--charset", "GBK");
+    ok("config", "diff", "put.properties", name, "--charset", "GBK");
+    for (String item : List.of("shop.properties", "put.properties")) {
+      assertEquals("上海", given().get(api("/properties/" + item + "?key=city")).path("value"));
+    }
+    ok("config", "put", "reviewed.properties", name, "--charset", "GBK", "--review");
+    assertContains("city=上海", given().get(api("/change-requests/1")).asString());
+    ok("rollout", "start", "put.properties", name, "--charset", "ISO-8859-1", "--percent", "1");
   }
 
   /** Writes a file as a redirection in Windows PowerShell does. */

@@ -105,20 +105,6 @@ class SafeguardCommandsTest extends CliFixture {
         ok("config", "put", "till.yml", file("a", "muster.include: db.yml"), "--review").err());
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void warnsOfCharactersThatSpringMisreads(boolean hasRead) throws IOException {
-    put("till.properties", "v=Bern");
-    if (hasRead) {
-      given().get("/spring/till/default/" + namespace).then().statusCode(200);
-      Await.until(
-          "the read is recorded",
-          () -> given().get(api("/applications/till")).path("loader").equals("spring"));
-    }
-    assertContains(
-        "ISO-8859-1", ok("config", "put", "till.properties", file("a", "v=Zürich")).err());
-  }
-
   @Test
   void aCurrentApplicationNeedNotBeHealthy() throws IOException {
     put("till.yml", "a: 1");

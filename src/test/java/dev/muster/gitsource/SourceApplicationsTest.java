@@ -1,7 +1,5 @@
 package dev.muster.gitsource;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -11,9 +9,6 @@ import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.merge.EffectiveConfig;
 import dev.muster.gitsource.SourceProgress.Phase;
-import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -107,26 +102,6 @@ class SourceApplicationsTest extends SourceFixture {
     assertEquals("80", value("PORT"));
   }
 
-  @Test
-  void readsPropertiesAsLatin1UnlessTheyAreUtf8() throws IOException {
-    follow("cart.properties", "city=Bonn");
-    for (Charset charset : List.of(ISO_8859_1, UTF_8, ISO_8859_1)) {
-      Files.writeString(repository.directory().resolve("cart.properties"), "city=Köln", charset);
-      push();
-      assertEquals(Phase.SYNCED, progress().phase());
-      assertEquals("Köln", value("city"));
-    }
-  }
-
-  @Test
-  void startsCanaryOfFileThatBecomesLatin1() throws IOException {
-    follow("cart.properties", "city=Bonn");
-    follow("", "", new SourceSettings.Canary("10:1h,100", "", 0, ""));
-    Files.writeString(repository.directory().resolve("cart.properties"), "city=Köln", ISO_8859_1);
-    push();
-    assertEquals(Phase.ROLLING_OUT, progress().phase(), progress().status()::toString);
-  }
-
   private String value(String key) {
     var client = ClientSpec.of(NS, "cart", List.of());
     var layers = new EffectiveConfigs(secrets).layers(store.local(), client);
@@ -185,11 +160,11 @@ class SourceApplicationsTest extends SourceFixture {
   void warnsOfFilesThatAnApplicationDoesNotGetAsWritten() {
     follow("till.properties", "spring.application.name=till");
 
-    push("till.properties", "spring.application.name=till\nv=Zürich", "till.env", "A=1");
+    push("till.env", "A=1");
 
     assertEquals(Phase.SYNCED, progress().phase());
     String warnings = progress().status().warnings().toString();
-    assertTrue(warnings.contains("till.env") && warnings.contains("ISO-8859-1"), warnings);
+    assertTrue(warnings.contains("till.env"), warnings);
   }
 
   @Test

@@ -128,7 +128,7 @@ abstract class SourceFixture {
       String url, String folder, String into, SourceSettings.Canary canary) {
     return new SourceSettings(
         url, "main", folder, into, 30, "", "", "", canary, "", List.of(), List.of(), List.of(), 100,
-        null);
+        null, null);
   }
 
   void follow(String folder, String into, SourceSettings.Canary canary) {

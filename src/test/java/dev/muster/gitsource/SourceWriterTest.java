@@ -96,6 +96,7 @@ class SourceWriterTest extends SourceFixture {
             List.of(),
             List.of(),
             100,
+            null,
             null);
     MusterException error =
         failure(sources.put(NS, settings, new CredentialUpdate(token, key, null)));
@@ -149,6 +150,7 @@ class SourceWriterTest extends SourceFixture {
             List.of(),
             List.of(),
             100,
+            null,
             null);
     String message = assertThrows(RuntimeException.class, settings::validate).getMessage();
     assertTrue(message.contains("intervalSeconds"), message);

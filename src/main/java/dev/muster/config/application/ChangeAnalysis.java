@@ -1,6 +1,5 @@
 package dev.muster.config.application;
 
-import dev.muster.config.application.Application.Loader;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.ConfigSize;
@@ -11,7 +10,6 @@ import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.merge.PartialConfig;
 import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
-import dev.muster.config.effective.parse.SpringItems;
 import dev.muster.config.effective.search.LayerSearch;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.SecretException;
@@ -184,31 +182,6 @@ public final class ChangeAnalysis {
   /** Returns the names of the services that have instances. */
   public Set<String> registered() {
     return affected().index().registered();
-  }
-
-  /** Warns of each changed item whose characters a Spring application will read as other ones. */
-  public List<String> encodingWarnings() {
-    Set<String> items = new TreeSet<>();
-    for (IndexedApplication entry : affected().entries()) {
-      // A Spring application has no known loader before its first read, or a week after its last.
-      Loader loader = entry.application().loader();
-      if (loader == Loader.SPRING || loader == Loader.UNKNOWN) {
-        entry.application().files().stream().filter(change.items()::contains).forEach(items::add);
-      }
-    }
-    items.removeIf(
-        item -> {
-          Content content = change.newContent(item);
-          return content == null || !SpringItems.misdecodes(item, content);
-        });
-    return items.stream()
-        .limit(EffectiveLimits.WARNINGS_MAX)
-        .map(
-            item ->
-                item
-                    + " has UTF-8 characters, but Spring reads properties files as ISO-8859-1. Write"
-                    + " them as \\uXXXX escapes, declare charset=utf-8, or use YAML.")
-        .toList();
   }
 
   /**

@@ -1,17 +1,14 @@
 package dev.muster.config.application;
 
 import dev.muster.config.effective.Preview;
-import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The two states that a {@link ChangeAnalysis} compares.
@@ -47,11 +44,5 @@ record PreviewedChange(
       after = result.state();
     }
     return new PreviewedChange(namespace, state, after, items, secrets, isApplied);
-  }
-
-  /** Returns an item's content after the change, or null if it is deleted. */
-  @Nullable Content newContent(String item) {
-    Node node = Configs.find(after, namespace, item);
-    return node == null ? null : Content.of(node);
   }
 }

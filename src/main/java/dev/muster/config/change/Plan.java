@@ -13,7 +13,6 @@ import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.write.PlannedWrite;
-import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Node;
@@ -97,11 +96,10 @@ public final class Plan {
      * For a missing key, tools such as jq print "null", which as a merge patch replaces everything.
      */
     private boolean isNothing(Content content) {
-      Bytes data = content.data();
       return !content.isEncrypted()
           && (content.isBlank()
-              || (data.length() <= "null\r\n".length()
-                  && data.utf8().strip().equals("null")
+              || (content.data().length() <= "null\r\n".length()
+                  && Objects.requireNonNullElse(content.text(), "").strip().equals("null")
                   && content.format(item()).isPatchable()));
     }
 

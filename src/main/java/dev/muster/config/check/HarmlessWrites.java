@@ -2,7 +2,6 @@ package dev.muster.config.check;
 
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.effective.parse.ParsedItemCache;
-import dev.muster.config.effective.parse.SpringItems;
 import dev.muster.config.item.Content;
 import dev.muster.format.Format;
 import dev.muster.store.core.Node;
@@ -51,8 +50,7 @@ public final class HarmlessWrites {
       return true;
     }
     try {
-      return ItemWrite.isLiteral(ParsedItemCache.SHARED.inlineReader().read(item, version))
-          && !SpringItems.misdecodes(item, content);
+      return ItemWrite.isLiteral(ParsedItemCache.SHARED.inlineReader().read(item, version));
     } catch (ParsedItemCache.NeedsWorkerException large) {
       return false;
     }

@@ -66,7 +66,7 @@ record ItemWrite(String item, @Nullable Node before, @Nullable Node after) {
     try {
       ParsedItem parsed = inline.read(item, after);
       return isLiteral(parsed)
-          && !after.data().utf8().contains(TextCipher.MARKER)
+          && !Content.of(after).contains(TextCipher.MARKER)
           && LostKeys.areImpossible(inline.read(item, before), parsed);
     } catch (ParsedItemCache.NeedsWorkerException large) {
       return false;

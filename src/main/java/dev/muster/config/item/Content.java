@@ -1,8 +1,5 @@
 package dev.muster.config.item;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.config.ConfigLimits;
@@ -61,8 +58,7 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
    */
   private static final Pattern GENERIC_CONF = Pattern.compile("(?!application[-+.]).*\\.(?i:conf)");
 
-  /** Matches bytes that are read as ISO-8859-1, so the byte order mark has three chars. */
-  private static final Pattern BLANK = Pattern.compile("(?:\\xEF\\xBB\\xBF)?[ \\t\\r\\n]*");
+  private static final Pattern BLANK = Pattern.compile("\\uFEFF?[ \\t\\r\\n]*");
 
   public Content(String type, Bytes data) {
     this(type, data, false);
@@ -94,9 +90,18 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
    * name. Undeclared UTF-16 is {@linkplain #convertUtf16 converted}.
    */
   public static Content of(String declaredType, String item, Bytes data) {
-    String type =
-        declaredType.equals(TYPE_DEFAULT) ? inferType(item).orElse(declaredType) : declaredType;
-    return new Content(type, data).convertUtf16(item);
+    var sent = new Content(declaredType, data);
+    // Some clients add a charset to every type. It counts if the content is parsed.
+    boolean isUntyped =
+        declaredType.equals(TYPE_DEFAULT)
+            || (declaredType.startsWith(TYPE_DEFAULT + ";")
+                && sent.declaredCharset() != null
+                && sent.requiredFormat(item).isStructured());
+    return inferType(item)
+        .filter(type -> isUntyped)
+        .map(type -> new Content(type, data).withCharset(sent.declaredCharset()))
+        .orElse(sent)
+        .convertUtf16(item);
   }
 
   public static Content of(Node item) {
@@ -109,16 +114,33 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
    * expect. Binary content and text with a declared charset keep their bytes.
    */
   public Content convertUtf16(String item) {
-    byte[] bytes = data.array();
-    if (!TextFiles.isUtf16(bytes)
-        || !format(item).isText()
-        || TextEncoding.isDeclared(type, bytes)) {
-      return this;
-    }
-    String text = new String(bytes, UTF_16);
-    // Spring reads a properties file as ISO-8859-1 unless it has a byte order mark.
-    boolean needsMark = format(item) == Format.PROPERTIES && !US_ASCII.newEncoder().canEncode(text);
-    return new Content(type, Bytes.utf8(needsMark ? "\uFEFF" + text : text));
+    return isUndeclaredUtf16(item) ? new Content(type, Bytes.wrap(utf8())) : this;
+  }
+
+  /** Returns whether this is valid text that only its byte order mark identifies as UTF-16. */
+  public boolean isUndeclaredUtf16(String item) {
+    return TextFiles.isUtf16(data.array()) && format(item).isText() && declaredCharset() == null;
+  }
+
+  /** Returns the name of the charset that the type declares, or null. */
+  public @Nullable String declaredCharset() {
+    return TextEncoding.declaredName(type);
+  }
+
+  /** Returns the same bytes with a type that declares this charset, or none for null. */
+  public Content withCharset(@Nullable String name) {
+    return new Content(TextEncoding.withCharset(type, name), data, isEncrypted);
+  }
+
+  /**
+   * Returns the content that a write without a type gives this item. It keeps the media type, but a
+   * charset other than UTF-8 belongs to the old bytes.
+   */
+  public Content replacedBy(Bytes next) {
+    var replaced = new Content(type, next);
+    return next.equals(data) || "utf-8".equalsIgnoreCase(declaredCharset())
+        ? replaced
+        : replaced.withCharset(null);
   }
 
   public Content withData(Bytes otherData, boolean encrypted) {
@@ -176,7 +198,14 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
   }
 
   public boolean isBlank() {
-    return BLANK.matcher(new String(data.array(), ISO_8859_1)).matches();
+    String text = data.isEmpty() ? "" : text();
+    return text != null && BLANK.matcher(text).matches();
+  }
+
+  /** Returns whether this is unencrypted text that contains a string. */
+  public boolean contains(String part) {
+    String text = text();
+    return text != null && text.contains(part);
   }
 
   /**
@@ -189,8 +218,8 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
   }
 
   /**
-   * Returns the data transcoded from its declared charset. UTF-8 data is returned as is, neither
-   * copied nor validated.
+   * Returns the data transcoded from its {@linkplain TextEncoding#charset charset}. UTF-8 data is
+   * returned as is, neither copied nor validated.
    *
    * @throws FormatException if the charset is unsupported or the data is invalid in it
    */
@@ -216,6 +245,7 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
     return new Content(type, Bytes.wrap(TextEncoding.encodeLike(data.array(), charset(), edited)));
   }
 
+  /** Every reader of the item decodes it with this charset. */
   private Charset charset() {
     return TextEncoding.charset(type, data.array());
   }

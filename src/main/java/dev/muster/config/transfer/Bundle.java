@@ -5,7 +5,6 @@ import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.file.TextFiles;
-import dev.muster.format.Format;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.State;
 import java.nio.charset.Charset;
@@ -15,11 +14,13 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -140,20 +141,18 @@ public record Bundle(
   }
 
   /**
-   * Declares ISO-8859-1, in which Java and Spring read them, for the properties files that have no
-   * charset and are not valid UTF-8. An existing item keeps a charset that suits its file.
+   * Declares the charset that a function gives for an item's name, as {@link #withFallbackCharset}
+   * does. The types stay inferred.
    */
-  public Bundle withLatin1Properties() {
+  public Bundle withCharsets(Function<String, Optional<Charset>> charsetOf) {
     return map(
-        item -> {
-          if (item.content.format(item.name) != Format.PROPERTIES
-              || !needs(item, StandardCharsets.ISO_8859_1)) {
-            return item;
-          }
-          var latin1 =
-              new Content(typeWith(item, StandardCharsets.ISO_8859_1), item.content.data());
-          return new Item(item.name, latin1, item.change, item.isTypeInferred);
-        });
+        item ->
+            charsetOf
+                .apply(item.name)
+                .filter(charset -> needs(item, charset))
+                .map(charset -> item.content.withCharset(charset.name()))
+                .map(content -> new Item(item.name, content, item.change, item.isTypeInferred))
+                .orElse(item));
   }
 
   /** Returns whether a text has no charset yet, and no byte order mark rules this one out. */
@@ -161,8 +160,9 @@ public record Bundle(
     Content content = item.content;
     return content.format(item.name).isText()
         && !content.type().contains(";")
-        && content.text() == null
-        && (charset.name().contains("UTF-16") || !TextFiles.isUtf16(content.data().array()));
+        && (TextFiles.isUtf16(content.data().array())
+            ? charset.name().contains("UTF-16")
+            : content.text() == null);
   }
 
   private static String typeWith(Item item, Charset charset) {

@@ -89,33 +89,30 @@ public final class BundleChanges {
     if (existing == null || !item.isTypeInferred()) {
       return inferred;
     }
-    Content kept = new Content(Configs.contentType(existing), inferred.data());
-    if (existing.data().equals(inferred.data())) {
-      return kept;
+    Content stored = Content.of(existing);
+    String charset = inferred.declaredCharset();
+    if (charset == null && stored.data().equals(inferred.data())) {
+      return stored.replacedBy(inferred.data());
     }
-    if (kept.isOpaque() || kept.type().equals(Content.TYPE_OPAQUE_VALUE)) {
+    if (stored.isOpaque() || stored.type().equals(Content.TYPE_OPAQUE_VALUE)) {
       return inferred;
     }
-    if (!Format.ofContentType(kept.type()).isText()) {
-      return kept;
+    Content kept = new Content(stored.type(), inferred.data());
+    if (charset != null) {
+      return charset.equalsIgnoreCase(kept.declaredCharset()) ? kept : kept.withCharset(charset);
     }
-    if (TextFiles.isUtf16(inferred.data().array()) && !declaresUtf16(kept)) {
-      return withoutCharset(kept);
+    if (TextFiles.isUtf16(inferred.data().array())) {
+      return declaresUtf16(kept) ? kept : kept.withCharset(null);
     }
-    // The file may have been converted to UTF-8, or be binary now.
-    String asUtf8 = new Content(Content.TYPE_DEFAULT, inferred.data()).text();
-    if (asUtf8 != null && !asUtf8.equals(kept.text())) {
-      return withoutCharset(kept);
-    }
-    return kept.text() == null ? inferred : kept;
+    Content replaced = stored.replacedBy(inferred.data());
+    // The file may be binary now.
+    return Format.ofContentType(replaced.type()).isText() && replaced.text() == null
+        ? inferred
+        : replaced;
   }
 
   private static boolean declaresUtf16(Content content) {
     return content.type().toLowerCase(Locale.ROOT).contains("utf-16");
-  }
-
-  private static Content withoutCharset(Content content) {
-    return new Content(content.type().split(";", 2)[0].strip(), content.data());
   }
 
   /**

@@ -89,7 +89,8 @@ public final class InvalidFiles {
             ? null
             : ContentValidator.checkSyntaxUnlessBlank(name, content);
     if (malformed == null) {
-      items.put(name, item);
+      boolean keepsBytes = mayReplace(existing) && content.isUndeclaredUtf16(name);
+      items.put(name, keepsBytes ? item.withType(content.withCharset("UTF-16").type()) : item);
     } else if (mayReplace(existing)) {
       items.put(name, item.withType(Content.TYPE_OPAQUE));
       warnings.add("'%s' is stored as an opaque item. %s".formatted(name, malformed.detail()));

@@ -9,14 +9,24 @@ import dev.muster.format.Span;
  * file.
  */
 public final class SizeCounter {
+  private final String counted;
   private long values;
   private long chars;
+
+  SizeCounter() {
+    this("values");
+  }
+
+  /** Creates a counter whose error says what it has counted. */
+  SizeCounter(String counted) {
+    this.counted = counted;
+  }
 
   void add(long count, int depth, Span span) {
     values += count;
     if (values > FormatLimits.VALUES_MAX) {
       throw new FormatException(
-          span, "There are more than " + FormatLimits.VALUES_MAX + " values.");
+          span, "There are more than " + FormatLimits.VALUES_MAX + " " + counted + ".");
     }
     if (depth > FormatLimits.DEPTH_MAX) {
       throw tooDeep(span);

@@ -1,5 +1,7 @@
 package dev.muster.format.parse;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
+
 import dev.muster.format.FormatException;
 import dev.muster.format.Property;
 import dev.muster.format.SourceText;
@@ -16,6 +18,7 @@ import java.util.regex.Pattern;
 /** Reads properties files as Spring Boot does, where {@code hosts[]=a,b} is a list. */
 public final class SpringProperties {
   private static final Pattern LIST_SEPARATOR = Pattern.compile("(?<!\\\\),");
+  private static final Pattern XML_DECLARATION = Pattern.compile("^<\\?xml\\s[^>]*>");
 
   private SpringProperties() {}
 
@@ -32,6 +35,12 @@ public final class SpringProperties {
             PropertiesReader.allEntries(source).stream()
                 .map(entries -> document(source, entries, count))
                 .toList());
+  }
+
+  /** Reads the XML form from decoded text, whichever encoding its XML declaration names. */
+  public static List<Map<String, Property>> readXml(SourceText source) {
+    // The JDK's parser for this form fails on an emoji in UTF-8.
+    return readXml(XML_DECLARATION.matcher(source.text()).replaceFirst("").getBytes(UTF_16));
   }
 
   /** Reads the XML form of {@link Properties}. Any other XML file has no documents. */

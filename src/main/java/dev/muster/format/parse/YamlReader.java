@@ -52,7 +52,8 @@ final class YamlReader {
   private final SourceText source;
   private final int @Nullable [] offsets;
   private final Iterator<Event> events;
-  private final SizeCounter count = new SizeCounter();
+  private final SizeCounter count =
+      new SizeCounter("keys and values together, with aliases expanded");
   private final Map<Anchor, SizedValue> anchors = new HashMap<>();
   private final Set<Anchor> openAnchors = new HashSet<>();
 

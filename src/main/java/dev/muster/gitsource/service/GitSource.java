@@ -42,6 +42,7 @@ public record GitSource(
     @Nullable PlannedRollout rollout,
     String pin,
     List<String> exclude,
+    List<String> charset,
     List<FurtherRepository> repositories,
     List<String> labels,
     int labelsMax,
@@ -197,6 +198,7 @@ public record GitSource(
         canary == null ? null : PlannedRollout.of(canary.toPlan()),
         settings.pin(),
         settings.exclude(),
+        settings.charsetRules(),
         settings.repositories().stream()
             .map(at -> FurtherRepository.of(at, definition, status.current()))
             .toList(),

@@ -17,6 +17,7 @@ import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.RequestBinder;
 import dev.muster.protocol.rest.binding.StreamParams;
 import dev.muster.protocol.rest.binding.WatchableEndpoints;
+import dev.muster.protocol.rest.config.CharsetParam;
 import dev.muster.protocol.rest.config.ConfigItemResource;
 import dev.muster.protocol.rest.config.ConfigItemResource.MetadataParams;
 import dev.muster.protocol.rest.config.ItemPath;
@@ -78,13 +79,14 @@ class DirectRoutes {
       ReportsResource reports) {
     this.protocol = protocol;
     this.endpoints = endpoints;
+    var charset = new CharsetParam(null);
     var metadata = new MetadataParams(null, null, null, null);
     var publication =
         new DirectWriteParams(
             new PublicationParams(new Attribution(null, null), new AllowParam(null), null), null);
     var noStream = new StreamParams(null);
     add(items, "get", READ, uri -> items.get(item(uri), null, null, null, poll(uri), noStream));
-    add(items, "put", ITEM, uri -> json(items.put(item(uri), metadata, publication)));
+    add(items, "put", ITEM, uri -> json(items.put(item(uri), charset, metadata, publication)));
     add(effective, "get", EFFECTIVE, uri -> onEventLoop(watchable.get(uri.group())));
     add(polls, "poll", "/api/v1/()poll", uri -> polls.poll(new ReadParams(null)));
     add(instances, "renew", LEASE, uri -> onEventLoop(instances.renew(instance(uri), null)));

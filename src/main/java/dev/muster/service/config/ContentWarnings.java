@@ -74,7 +74,6 @@ final class ContentWarnings {
   private static boolean hasEncryptedValue(String item, Content content) {
     Format format = content.format(item);
     return (format == Format.YAML || format == Format.PROPERTIES)
-        && !content.isEncrypted()
-        && content.data().utf8().contains(TextCipher.MARKER);
+        && content.contains(TextCipher.MARKER);
   }
 }

@@ -11,7 +11,6 @@ import dev.muster.config.check.HarmlessWrites;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.LayerName;
-import dev.muster.config.effective.parse.SpringItems;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.TextCipher;
 import dev.muster.service.Addresses;
@@ -80,9 +79,7 @@ public class PublishWarnings {
     boolean isKnownToLoad =
         checked.intactApplications().stream()
             .anyMatch(name -> LayerName.isNamedAfter(step.item(), name));
-    return isKnownToLoad
-        ? SpringItems.misdecodes(step.item(), after.content())
-        : !HarmlessWrites.isInert(step.item(), after.toNode());
+    return !isKnownToLoad && !HarmlessWrites.isInert(step.item(), after.toNode());
   }
 
   /** Returns the warnings that the names and contents of a plan's items cause by themselves. */
@@ -111,8 +108,7 @@ public class PublishWarnings {
                 : null;
     return concat(
         analysis.failures(secrets).stream().map(at -> describe(call, at)).toList(),
-        analysis.isComplete() ? List.of() : List.of(ChangeAnalysis.INCOMPLETE),
-        analysis.encodingWarnings());
+        analysis.isComplete() ? List.of() : List.of(ChangeAnalysis.INCOMPLETE));
   }
 
   private static String describe(Call call, ChangeAnalysis.Failure failure) {

@@ -73,14 +73,18 @@ class SpringAdapterTest {
   }
 
   @Test
-  void readsPropertiesAsUtf8IfTheirTypeSaysSo() {
-    for (var type : Map.of("text/plain", "Ã¼", "text/plain; charset=utf-8", "ü").entrySet()) {
+  void readsPropertiesInTheirCharset() {
+    var types =
+        Map.of(
+            "text/plain", StandardCharsets.UTF_8,
+            "text/plain; charset=iso-8859-1", StandardCharsets.ISO_8859_1);
+    for (var type : types.entrySet()) {
       given()
           .config(Http.EXACT_CONTENT_TYPE)
           .contentType(type.getKey())
-          .body("a=ü".getBytes(StandardCharsets.UTF_8))
+          .body("a=Grüße".getBytes(type.getValue()))
           .put(Http.itemPath(namespace, "cart.properties"));
-      assertEquals("a: " + type.getValue(), get("cart-default.properties").asString());
+      assertEquals("a: Grüße", get("cart-default.properties").asString());
     }
   }
 

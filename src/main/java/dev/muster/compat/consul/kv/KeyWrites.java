@@ -161,7 +161,8 @@ final class KeyWrites {
     Supplier<Content> inferred = () -> new Content(ContentTypes.of(name, value.array()), value);
     String type = item == null ? Content.TYPE_OPAQUE_VALUE : Configs.contentType(item);
     boolean untyped = type.equals(Content.TYPE_OPAQUE_VALUE) || type.equals(Content.TYPE_DEFAULT);
-    Content preferred = untyped ? inferred.get() : new Content(type, value);
+    Content preferred =
+        item == null || untyped ? inferred.get() : Content.of(item).replacedBy(value);
     if (preferred.format(name).isStructured() && hasSchema) {
       return preferred;
     }

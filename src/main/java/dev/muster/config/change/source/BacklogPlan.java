@@ -146,7 +146,7 @@ final class BacklogPlan implements ChangeGroups.Facts {
     boolean hasPlaceholder =
         part(items).changedSteps().stream()
             .map(Plan.Step::after)
-            .anyMatch(after -> after != null && after.content().data().utf8().contains("${"));
+            .anyMatch(after -> after != null && after.content().contains("${"));
     // Shared files go first, so that two changes never wait for each other.
     if (!hasPlaceholder
         || !ChangeScope.of(items, readers).sharers().isEmpty()

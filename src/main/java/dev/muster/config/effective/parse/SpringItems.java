@@ -1,7 +1,5 @@
 package dev.muster.config.effective.parse;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import dev.muster.config.effective.layer.ConfigSize;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.item.Content;
@@ -9,7 +7,6 @@ import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.Property;
 import dev.muster.format.SourceText;
-import dev.muster.format.TextEncoding;
 import dev.muster.format.parse.SpringProperties;
 import dev.muster.format.parse.SpringYaml;
 import java.util.ArrayList;
@@ -34,8 +31,8 @@ public final class SpringItems {
     try {
       return switch (format) {
         case YAML -> of(SpringYaml.read(SourceText.decode(content.utf8())), bytes);
-        case PROPERTIES -> of(SpringProperties.read(propertiesText(content)), bytes);
-        case XML -> of(SpringProperties.readXml(content.data().array()), bytes);
+        case PROPERTIES -> of(SpringProperties.read(SourceText.decode(content.utf8())), bytes);
+        case XML -> of(readXml(content), bytes);
         default -> ParsedItem.of(item, content);
       };
     } catch (FormatException e) {
@@ -43,28 +40,11 @@ public final class SpringItems {
     }
   }
 
-  /** Returns whether Spring would read UTF-8 characters of an item as ISO-8859-1. */
-  public static boolean misdecodes(String item, Content content) {
-    if (content.isEncrypted()
-        || content.format(item) != Format.PROPERTIES
-        || TextEncoding.isDeclared(content.type(), content.data().array())) {
-      return false;
-    }
-    String text = content.text();
-    return text != null
-        && text.length() != content.data().length()
-        && text.lines()
-            .map(String::stripLeading)
-            .filter(line -> !line.startsWith("#") && !line.startsWith("!"))
-            .anyMatch(line -> line.chars().anyMatch(character -> character > Byte.MAX_VALUE));
-  }
-
-  /** Spring reads ISO-8859-1, and applications that store UTF-8 undo that themselves. */
-  private static SourceText propertiesText(Content content) {
-    byte[] bytes = content.data().array();
-    return TextEncoding.isDeclared(content.type(), bytes)
-        ? SourceText.decode(content.utf8())
-        : new SourceText(new String(bytes, ISO_8859_1));
+  /** An opaque file cannot declare a charset, so only its XML declaration names one. */
+  private static List<Map<String, Property>> readXml(Content content) {
+    return content.isOpaque()
+        ? SpringProperties.readXml(content.data().array())
+        : SpringProperties.readXml(SourceText.decode(content.utf8()));
   }
 
   private static ParsedItem of(List<Map<String, Property>> documents, int bytes) {

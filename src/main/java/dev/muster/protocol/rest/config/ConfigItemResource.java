@@ -202,13 +202,14 @@ public class ConfigItemResource {
   @Statuses({201, 422})
   public Uni<Versioned<ItemWritten>> put(
       @BeanParam ItemPath path,
+      @BeanParam CharsetParam charset,
       @BeanParam MetadataParams metadata,
       @BeanParam DirectWriteParams publication) {
     Call call = publication.call();
     ItemKey key = path.key();
     MetadataChange change = metadata.change();
     Precondition precondition = precondition();
-    String type = MediaTypes.ofContent(ConfigHttp.contentType());
+    String type = charset.contentType(key.name());
     return Bodies.bytes(context(), Limits.NODE_DATA_BYTES_MAX)
         .flatMap(
             body -> publisher.publish(call, key, type, Bytes.wrap(body), change, precondition));

@@ -5,8 +5,10 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import dev.muster.config.item.Content;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.format.Format;
+import dev.muster.format.FormatException;
+import dev.muster.format.TextEncoding;
 import dev.muster.protocol.http.Bodies;
-import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.MediaTypes;
 import dev.muster.service.config.ItemKey;
 import dev.muster.store.core.Bytes;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** Decodes proposed content: a raw body, or the {@code changes} field of a JSON body. */
 public final class ItemChanges {
   public static final String FIELD = "changes";
+
+  static final String CHARSET_RULE = "must be a charset name, such as ISO-8859-1 or GBK";
 
   private ItemChanges() {}
 
@@ -62,6 +66,34 @@ public final class ItemChanges {
     return Content.of(type == null ? MediaTypes.DEFAULT : MediaTypes.check(type), item, data);
   }
 
+  /**
+   * Returns content whose type declares a charset.
+   *
+   * @param field names the charset in an error
+   */
+  public static Content content(
+      String item, @Nullable String type, Bytes data, String charset, String field) {
+    try {
+      String checked = type == null ? MediaTypes.DEFAULT : MediaTypes.check(type);
+      return Content.of(withCharset(item, checked, charset), item, data);
+    } catch (FormatException unsupported) {
+      throw MusterException.invalidField(field, CHARSET_RULE);
+    }
+  }
+
+  /**
+   * Adds a charset to a type. Content with a charset is text, even if its name does not say so.
+   *
+   * @throws FormatException if the charset is not supported
+   */
+  static String withCharset(String item, String type, String charset) {
+    String textType =
+        type.equals(MediaTypes.DEFAULT)
+            ? Content.inferType(item).orElse(Format.TEXT.contentType())
+            : type;
+    return TextEncoding.withCharset(textType, TextEncoding.forName(charset).name());
+  }
+
   /** Returns content from a JSON string. It is stored as UTF-8, whatever charset its type had. */
   public static Content text(String item, @Nullable String type, String text) {
     String utf8Type =
@@ -70,8 +102,8 @@ public final class ItemChanges {
   }
 
   /** Reads the current request's body as the content of an item. */
-  public static Uni<Content> rawBody(ItemKey key) {
-    String type = MediaTypes.ofContent(Headers.single(context(), "Content-Type"));
+  public static Uni<Content> rawBody(ItemKey key, CharsetParam charset) {
+    String type = charset.contentType(key.name());
     return Bodies.bytes(context(), Limits.NODE_DATA_BYTES_MAX)
         .map(bytes -> Content.of(type, key.name(), Bytes.wrap(bytes)));
   }

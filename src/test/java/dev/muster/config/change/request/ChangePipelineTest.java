@@ -101,9 +101,9 @@ class ChangePipelineTest extends PipelineFixture {
   }
 
   @Test
-  void dropsACharsetThatWouldGarbleTheNewFile() {
+  void aCharsetBelongsToItsBytes() {
     put("a.txt", "text/plain; charset=ISO-8859-1", "plain", MetadataChange.NONE);
-    prepare(Map.of("a.txt", "ascii"), DIRECT).run().join();
+    prepare(Map.of("a.txt", "plain"), DIRECT).run().join();
     assertEquals("text/plain; charset=ISO-8859-1", Configs.contentType(node("a.txt")));
     prepare(Map.of("a.txt", "grüße"), DIRECT).run().join();
     assertEquals("grüße", Content.of(node("a.txt")).text());

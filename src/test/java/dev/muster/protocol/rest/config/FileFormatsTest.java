@@ -14,6 +14,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 import java.nio.charset.Charset;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,43 @@ class FileFormatsTest {
     assertArrayEquals(
         (text + "home=" + city + "\r\n").getBytes(charset),
         get("/configs/a.properties").header("Content-Type", type).extract().asByteArray());
+  }
+
+  @Test
+  void refusesInvalidBytesUntilTheirCharsetIsNamed() {
+    byte[] gbk = "city=上海".getBytes(Charset.forName("GBK"));
+    String item = api + "/configs/a.properties";
+    String binary = "application/octet-stream";
+    send(binary, gbk).put(item).then().statusCode(422).body("detail", containsString("'charset'"));
+    send(binary, gbk).put(item + "?charset=nope").then().body("parameter", equalTo("charset"));
+    send(binary, gbk).put(item + "?charset=gbk").then().statusCode(201);
+    get("/configs/a.properties").header("Content-Type", "text/x-java-properties; charset=GBK");
+    send(binary + "; charset=GBK", gbk).put(item).then().body("result", equalTo("unchanged"));
+
+    send(binary, "city=成都".getBytes(UTF_8)).put(item).then().statusCode(200);
+    get("/properties/a.properties?key=city").body("value", equalTo("成都"));
+  }
+
+  @Test
+  void aWriteThroughConsulIsUtf8UnlessItKeepsTheBytes() {
+    byte[] gbk = "city=上海".getBytes(Charset.forName("GBK"));
+    send("text/plain; charset=GBK", gbk).put(api + "/configs/a.properties").then().statusCode(201);
+    String key = "/ns" + api.substring(api.lastIndexOf('/')) + "/v1/kv/a.properties";
+    for (byte[] value : List.of(gbk, "city=上海".getBytes(UTF_8))) {
+      send("application/octet-stream", value).put(key + "?flags=1").then().statusCode(200);
+      get("/properties/a.properties?key=city").body("value", equalTo("上海"));
+    }
+  }
+
+  @Test
+  void anEditOfUtf8PropertiesKeepsWhatSpringReads() {
+    send("text/plain", "greeting=Grüße\n".getBytes(UTF_8)).put(api + "/configs/cart.properties");
+    String spring = "/ns" + api.substring(api.lastIndexOf('/')) + "/spring/cart/default";
+    String greeting = "propertySources[0].source.greeting";
+    String shown = given().get(spring).path(greeting);
+    send("text/plain", (shown + "!").getBytes(UTF_8))
+        .put(api + "/properties/cart.properties?key=greeting");
+    given().get(spring).then().body(greeting, equalTo("Grüße!"));
   }
 
   @Test

@@ -22,7 +22,7 @@ class ItemChangesTest {
             .map(
                 item ->
                     new ProposedChange(
-                        item, null, "1", null, null, null, null, null, null, null, null, null,
+                        item, null, "1", null, null, null, null, null, null, null, null, null, null,
                         null))
             .toList();
     return () -> new ChangeRequestBody(changes).toChanges();

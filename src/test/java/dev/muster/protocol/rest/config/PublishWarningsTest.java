@@ -1,7 +1,6 @@
 package dev.muster.protocol.rest.config;
 
 import static io.restassured.RestAssured.given;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
@@ -69,21 +68,6 @@ class PublishWarningsTest extends EffectiveConfigTestBase {
     send("POST", "rollouts/shared/db.yml?promote=true", "").statusCode(200);
     assertWarns(send("PUT", "properties/shared/db.yml?key=host", "x${url}"), "host -> url -> host");
     assertWarns(send("DELETE", "configs/shared/db.yml", ""), "includes 'shared/db.yml'");
-  }
-
-  @Test
-  void warnsIfSpringWillReadOtherCharacters() {
-    send("PUT", "configs/cart.properties", "v=Zürich").body("warnings", nullValue());
-    String spring = "spring.application.name=till\nv=";
-    send("PUT", "configs/till.properties", spring + "Z\\u00fcrich").body("warnings", nullValue());
-    assertWarns(
-        given()
-            .config(Http.EXACT_CONTENT_TYPE)
-            .contentType("application/octet-stream")
-            .body((spring + "Zürich").getBytes(UTF_8))
-            .put(Http.itemPath(namespace, "till.properties"))
-            .then(),
-        "ISO-8859-1");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.ReadParams;
+import dev.muster.protocol.rest.config.CharsetParam;
 import dev.muster.protocol.rest.config.ItemChanges;
 import dev.muster.protocol.rest.config.ItemPath;
 import dev.muster.protocol.rest.openapi.RawBody;
@@ -82,11 +83,14 @@ public class DiffResource {
   @Performs(Action.READ)
   @RawBody
   public Uni<Versioned<Diff>> preview(
-      @BeanParam ItemPath path, @BeanParam DiffParams diff, @BeanParam ReadParams read) {
+      @BeanParam ItemPath path,
+      @BeanParam CharsetParam charset,
+      @BeanParam DiffParams diff,
+      @BeanParam ReadParams read) {
     Call call = call();
     ItemKey key = path.key();
     ReadOptions options = read.options();
-    return ItemChanges.rawBody(key)
+    return ItemChanges.rawBody(key, charset)
         .flatMap(content -> diffs.preview(call, key, content, diff.options(), options));
   }
 }

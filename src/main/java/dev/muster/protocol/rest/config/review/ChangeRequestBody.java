@@ -38,6 +38,7 @@ public record ChangeRequestBody(
       @Nullable String contentType,
       @Nullable String content,
       @Nullable String contentBase64,
+      @Nullable String charset,
       @Nullable Boolean delete,
       @Nullable String owner,
       @Nullable String description,
@@ -154,6 +155,13 @@ public record ChangeRequestBody(
       throw MusterException.invalidField(
           field,
           "needs exactly one of 'content', 'contentBase64', 'property' and 'delete': true, or 'properties'");
+    }
+    if (change.charset != null) {
+      if (data == null || change.content != null) {
+        throw MusterException.invalidField(field + ".charset", "applies only to 'contentBase64'");
+      }
+      return ItemChanges.content(
+          item, change.contentType, data, change.charset, field + ".charset");
     }
     if (change.content != null) {
       return ItemChanges.text(item, change.contentType, change.content);

@@ -15,6 +15,7 @@ import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.Performs.Variant;
 import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.protocol.rest.config.CharsetParam;
 import dev.muster.protocol.rest.config.ItemChanges;
 import dev.muster.protocol.rest.config.ItemPath;
 import dev.muster.protocol.rest.openapi.RawBody;
@@ -99,6 +100,7 @@ public class RolloutResource {
   public Uni<Versioned<ItemWritten>> put(
       @BeanParam ItemPath path,
       @Parameter(description = "The revision that the item must have") @RestQuery @Min(1) long base,
+      @BeanParam CharsetParam charset,
       @BeanParam RolloutParams params,
       @BeanParam AllowParam allow,
       @BeanParam Attribution attribution) {
@@ -106,7 +108,7 @@ public class RolloutResource {
     ItemKey key = path.key();
     RolloutSpec spec = params.toSpec();
     Precondition precondition = precondition();
-    return ItemChanges.rawBody(key)
+    return ItemChanges.rawBody(key, charset)
         .flatMap(content -> rollouts.put(call, key, content, spec, base, precondition));
   }
 

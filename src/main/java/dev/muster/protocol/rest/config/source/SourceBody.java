@@ -36,7 +36,8 @@ public record SourceBody(
     @Nullable List<RepositoryBody> repositories,
     @Nullable List<String> labels,
     @Schema(minimum = "1", maximum = "" + SourceSettings.LABELS_MAX) @Nullable Integer labelsMax,
-    @Nullable Boolean overtaking) {
+    @Nullable Boolean overtaking,
+    @Nullable List<String> charset) {
 
   /** A further repository of a source. */
   @Schema(requiredProperties = {"name", "url"})
@@ -103,7 +104,8 @@ public record SourceBody(
         orEmpty(repositories).stream().map(RepositoryBody::toRepository).toList(),
         orEmpty(labels),
         requireNonNullElse(labelsMax, SourceSettings.LABELS_DEFAULT),
-        overtaking);
+        overtaking,
+        charset);
   }
 
   SourceWriter.CredentialUpdate toCredentials() {

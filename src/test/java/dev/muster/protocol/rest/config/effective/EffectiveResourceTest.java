@@ -350,7 +350,7 @@ class EffectiveResourceTest extends EffectiveConfigTestBase {
     put("cart.properties", "v=Zürich");
 
     get("till", "?as=flat").body("v", equalTo("Zürich"), "unread", equalTo("1"));
-    get("till", "?as=flat&asApplication=true").body("v", equalTo("ZÃ¼rich"), "unread", nullValue());
+    get("till", "?as=flat&asApplication=true").body("v", equalTo("Zürich"), "unread", nullValue());
     put("application.yml", "a: 1");
     put("till.yml", "a: 2\n---\nspring.config.activate.on-profile: prod\na: 3");
     put("till-prod.yml", "a: 4");
