@@ -3,10 +3,13 @@ package dev.muster.backup;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.item.EarlierCharsets;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.transfer.Bundle;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.List;
@@ -62,10 +65,15 @@ public final class ItemsRestore {
 
   private Bundle.Item decrypt(State state, String namespace, String name, Node node) {
     Content stored = Content.of(node);
-    Content plain =
+    Bytes plain =
         stored.isEncrypted()
-            ? stored.withData(secrets.decrypt(state, namespace, name, stored.data()), false)
-            : stored;
-    return new Bundle.Item(name, plain, ItemMetadata.of(node.attributes()));
+            ? secrets.decrypt(state, namespace, name, stored.data())
+            : stored.data();
+    Content current =
+        state.settings().has(Feature.SAFE_DEFAULTS)
+            ? stored
+            : EarlierCharsets.declare(name, stored, plain);
+    return new Bundle.Item(
+        name, current.withData(plain, false), ItemMetadata.of(node.attributes()));
   }
 }

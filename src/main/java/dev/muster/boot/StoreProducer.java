@@ -162,7 +162,7 @@ class StoreProducer {
               store, new Credentials(new Secrets(masterKeys)), prometheus, worker);
       var contacts = new Contacts(clock::monotonicMillis);
 
-      var upgrade = new Upgrade(raft, worker);
+      var upgrade = new Upgrade(raft, new Secrets(masterKeys), worker);
       this.leaderTasks =
           new LeaderTasks(
               raft,

@@ -1,5 +1,7 @@
 package dev.muster.upgrade;
 
+import dev.muster.config.secret.Secrets;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The steps from the first release's data to the current data. */
@@ -16,4 +18,13 @@ public final class Migrations {
           new RewordInstanceStatus());
 
   private Migrations() {}
+
+  /** Returns the {@link #STEPS}, followed by those that read secrets or depend on one that does. */
+  static List<Migration> all(Secrets secrets) {
+    List<Migration> all = new ArrayList<>(STEPS);
+    all.add(new DeclareItemCharsets(secrets));
+    all.add(new RebaseOntoCharsets());
+    all.add(new ListSourceCharsets());
+    return all;
+  }
 }

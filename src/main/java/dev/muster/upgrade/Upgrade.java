@@ -1,5 +1,6 @@
 package dev.muster.upgrade;
 
+import dev.muster.config.secret.Secrets;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
@@ -37,8 +38,8 @@ public final class Upgrade implements LeaderTask {
    * @param store the store behind the {@link UpgradeGate}
    * @param executor may block
    */
-  public Upgrade(ReplicatedStore store, Executor executor) {
-    this(store, Migrations.STEPS, executor);
+  public Upgrade(ReplicatedStore store, Secrets secrets, Executor executor) {
+    this(store, Migrations.all(secrets), executor);
   }
 
   Upgrade(ReplicatedStore store, List<Migration> steps, Executor executor) {

@@ -2,6 +2,8 @@ package dev.muster.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.Secrets;
 import dev.muster.store.core.Command;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -11,12 +13,14 @@ import java.util.List;
  * Runs the migrations for the tests of sources and regions, whose fixtures are in their packages.
  */
 public final class BacklogMigrations {
+  private static final List<Migration> STEPS = Migrations.all(new Secrets(MasterKeys.NONE));
+
   private BacklogMigrations() {}
 
   /** Returns the number of transactions, after which none may be pending. */
   public static int run(ReplicatedStore store) {
     int count = 0;
-    for (Migration step : Migrations.STEPS) {
+    for (Migration step : STEPS) {
       for (Command.Transact command : step.pending(store.local()).toList()) {
         RejectedException.requireDone(store.submit(command).join());
         count++;
@@ -27,6 +31,6 @@ public final class BacklogMigrations {
   }
 
   public static List<Command.Transact> pending(ReplicatedStore store) {
-    return Migrations.STEPS.stream().flatMap(step -> step.pending(store.local())).toList();
+    return STEPS.stream().flatMap(step -> step.pending(store.local())).toList();
   }
 }
