@@ -38,11 +38,8 @@ record TextJourney(Function<String, RequestSpecification> namespaces, Path direc
     // Each application's value takes another way. The first is rewritten, the second edited.
     Files.writeString(directory.resolve(ITEMS.get(0)), "shop.currency=Köln\n");
     Files.writeString(
-        directory.resolve(ITEMS.get(1)),
-        "city=上海\nshop.currency=元\n",
-        Charset.forName("GB18030"));
-    Files.writeString(
-        directory.resolve(ITEMS.get(2)), "kiosk.greeting=" + TEXT);
+        directory.resolve(ITEMS.get(1)), "city=上海\nshop.currency=元\n", Charset.forName("GB18030"));
+    Files.writeString(directory.resolve(ITEMS.get(2)), "kiosk.greeting=" + TEXT);
     sync("text-git");
 
     namespaces
@@ -105,7 +102,12 @@ record TextJourney(Function<String, RequestSpecification> namespaces, Path direc
       await()
           .atMost(Duration.ofSeconds(30))
           .untilAsserted(
-              () -> namespaces.apply(namespace).get("/source").then().body("state", equalTo("synced")));
+              () ->
+                  namespaces
+                      .apply(namespace)
+                      .get("/source")
+                      .then()
+                      .body("state", equalTo("synced")));
       namespaces.apply(namespace).delete("/source").then().statusCode(200);
     } finally {
       daemon.descendants().forEach(ProcessHandle::destroy);

@@ -35,7 +35,8 @@ public final class ItemText {
 
   private static Charset charset(byte[] content, String contentType) {
     // Some HTTP clients add ISO-8859-1 to every type.
-    if (startsWith(content, 0xEF, 0xBB, 0xBF) || contentType.startsWith("application/octet-stream")) {
+    if (startsWith(content, 0xEF, 0xBB, 0xBF)
+        || contentType.startsWith("application/octet-stream")) {
       return UTF_8;
     }
     Matcher declared = CHARSET.matcher(contentType);
