@@ -57,8 +57,16 @@ ClusterNode:
   lag: The number of committed log entries that the node has not applied; absent if the leader did not respond
   clockSkewMillis: How far the node's clock is ahead of the cluster's time, negative if it is behind; absent until the node has reported its clock
   digest: The hash of the node's state; only with `digest=true`
-  missingMasterKeys: The ids of master keys that secrets need and the node cannot use; checked only with `digest=true`
+  missingMasterKeys: The ids of master keys that the node cannot use, although secrets need them or it lists them; checked only with `digest=true`
+  masterKeys: The node's master keys in their order, and then those that it lacks; only with `digest=true`
   productionGaps: What the node lacks for production, out of `authentication`, `https`, `member-tls`, `certificate-renewal`, `master-key`, `backups` and `monitoring`; only with `digest=true`
+
+NodeMasterKey:
+  id: The key's id
+  fingerprint: The same on all nodes that have this key, whatever its id; absent if the node lacks the key
+  wraps: Whether it is the node's first key, which wraps new data keys
+  dataKeys: The number of data keys that need it
+  usable: Whether the node has the key, and its key command works for it
 
 ClusterNodeList:
   nodes: The status of each node that responded

@@ -51,7 +51,7 @@ InstanceDetail:
   flapping: True if the health changes so often that recoveries are delayed; otherwise absent
   components: The health of each source (the lease, the heartbeat status and each check); one that has always passed may be missing
   history: The last 10 changes of the overall health, oldest first
-  checks: The instance's health checks; header values and bodies are `<redacted>` without the `register` permission
+  checks: The instance's health checks; header values, queries and bodies are `<redacted>` without the `register` permission
 
 InstanceTraffic:
   result: "`serving`; `warning` if a check or the heartbeat warns; `kept` if mass-failure protection holds the silent instance; `out` if it gets no traffic"

@@ -13,7 +13,7 @@ WebhookInfo, WebhookWritten:
   name: The webhook's name
 
 WebhookInfo:
-  url: The URL; absent for the `slack` format, whose URL is a credential
+  url: The URL; absent for the `slack` format, whose URL is a credential, and on a node that cannot decrypt it
   origin: The URL's scheme, host and port
   signed: Whether the webhook has a signing secret
   disabled: Whether the receiver has responded with 410, so that it gets no requests until the webhook is saved again

@@ -114,7 +114,7 @@ class ArchitectureTest {
       store.replicated
       coordination store.core store.leader store.namespace store.replicated store.session \
       store.watch
-      discovery certificate format.selector outbound outbox store.core store.leader store.memory store.namespace \
+      discovery certificate config.secret format.selector outbound outbox store.core store.leader store.memory store.namespace \
       store.replicated store.session store.watch
       backup config store.codec store.core store.hash store.namespace store.raft store.replicated
       service certificate access audit backup config coordination discovery format subscription supervision store.codec \

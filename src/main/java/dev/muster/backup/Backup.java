@@ -28,14 +28,19 @@ public record Backup(String version, Instant createdAt, @Nullable Part part, Sta
   /** The items of a namespace whose names start with a prefix, which may be empty. */
   public record Part(String namespace, String prefix) {}
 
-  /** What a backup contains, for display. */
+  /**
+   * What a backup contains, for display.
+   *
+   * @param masterKeys the ids of the master keys that its secrets and credentials need
+   */
   public record Summary(
       String version,
       String createdAt,
       long revision,
       long nodes,
       long dataBytes,
-      List<String> namespaces) {}
+      List<String> namespaces,
+      List<String> masterKeys) {}
 
   public static Backup of(State state, Instant createdAt) {
     return new Backup(Version.CURRENT, createdAt, null, state);
@@ -49,7 +54,8 @@ public record Backup(String version, Instant createdAt, @Nullable Part part, Sta
         state.revision(),
         root.subtreeNodes(),
         root.subtreeBytes(),
-        List.copyOf(state.tree().children(NamespaceNodes.ALL).keySet()));
+        List.copyOf(state.tree().children(NamespaceNodes.ALL).keySet()),
+        DataKeys.masterKeyIds(state));
   }
 
   /**

@@ -2,8 +2,11 @@ package dev.muster.boot;
 
 import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.boot.observe.CheckMetrics;
+import dev.muster.config.secret.Credentials;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.discovery.health.check.CheckCredentials;
+import dev.muster.discovery.health.probe.DecryptingProber;
 import dev.muster.discovery.health.probe.Prober;
 import dev.muster.discovery.health.probe.VertxProber;
 import dev.muster.discovery.health.runner.CheckListener;
@@ -14,6 +17,7 @@ import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.peer.Peers;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.StartupEvent;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
@@ -52,6 +56,7 @@ class CheckProducer {
       ReplicatedStore store,
       Peers peers,
       Prober prober,
+      Credentials credentials,
       InstanceStatusWriter statusWriter,
       CheckListener listener,
       MeterRegistry registry) {
@@ -59,7 +64,11 @@ class CheckProducer {
     CheckRunner runner =
         new CheckRunner(
             store,
-            prober,
+            new DecryptingProber(
+                prober,
+                new CheckCredentials(credentials),
+                store::local,
+                Infrastructure.getDefaultWorkerPool()),
             statusWriter,
             peerProbes,
             listener,

@@ -1,7 +1,7 @@
 package dev.muster.boot;
 
+import dev.muster.config.secret.KeyRing;
 import dev.muster.config.secret.MasterKeyCheck;
-import dev.muster.config.secret.MasterKeys;
 import dev.muster.service.cluster.Digests;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.peer.ClusterNodes;
@@ -24,7 +24,7 @@ class ClusterNodesProducer {
       ReplicatedStore store,
       Peers peers,
       Digests digests,
-      MasterKeys masterKeys,
+      KeyRing masterKeys,
       ProductionCheck production,
       @ConfigProperty(name = "quarkus.application.version") String version) {
     var keyCheck = new MasterKeyCheck(masterKeys, Infrastructure.getDefaultWorkerPool());
@@ -40,7 +40,7 @@ class ClusterNodesProducer {
                     .thenApply(
                         digest -> new NodeReport.Digest(digest.state().applied(), digest.sha256())),
             () -> keyCheck.findUnusableKeys(store.local()),
-            production::run,
+            () -> production.run().with(keyCheck.findUses(store.local())),
             Infrastructure.getDefaultWorkerPool());
     nodes.listen();
     return nodes;

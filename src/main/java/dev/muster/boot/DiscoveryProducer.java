@@ -1,5 +1,6 @@
 package dev.muster.boot;
 
+import dev.muster.config.secret.Credentials;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.catalog.ServiceSettingsStore;
 import dev.muster.discovery.health.HealthReports;
@@ -8,6 +9,7 @@ import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.protection.ProtectionControl;
 import dev.muster.discovery.protection.Zones;
+import dev.muster.discovery.registration.CheckEncryption;
 import dev.muster.discovery.registration.DisplacedProcesses;
 import dev.muster.discovery.registration.HostMaintenance;
 import dev.muster.discovery.registration.InstanceDrains;
@@ -34,8 +36,17 @@ class DiscoveryProducer {
       Sessions sessions,
       Heartbeats heartbeats,
       AddressPolicy policy,
-      InstanceLimits limits) {
-    return new InstanceRegistry(store, sessions, heartbeats, policy, limits, store.clock()::millis);
+      InstanceLimits limits,
+      CheckEncryption encryption) {
+    return new InstanceRegistry(
+        store, sessions, heartbeats, policy, limits, encryption, store.clock()::millis);
+  }
+
+  @Produces
+  @Singleton
+  CheckEncryption checkEncryption(Credentials credentials) {
+    return new CheckEncryption(
+        credentials, task -> Infrastructure.getDefaultWorkerPool().execute(task));
   }
 
   /** Starts with the node, because it receives what the other nodes have heard. */

@@ -28,8 +28,8 @@ import dev.muster.config.history.UnfinishedChangeReaper;
 import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.EncryptionTask;
 import dev.muster.config.secret.Encryptor;
+import dev.muster.config.secret.KeyRing;
 import dev.muster.config.secret.MasterKeyRotation;
-import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.PendingEncryption;
 import dev.muster.config.secret.Secrets;
 import dev.muster.coordination.sync.HandoverTask;
@@ -130,7 +130,7 @@ class StoreProducer {
         RaftStore raft,
         Duration requestTimeout,
         MusterConfig.ZooKeeper zookeeper,
-        MasterKeys masterKeys,
+        KeyRing masterKeys,
         Supplier<GitClient> git,
         Sender webhookSender,
         BridgeConnector bridgeConnector,
@@ -241,7 +241,7 @@ class StoreProducer {
       MusterConfig config,
       StoreListener listener,
       MeterRegistry registry,
-      MasterKeys masterKeys,
+      KeyRing masterKeys,
       Instance<GitClient> git,
       Sender webhookSender,
       BridgeConnector bridgeConnector,
@@ -362,7 +362,7 @@ class StoreProducer {
   @Produces
   @Singleton
   Encryptor encryptor(
-      ReplicatedStore store, MasterKeys masterKeys, @All List<PendingEncryption> plainTexts) {
+      ReplicatedStore store, KeyRing masterKeys, @All List<PendingEncryption> plainTexts) {
     return new Encryptor(store, masterKeys, plainTexts);
   }
 

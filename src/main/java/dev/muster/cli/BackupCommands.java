@@ -30,7 +30,17 @@ record BackupCommands(ConnectionOptions connection, Terminal terminal) {
     terminal.result(
         ApiClient.JSON.valueToTree(summary),
         "%s is intact: revision %d, taken at %s, namespaces %s."
-            .formatted(file, summary.revision(), summary.createdAt(), summary.namespaces()));
+                .formatted(file, summary.revision(), summary.createdAt(), summary.namespaces())
+            + "\n"
+            + describeMasterKeys(summary));
+  }
+
+  static String describeMasterKeys(Backup.Summary summary) {
+    return summary.masterKeys().isEmpty()
+        ? "The backup needs no master key."
+        : "The backup needs these master keys of the cluster that made it: "
+            + String.join(", ", summary.masterKeys())
+            + ".";
   }
 
   static Backup read(Path file, Terminal terminal) throws IOException {

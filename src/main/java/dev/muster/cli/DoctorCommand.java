@@ -24,6 +24,10 @@ final class DoctorCommand implements Callable<Integer> {
       Set.of(
           "voters", "authentication", "https", "member-tls", "master-key", "backups", "monitoring");
 
+  private static final String HOW_TO_ROTATE =
+      "To rotate, add a line 'NEW-ID:KEY' below the keys of each node, and run doctor again."
+          + " 'openssl rand -base64 32' makes a key.";
+
   @Option(
       names = "--production",
       description =
@@ -45,13 +49,23 @@ final class DoctorCommand implements Callable<Integer> {
     ArrayNode rows = ApiClient.JSON.createArrayNode();
     JsonNode list = api.json(new ApiRequest("GET", "problems").local());
     list.path("checks").forEach(check -> addCheck(rows, check, list.path("problems")));
+    ArrayNode keys = rows.arrayNode();
     try {
       // Hashing the whole state is too expensive for the list, which the nodes keep computing.
       var request = new ApiRequest("GET", "cluster", "nodes").param("digest", true).local();
-      addConsistency(rows, api.json(request.timeout(Duration.ofMinutes(1))));
+      JsonNode members = api.json(request.timeout(Duration.ofMinutes(1)));
+      addConsistency(rows, members);
+      keys.addAll(masterKeys(members));
     } finally {
       // A caller who may not read the cluster still gets the own problems, before the error.
-      terminal.result(rows, Terminal.table(rows, "check", "status", "advice"));
+      String keyText = "";
+      for (JsonNode row : rows) {
+        if (row instanceof ObjectNode check && check.path("check").asText().equals("secrets")) {
+          check.set("masterKeys", keys);
+          keyText = describe(keys, check.path("status").asText().equals("ok"));
+        }
+      }
+      terminal.result(rows, Terminal.table(rows, "check", "status", "advice") + keyText);
     }
     int omitted = list.path("total").asInt() - list.path("problems").size();
     if (omitted > 0) {
@@ -80,6 +94,27 @@ final class DoctorCommand implements Callable<Integer> {
       advice.add("Not checked completely: you lack a permission, or a member is down.");
     }
     add(rows, name, status, advice.toString()).set("problems", own);
+  }
+
+  /** Returns a row for each master key on each node. */
+  private static ArrayNode masterKeys(JsonNode members) {
+    ArrayNode keys = ApiClient.JSON.createArrayNode();
+    for (JsonNode node : members.path("nodes")) {
+      for (JsonNode key : node.path("masterKeys")) {
+        keys.addObject().put("node", node.path("name").asText()).setAll((ObjectNode) key);
+      }
+    }
+    return keys;
+  }
+
+  /** Describes the keys, and how to start a rotation if none is under way. */
+  private static String describe(ArrayNode keys, boolean isSettled) {
+    if (keys.isEmpty()) {
+      return "";
+    }
+    return "\n\nMaster keys:\n"
+        + Terminal.table(keys, "node", "id", "fingerprint", "wraps", "dataKeys", "usable")
+        + (isSettled ? "\n" + HOW_TO_ROTATE : "");
   }
 
   private boolean isRequired(String check) {

@@ -1,5 +1,6 @@
 package dev.muster.cli;
 
+import dev.muster.backup.Backup;
 import dev.muster.backup.BackupFormat;
 import dev.muster.backup.ClusterRestore;
 import java.io.ByteArrayOutputStream;
@@ -20,13 +21,13 @@ record RestoreCommands(ConnectionOptions connection, Terminal terminal) {
       @Parameters(paramLabel = "FILE") Path file,
       @Option(names = "--data-dir", paramLabel = "DIR", required = true) Path directory)
       throws IOException, InterruptedException {
-    long revision = ClusterRestore.restore(BackupCommands.read(file, terminal), directory);
+    Backup backup = BackupCommands.read(file, terminal);
+    long revision = ClusterRestore.restore(backup, directory);
     terminal.result(
         ApiClient.JSON.createObjectNode().put("revision", revision),
         ("Restored %s. Revisions continue from %s. Start the node with all voters in "
-                + "muster.cluster.members and with muster.cluster.join=false. If you use secrets, it "
-                + "needs the same master keys.")
-            .formatted(directory, revision));
+                + "muster.cluster.members and with muster.cluster.join=false.%n%s")
+            .formatted(directory, revision, BackupCommands.describeMasterKeys(backup.summary())));
   }
 
   @Command(description = "Restore a namespace's items. Shows the differences first.")

@@ -66,6 +66,11 @@ public record HttpUrl(URI uri) {
     return uri.getScheme() + "://" + uri.getRawAuthority();
   }
 
+  /** Returns whether the URL is more than its origin, and so may contain a token. */
+  public boolean hasPathOrQuery() {
+    return !pathAndQuery().equals("/");
+  }
+
   public String pathAndQuery() {
     return (uri.getRawPath().isEmpty() ? "/" : uri.getRawPath())
         + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery());

@@ -130,7 +130,7 @@ public record Outbox(State state, Webhook webhook) {
   /** A response from before the settings changed may have come from another receiver. */
   private Delivery.@Nullable Attempt lastAttemptWithCurrentSettings() {
     Delivery.Attempt last = lastAttempt();
-    return last != null && last.webhookRevision() == webhook.revision() ? last : null;
+    return last != null && last.webhookRevision() == webhook.savedRevision() ? last : null;
   }
 
   public boolean isFull() {

@@ -14,9 +14,14 @@ import org.pcollections.TreePMap;
  * A webhook, stored at {@code /muster/webhooks/{namespace}/{name}}.
  *
  * @param id the revision that created it, which a later webhook of the same name does not share
- * @param revision the revision that last changed its settings
+ * @param revision the revision that last changed its stored settings
+ * @param savedRevision the revision at which an administrator last saved it. It is the earlier one
+ *     if Muster has encrypted the URL since, which must not resume a disabled webhook
  */
-public record Webhook(String namespace, String name, long id, long revision, Settings settings) {
+public record Webhook(
+    String namespace, String name, long id, long revision, long savedRevision, Settings settings) {
+  private static final String SAVED_REVISION = "saved-revision";
+
   public enum Format {
     /** A JSON event, as in the Standard Webhooks specification. */
     STANDARD,
@@ -33,7 +38,7 @@ public record Webhook(String namespace, String name, long id, long revision, Set
    *
    * @param url the URL to show, which is only the origin if the URL is encrypted
    * @param events filters for {@link EventType#matches}; empty for all events
-   * @param encryptedUrl empty unless the URL is a credential
+   * @param encryptedUrl empty if the URL is stored in plain text
    * @param encryptedSecret empty if deliveries are not signed
    */
   public record Settings(
@@ -45,6 +50,10 @@ public record Webhook(String namespace, String name, long id, long revision, Set
           .plus("events", String.join(",", events))
           .plus("encrypted-url", encryptedUrl)
           .plus("encrypted-secret", encryptedSecret);
+    }
+
+    public Settings withUrl(String shown, String encrypted) {
+      return new Settings(shown, format, events, encrypted, encryptedSecret);
     }
 
     private static Settings of(PSortedMap<String, String> attributes) {
@@ -87,12 +96,19 @@ public record Webhook(String namespace, String name, long id, long revision, Set
   }
 
   private static Webhook read(String namespace, String name, Node node) {
+    String saved = node.attributes().get(SAVED_REVISION);
     return new Webhook(
         namespace,
         name,
         node.stat().createdRevision(),
         node.stat().modifiedRevision(),
+        saved == null ? node.stat().modifiedRevision() : Long.parseLong(saved),
         Settings.of(node.attributes()));
+  }
+
+  /** Returns the attributes that store the same settings in another form. */
+  public PSortedMap<String, String> rewrittenAs(Settings same) {
+    return same.attributes().plus(SAVED_REVISION, Long.toString(savedRevision));
   }
 
   public boolean subscribesTo(EventType type) {

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -153,7 +154,9 @@ public final class ClusterSetup {
     var random = new SecureRandom();
     byte[] masterKey = new byte[MASTER_KEY_BYTES];
     random.nextBytes(masterKey);
-    files.create(MASTER_KEYS, "key1:" + Base64.getEncoder().encodeToString(masterKey) + "\n");
+    // A cluster that restores another's backup lists both keys, so each gets an id of its own.
+    String id = "key-" + HexFormat.of().toHexDigits(random.nextInt());
+    files.create(MASTER_KEYS, id + ":" + Base64.getEncoder().encodeToString(masterKey) + "\n");
     files.create(FIRST_TOKEN, BearerSecret.create(Tokens.PREFIX, "admin", random).text() + "\n");
   }
 

@@ -142,7 +142,7 @@ public final class Dispatcher implements LeaderTask {
   /** Returns the current backoff, if any. New settings end it, since they may be the fix. */
   private @Nullable Backoff backoff(Webhook webhook) {
     Backoff backoff = backoffs.get(webhook.id());
-    return backoff != null && backoff.revision == webhook.revision() ? backoff : null;
+    return backoff != null && backoff.revision == webhook.savedRevision() ? backoff : null;
   }
 
   private synchronized Delivery after(Webhook webhook, Delivery delivery, Attempt attempt) {
@@ -191,7 +191,7 @@ public final class Dispatcher implements LeaderTask {
       long delay = ExponentialBackoff.pauseMillis(failures, RETRY_MILLIS, RETRY_MILLIS_MAX);
       // The term's time is that of the last tick, so a margin keeps the wait from ending early.
       long wait = Math.max(delay, retryAfterMillis + RETRY_MILLIS);
-      backoffs.put(webhook.id(), new Backoff(webhook.revision(), failures, termMillis + wait));
+      backoffs.put(webhook.id(), new Backoff(webhook.savedRevision(), failures, termMillis + wait));
     }
   }
 

@@ -80,7 +80,7 @@ public final class HttpSender implements Sender, AutoCloseable {
                         0,
                         Outbox.truncate(http.describe(failure)),
                         0,
-                        webhook.revision()));
+                        webhook.savedRevision()));
   }
 
   private RequestOptions request(
@@ -124,7 +124,7 @@ public final class HttpSender implements Sender, AutoCloseable {
         status,
         describe(status, retryAfterMillis),
         retryAfterMillis,
-        webhook.revision());
+        webhook.savedRevision());
   }
 
   private static String describe(int status, long retryAfterMillis) {

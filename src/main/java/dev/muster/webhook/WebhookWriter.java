@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BinaryOperator;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, changes and deletes webhooks, and queues their test events. */
@@ -45,10 +45,12 @@ public class WebhookWriter {
 
   private final ReplicatedStore store;
   private final Credentials credentials;
+  private final WebhookUrls urls;
 
   WebhookWriter(ReplicatedStore store, Credentials credentials) {
     this.store = store;
     this.credentials = credentials;
+    this.urls = new WebhookUrls(credentials);
   }
 
   /** Creates or changes a webhook. A secret or a Slack URL needs a master key. */
@@ -82,17 +84,22 @@ public class WebhookWriter {
         merge(
             existing == null ? null : existing.settings(),
             spec,
-            (field, credential) ->
+            secret ->
                 credentials.encrypt(
                     state,
                     namespace,
-                    Webhook.credentialOwner(name, field),
-                    credential,
+                    Webhook.credentialOwner(name, "secret"),
+                    secret,
                     guards,
                     changes));
+    if (spec.url() != null) {
+      settings = urls.withUrl(state, namespace, name, settings, spec.url(), guards, changes);
+    }
     // A write of the same settings gives them a new revision, which resumes a disabled webhook.
-    boolean resumes = existing != null && new Outbox(state, existing).isDisabled();
-    if (node != null && !resumes && node.attributes().equals(settings.attributes())) {
+    if (node != null
+        && existing != null
+        && existing.settings().equals(settings)
+        && !new Outbox(state, existing).isDisabled()) {
       return PlannedWrite.unchanged(guards, node);
     }
     changes.add(new Change.Ensure(path.parent(), NodeLifetime.persistent()));
@@ -104,49 +111,30 @@ public class WebhookWriter {
    * Fails if the URL changes, because its new receiver could replay signed requests to the old one.
    */
   private void requireSameUrl(State state, Webhook webhook, @Nullable HttpUrl url) {
-    if (url == null) {
-      return;
-    }
-    Settings stored = webhook.settings();
-    String owner = Webhook.credentialOwner(webhook.name(), "url");
-    String storedUrl =
-        stored.encryptedUrl().isEmpty()
-            ? stored.url()
-            : credentials.decrypt(state, webhook.namespace(), owner, stored.encryptedUrl());
-    if (!storedUrl.equals(url.uri().toString())) {
+    if (url != null && !urls.decrypt(state, webhook).equals(url.uri().toString())) {
       throw CredentialScope.requiredAgain("secret", List.of("url"));
     }
   }
 
-  /** Applies a spec. The function encrypts a field's credential. */
+  /** Applies a spec, except for its URL. The function encrypts the signing secret. */
   private static Settings merge(
-      @Nullable Settings existing, WebhookSpec spec, BinaryOperator<String> encrypt) {
+      @Nullable Settings existing, WebhookSpec spec, UnaryOperator<String> encrypt) {
     Settings before = existing == null ? DEFAULTS : existing;
     Format format = Objects.requireNonNullElse(spec.format(), before.format());
-    HttpUrl url = spec.url();
-    if (url == null && (existing == null || format != before.format())) {
+    if (spec.url() == null && (existing == null || format != before.format())) {
       throw new Rejected(
               ErrorCode.MISSING_FIELD,
               "The field 'url' is required to create a webhook or to change its format.",
               Map.of("field", "url"))
           .toException();
     }
-    String shownUrl = before.url();
-    String encryptedUrl = before.encryptedUrl();
-    if (url != null) {
-      boolean isCredential = format == Format.SLACK;
-      shownUrl = isCredential ? url.origin() : url.uri().toString();
-      encryptedUrl = isCredential ? encrypt.apply("url", url.uri().toString()) : "";
-    }
     String secret = spec.secret();
     return new Settings(
-        shownUrl,
+        before.url(),
         format,
         Objects.requireNonNullElse(spec.events(), before.events()),
-        encryptedUrl,
-        secret == null
-            ? before.encryptedSecret()
-            : secret.isEmpty() ? "" : encrypt.apply("secret", secret));
+        before.encryptedUrl(),
+        secret == null ? before.encryptedSecret() : secret.isEmpty() ? "" : encrypt.apply(secret));
   }
 
   /** Deletes a webhook. The leader then removes its queue and delivery log. */

@@ -86,8 +86,8 @@ class MasterKeyIT {
     node.set("muster.secrets.keys", keys).start().awaitReady();
   }
 
-  private static boolean isRewrapped(MusterProcess leader) {
-    return leader.output().contains("all data keys are wrapped by the master key 'new'");
+  private boolean isRewrapped(MusterProcess leader) throws IOException {
+    return client.get(leader.uri(), "/api/v1/problems").text().contains("master-key-retired");
   }
 
   @FunctionalInterface

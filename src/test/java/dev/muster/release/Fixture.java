@@ -46,6 +46,10 @@ record Fixture(Path directory, RequestScript script, Map<String, String> expecte
     // A migration rewrites the plan of this rollout, to store its reason as statements.
     Stream.of("/revision", "/rollout/modified", "/rollout/version")
         .forEach(field -> expected.remove(HALTED_ROLLOUT + field));
+    // Encrypting the credentials of these webhooks and checks gives them a new revision.
+    expected.keySet().removeIf(key -> key.matches("/namespaces/synced/webhooks .*/revision"));
+    Stream.of("extended/services/checked", "owned/services/probed")
+        .forEach(service -> expected.remove("/namespaces/" + service + "/instances/a /revision"));
     // A silent client drops out of this count after a while. The list of failures keeps it.
     expected.remove(HALTED_ROLLOUT + "/applications/0/failed");
     if (!name.equals("log.zip")) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.cli.Cli;
 import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterClient;
@@ -71,9 +72,11 @@ class ReleasedDataIT {
   void restoresTheBackup(String release) throws Exception {
     Fixture fixture = Fixture.unpack(release, "backup.zip", directory);
     String backup = fixture.backup().toString();
-    assertEquals(
-        ReleasedData.JSON.readTree(fixture.directory().resolve("summary.json").toFile()),
-        ReleasedData.JSON.readTree(muster("--json", "backup", "verify", backup)));
+    var summary =
+        (ObjectNode)
+            ReleasedData.JSON.readTree(fixture.directory().resolve("summary.json").toFile());
+    summary.putArray("masterKeys").add("test");
+    assertEquals(summary, ReleasedData.JSON.readTree(muster("--json", "backup", "verify", backup)));
 
     muster("restore", "cluster", backup, "--data-dir", fixture.data().toString());
     try (MusterProcess node = ReleasedData.node(release, fixture.data())) {

@@ -53,7 +53,8 @@ class ClusterSetupTest {
       var mode = Files.getPosixFilePermissions(directory.resolve(file));
       assertEquals("rw-------", PosixFilePermissions.toString(mode), file);
     }
-    assertEquals("key1", KeyRing.of(directory.resolve("n3/master.keys"), null).currentId());
+    String id = KeyRing.of(directory.resolve("n3/master.keys"), null).currentId();
+    assertTrue(String.valueOf(id).matches("key-\\p{XDigit}{8}"), id);
     assertTrue(read("first-token").matches("muster_admin_\\p{XDigit}{40}\n"));
     for (String node : List.of("n1", "n2", "n3")) {
       assertValid(node, "member");
@@ -159,7 +160,7 @@ class ClusterSetupTest {
   void namesACopyOfTheMasterKeysThatHasMissedARotation() throws Exception {
     run("n1@10.0.0.1");
     String retired = read("master.keys");
-    Files.writeString(directory.resolve("master.keys"), retired.replace("key1", "key2"));
+    Files.writeString(directory.resolve("master.keys"), retired.replace("key-", "new-"));
 
     List<String> warnings = run("n2@10.0.0.2").warnings();
 

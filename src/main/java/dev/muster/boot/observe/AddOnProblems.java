@@ -132,7 +132,7 @@ record AddOnProblems(ReplicatedStore store, RegionLag lag) implements Finding.Ad
     boolean hasFailed =
         last != null
             && !last.succeeded()
-            && (next != null || last.webhookRevision() == webhook.revision());
+            && (next != null || last.webhookRevision() == webhook.savedRevision());
     if (hasFailed
         || (next != null && store.clock().ageMillis(next.eventMillis()) > QUEUED_MILLIS_MAX)) {
       String error = last == null ? "" : last.error();

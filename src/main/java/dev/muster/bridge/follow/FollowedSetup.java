@@ -83,11 +83,21 @@ final class FollowedSetup {
     List<Change> changes = new ArrayList<>(settings.put(namespace, settings.whileFollowing()));
     Map<String, String> credentials = new TreeMap<>();
     List<FailoverGap> unencrypted = new ArrayList<>();
+    FollowedWebhooks.check(setup.webhooks());
+    List<SetupWebhook> webhooks = new ArrayList<>();
     FailoverGap.attempt(
         unencrypted,
         FailoverGap.SOURCE,
         "",
-        () -> credentials.putAll(encrypt(record, setup.credentials(), guards, changes)));
+        () -> {
+          Map<String, String> plain = new TreeMap<>(setup.credentials());
+          List<SetupWebhook> stored =
+              new Credentials(secrets).encryptsByDefault(state, namespace)
+                  ? DormantUrls.moveUrls(setup.webhooks(), plain)
+                  : setup.webhooks();
+          credentials.putAll(encrypt(record, plain, guards, changes));
+          webhooks.addAll(stored);
+        });
     // A source must not run without its key, nor a webhook without its secret.
     boolean isUsable = unencrypted.isEmpty();
     unencrypted.forEach(
@@ -97,8 +107,6 @@ final class FollowedSetup {
                     gap.kind(),
                     "",
                     "The Git source and webhooks are not followed. " + gap.detail())));
-    List<SetupWebhook> webhooks = isUsable ? setup.webhooks() : List.of();
-    FollowedWebhooks.check(webhooks);
     SourceCopy source = isUsable ? setup.source() : null;
     changes.addAll(
         record.put(

@@ -188,12 +188,23 @@ public record SetupReader(
                       owner, () -> new Credentials(secrets).decrypt(state, namespace, owner, text));
                 }
               });
+      // Whoever may list the webhooks sees this URL, and the other region may have no master key.
+      Supplier<String> url =
+          settings.format() == Webhook.Format.SLACK
+              ? null
+              : wanted.remove(Webhook.credentialOwner(name, "url"));
+      Map<String, String> shown = new HashMap<>();
       if (!wanted.isEmpty() && !rights.getsAccess()) {
         String detail = "It is not followed, because it has a credential." + CONSENT;
         gaps.add(new FailoverGap(FailoverGap.WEBHOOK, name, detail));
-      } else if (decrypt(wanted, credentials, gaps, FailoverGap.WEBHOOK, name)) {
+      } else if ((url == null || decrypt(Map.of(name, url), shown, gaps, FailoverGap.WEBHOOK, name))
+          && decrypt(wanted, credentials, gaps, FailoverGap.WEBHOOK, name)) {
         followed.add(
-            new SetupWebhook(name, settings.url(), settings.format().name(), settings.events()));
+            new SetupWebhook(
+                name,
+                shown.getOrDefault(name, settings.url()),
+                settings.format().name(),
+                settings.events()));
       }
     }
     return followed;

@@ -3,6 +3,7 @@ package dev.muster.config.secret;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.State;
 import jakarta.inject.Singleton;
@@ -12,8 +13,8 @@ import java.util.List;
 
 /**
  * Encrypts the credentials that Muster itself uses, such as a webhook's signing secret, with the
- * namespace's data keys. The result is text for the owner's stored settings. Both methods may block
- * on the key command.
+ * namespace's data keys. The result is text for the owner's stored settings. The instance methods
+ * may block on the key file or the key command.
  */
 @Singleton
 public class Credentials {
@@ -21,6 +22,47 @@ public class Credentials {
 
   public Credentials(Secrets secrets) {
     this.secrets = secrets;
+  }
+
+  /**
+   * Returns whether a credential that a cluster without a master key stores in plain text must be
+   * encrypted. That includes a node that lacks the key of a namespace with a data key: its write
+   * then fails, and the client tries another node.
+   */
+  public boolean encryptsByDefault(State state, String namespace) {
+    return isUnderstood(state)
+        && (!state.tree().children(DataKeys.of(namespace)).isEmpty() || secrets.hasMasterKey());
+  }
+
+  /** Returns whether all members can read what {@link #encryptsByDefault} leads to. */
+  public static boolean isUnderstood(State state) {
+    return state.settings().has(Feature.SAFE_DEFAULTS);
+  }
+
+  /**
+   * Returns whether {@link #encrypt} creates a data key, so that only one of several writes that
+   * are planned on this state can succeed.
+   */
+  public static boolean createsDataKey(State state, String namespace) {
+    return DataKeys.needsNewKey(state, namespace);
+  }
+
+  /**
+   * Returns whether a stored text is the encrypted form of a credential, so that a write can keep
+   * it. A damaged text is not, and neither is an empty one.
+   *
+   * @throws SecretException if the master key is unavailable
+   */
+  public boolean matches(
+      State state, String namespace, String owner, String encrypted, String credential) {
+    try {
+      return decrypt(state, namespace, owner, encrypted).equals(credential);
+    } catch (SecretException e) {
+      if (e.code() == ErrorCode.DAMAGED_SECRET) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   /**

@@ -43,6 +43,11 @@ public final class DataKeys {
 
   private static final String MASTER = "master";
 
+  /** The fingerprints of earlier master keys, which tell a retired key from a new one. */
+  private static final String FORMER_MASTERS = "former-masters";
+
+  private static final int FORMER_MASTERS_MAX = 16;
+
   private final MasterKeys masterKeys;
 
   /** Unwrapped keys by the path of their node. */
@@ -94,6 +99,33 @@ public final class DataKeys {
   /** Returns the id of the master key that wraps a data key. */
   static String masterKeyId(Node dataKey) {
     return dataKey.attributes().getOrDefault(MASTER, "");
+  }
+
+  /** Returns the ids of the master keys that the state's data keys need, sorted. */
+  public static List<String> masterKeyIds(State state) {
+    return findAll(state).values().stream().map(DataKeys::masterKeyId).distinct().sorted().toList();
+  }
+
+  /** Returns the fingerprints of the master keys that have wrapped a data key, oldest first. */
+  static List<String> formerMasterKeys(Node dataKey) {
+    String former = dataKey.attributes().get(FORMER_MASTERS);
+    return former == null ? List.of() : List.of(former.split(",", -1));
+  }
+
+  /** Returns whether this node has a master key. Reads the key file. */
+  boolean hasMasterKey() {
+    return masterKeys.currentId() != null;
+  }
+
+  /** Returns whether the next encryption in a namespace creates a data key. */
+  static boolean needsNewKey(State state, String namespace) {
+    var keys = state.tree().children(of(namespace));
+    return keys.isEmpty() || isDue(state, keys.lastEntry().getValue());
+  }
+
+  private static boolean isDue(State state, Node key) {
+    return state.ageMillis(key.stat().createdMillis()) > AGE_MILLIS_MAX
+        || state.revision() - key.stat().createdRevision() > AGE_REVISIONS_MAX;
   }
 
   /**
@@ -188,8 +220,7 @@ public final class DataKeys {
     }
     Path path = of(namespace, newest);
     Node node = Objects.requireNonNull(state.tree().find(path));
-    if (state.ageMillis(node.stat().createdMillis()) > AGE_MILLIS_MAX
-        || state.revision() - node.stat().createdRevision() > AGE_REVISIONS_MAX) {
+    if (isDue(state, node)) {
       try {
         return createKey(namespace, newest + 1, parent);
       } catch (SecretException e) {
@@ -228,12 +259,18 @@ public final class DataKeys {
                 false)));
   }
 
-  /** Returns the change that wraps a data key with another master key. */
-  Change rewrap(Path path, Node dataKey, String master) {
+  /**
+   * Returns the change that wraps a data key with another master key.
+   *
+   * @param history the fingerprints of the keys that have wrapped it so far, oldest first
+   */
+  Change rewrap(Path path, Node dataKey, String master, List<String> history) {
     byte[] key = masterKeys.unwrap(masterKeyId(dataKey), dataKey.data().array(), context(path));
+    List<String> former =
+        history.subList(Math.max(0, history.size() - FORMER_MASTERS_MAX), history.size());
     return new Change.Put(
         path,
         Bytes.wrap(masterKeys.wrap(master, key, context(path))),
-        TreePMap.singleton(MASTER, master));
+        TreePMap.singleton(MASTER, master).plus(FORMER_MASTERS, String.join(",", former)));
   }
 }

@@ -2,14 +2,14 @@ package dev.muster.config.secret;
 
 import dev.muster.error.ErrorCode;
 import dev.muster.file.TextFiles;
+import dev.muster.store.hash.Sha256;
+import dev.muster.store.replicated.peer.MasterKeyUse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The first key wraps new data keys, and all keys can unwrap. The text is read on every use, so
  * that a key can be added to the file without a restart.
+ *
+ * <p>A key is judged by what it unwraps. Two clusters may have given their keys the same id, and
+ * one that restores the other's backup needs both.
  */
 public final class KeyRing implements MasterKeys {
   private static final String ID_RULE = "1 to 64 ASCII letters, digits, '.', '_' or '-'";
@@ -30,6 +33,25 @@ public final class KeyRing implements MasterKeys {
 
   /** Written instead of the key material if the key command manages the key. */
   private static final String COMMAND = "command";
+
+  private static final int FINGERPRINT_LENGTH = 8;
+
+  /** One entry of the ring. Its fingerprint identifies the key on all nodes, and is not secret. */
+  record ListedKey(String id, String fingerprint, MasterKey key) {
+    boolean isCommand() {
+      return fingerprint.startsWith(MasterKeyUse.COMMAND_PREFIX);
+    }
+
+    /** Returns whether the key can wrap. May block on the key command. */
+    boolean works() {
+      try {
+        key.wrap(Aes.newKey(), new byte[0]);
+        return true;
+      } catch (SecretException e) {
+        return false;
+      }
+    }
+  }
 
   private final Supplier<String> text;
   private final @Nullable KeyCommand command;
@@ -79,8 +101,8 @@ public final class KeyRing implements MasterKeys {
     return ring;
   }
 
-  private Map<String, MasterKey> read() {
-    Map<String, MasterKey> keys = new LinkedHashMap<>();
+  private List<ListedKey> read() {
+    List<ListedKey> keys = new ArrayList<>();
     int number = 0;
     for (String part : text.get().split("[,\\r\\n]", -1)) {
       String entry = part.strip();
@@ -98,20 +120,18 @@ public final class KeyRing implements MasterKeys {
                 + ID_RULE
                 + ".");
       }
-      if (keys.put(id, key(id, entry.substring(colon + 1).strip())) != null) {
-        throw new IllegalArgumentException("Two keys have the id '" + id + "'.");
-      }
+      keys.add(parse(id, entry.substring(colon + 1).strip()));
     }
     return keys;
   }
 
-  private MasterKey key(String id, String value) {
+  private ListedKey parse(String id, String value) {
     if (value.equals(COMMAND)) {
       if (command == null) {
         throw new IllegalArgumentException(
             "Key '" + id + "' is managed by a command, but muster.secrets.key-command is not set.");
       }
-      return command.key(id);
+      return new ListedKey(id, MasterKeyUse.COMMAND_PREFIX + id, command.key(id));
     }
     byte[] key;
     try {
@@ -126,6 +146,10 @@ public final class KeyRing implements MasterKeys {
       throw new IllegalArgumentException(
           "Key '%s' has %d bytes, but must have 32.".formatted(id, key.length));
     }
+    return new ListedKey(id, Sha256.hex(key).substring(0, FINGERPRINT_LENGTH), inMemory(key));
+  }
+
+  private static MasterKey inMemory(byte[] key) {
     return new MasterKey() {
       @Override
       public byte[] wrap(byte[] dataKey, byte[] context) {
@@ -140,7 +164,7 @@ public final class KeyRing implements MasterKeys {
   }
 
   /** Reads the current keys. This can fail even though they were valid at startup. */
-  private Map<String, MasterKey> keys() {
+  List<ListedKey> keys() {
     try {
       return read();
     } catch (IllegalArgumentException | UncheckedIOException unreadable) {
@@ -150,51 +174,61 @@ public final class KeyRing implements MasterKeys {
     }
   }
 
-  private MasterKey key(String id) {
-    MasterKey key = keys().get(id);
-    if (key == null) {
-      throw new SecretException(
-          ErrorCode.NO_MASTER_KEY,
-          "This node does not have the master key '" + id + "'. " + CONFIG_HINT + ".");
-    }
-    return key;
+  /**
+   * Returns the key that unwraps a data key, or null if there is none. This runs no key command: a
+   * key that the command manages is found by its id, which is its name in the key service.
+   */
+  static @Nullable ListedKey findHolder(
+      List<ListedKey> keys, String id, byte[] wrapped, byte[] context) {
+    return keys.stream()
+        .filter(each -> !each.isCommand() && each.key.unwrap(wrapped, context) != null)
+        .findFirst()
+        .or(() -> keys.stream().filter(each -> each.isCommand() && each.id.equals(id)).findFirst())
+        .orElse(null);
   }
 
   @Override
   public @Nullable String currentId() {
-    return keys().keySet().stream().findFirst().orElse(null);
+    return keys().stream().map(ListedKey::id).findFirst().orElse(null);
   }
 
   /** Tests every key and returns the ids of those that fail. May block on the key command. */
   public List<String> findUnusable() {
-    List<String> unusable = new ArrayList<>();
-    for (Map.Entry<String, MasterKey> key : keys().entrySet()) {
-      try {
-        key.getValue().wrap(Aes.newKey(), new byte[0]);
-      } catch (SecretException e) {
-        unusable.add(key.getKey());
-      }
-    }
-    return unusable;
+    return keys().stream().filter(each -> !each.works()).map(ListedKey::id).toList();
   }
 
   @Override
   public byte[] wrap(String id, byte[] dataKey, byte[] context) {
-    return key(id).wrap(dataKey, context);
+    return keys().stream()
+        .filter(each -> each.id.equals(id))
+        .findFirst()
+        .orElseThrow(() -> absent(id))
+        .key
+        .wrap(dataKey, context);
   }
 
   @Override
   public byte[] unwrap(String id, byte[] wrapped, byte[] context) {
-    byte[] dataKey = key(id).unwrap(wrapped, context);
-    if (dataKey == null) {
-      throw new SecretException(
-          ErrorCode.NO_MASTER_KEY,
-          "This node's master key '"
-              + id
-              + "' is not the key that wrapped the data keys. "
-              + CONFIG_HINT
-              + " to match the other nodes.");
+    List<ListedKey> keys = keys();
+    ListedKey holder = findHolder(keys, id, wrapped, context);
+    byte[] dataKey = holder == null ? null : holder.key.unwrap(wrapped, context);
+    if (dataKey != null) {
+      return dataKey;
     }
-    return dataKey;
+    if (keys.stream().noneMatch(each -> each.id.equals(id))) {
+      throw absent(id);
+    }
+    throw new SecretException(
+        ErrorCode.NO_MASTER_KEY,
+        "This node's master key '"
+            + id
+            + "' is not the key that wrapped the data keys. Add the other key with that id below"
+            + " it, in muster.secrets.key-file or muster.secrets.keys.");
+  }
+
+  private static SecretException absent(String id) {
+    return new SecretException(
+        ErrorCode.NO_MASTER_KEY,
+        "This node does not have the master key '" + id + "'. " + CONFIG_HINT + ".");
   }
 }

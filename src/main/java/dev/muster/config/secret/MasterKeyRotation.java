@@ -1,9 +1,10 @@
 package dev.muster.config.secret;
 
+import dev.muster.config.secret.KeyHolders.HeldKey;
+import dev.muster.config.secret.KeyRing.ListedKey;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
@@ -12,7 +13,6 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -37,8 +37,9 @@ public final class MasterKeyRotation implements LeaderTask {
   private static final long PASS_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
 
   private final ReplicatedStore store;
-  private final MasterKeys masterKeys;
+  private final KeyRing masterKeys;
   private final DataKeys keys;
+  private final KeyHolders holders = new KeyHolders();
   private final Executor workers;
 
   private LeaderTerm leaderTerm = new LeaderTerm(0);
@@ -48,12 +49,12 @@ public final class MasterKeyRotation implements LeaderTask {
   /** The last status that was logged, to avoid repeating it. */
   private volatile @Nullable String lastStatus;
 
-  public MasterKeyRotation(ReplicatedStore store, MasterKeys masterKeys) {
+  public MasterKeyRotation(ReplicatedStore store, KeyRing masterKeys) {
     this(store, masterKeys, Infrastructure.getDefaultWorkerPool());
   }
 
   /** Creates the task with an executor for blocking calls. */
-  MasterKeyRotation(ReplicatedStore store, MasterKeys masterKeys, Executor workers) {
+  MasterKeyRotation(ReplicatedStore store, KeyRing masterKeys, Executor workers) {
     this.store = store;
     this.masterKeys = masterKeys;
     this.keys = new DataKeys(masterKeys);
@@ -84,33 +85,32 @@ public final class MasterKeyRotation implements LeaderTask {
 
   private void runPass(State state, Guard fence) {
     try {
-      String master = masterKeys.currentId();
-      if (master == null) {
+      List<ListedKey> listed = masterKeys.keys();
+      if (listed.isEmpty()) {
         logStatus(
             "this node has no master key, so it cannot read the existing secrets or store new"
                 + " ones");
         return;
       }
-      List<Map.Entry<Path, Node>> remaining = new ArrayList<>(DataKeys.findAll(state).entrySet());
-      remaining.removeIf(key -> DataKeys.masterKeyId(key.getValue()).equals(master));
+      ListedKey master = listed.get(0);
+      List<HeldKey> remaining = new ArrayList<>(holders.find(state, listed));
+      // A renamed key rewraps too, so that backups name it as the key file does.
+      remaining.removeIf(
+          key -> key.isHeldBy(master) && DataKeys.masterKeyId(key.node()).equals(master.id()));
       if (remaining.isEmpty()) {
-        logStatus(
-            "all data keys are wrapped by the master key '"
-                + master
-                + "'; no other master key is needed");
+        lastStatus = null;
         return;
       }
       Collections.shuffle(remaining); // Keys that keep failing must not starve the others.
       long startNanos = System.nanoTime();
       List<CompletableFuture<?>> inFlight = new ArrayList<>();
       Set<String> errors = new TreeSet<>();
-      for (Map.Entry<Path, Node> key :
-          remaining.subList(0, Math.min(KEYS_PER_PASS_MAX, remaining.size()))) {
+      for (HeldKey key : remaining.subList(0, Math.min(KEYS_PER_PASS_MAX, remaining.size()))) {
         if (System.nanoTime() - startNanos > PASS_NANOS_MAX) {
           break;
         }
         try {
-          inFlight.add(rewrap(key.getKey(), key.getValue(), master, fence));
+          inFlight.add(rewrap(key, master.id(), fence));
         } catch (SecretException e) { // Continues with the other keys.
           errors.add(e.getMessage());
         }
@@ -118,19 +118,19 @@ public final class MasterKeyRotation implements LeaderTask {
       CompletableFuture.allOf(inFlight.toArray(CompletableFuture[]::new)).join();
       if (inFlight.isEmpty()) {
         logStatus("cannot rewrap data keys: " + String.join(" ", errors));
-      } else {
-        // Log completion again later: another node may still create a key with the old master key.
-        lastStatus = null;
       }
     } catch (RuntimeException e) { // For example, the key service is unreachable.
       LOG.errorf(e, "Secrets: failed to rewrap data keys; retrying");
     }
   }
 
-  private CompletableFuture<?> rewrap(Path path, Node key, String master, Guard fence) {
-    List<Guard> guards = List.of(fence, new Guard.Modified(path, key.stat().modifiedRevision()));
+  private CompletableFuture<?> rewrap(HeldKey key, String master, Guard fence) {
+    List<Guard> guards =
+        List.of(fence, new Guard.Modified(key.path(), key.node().stat().modifiedRevision()));
     return store
-        .submit(new Command.Transact(guards, List.of(keys.rewrap(path, key, master))))
+        .submit(
+            new Command.Transact(
+                guards, List.of(keys.rewrap(key.path(), key.node(), master, key.history()))))
         .handle((reply, e) -> null); // A failed write is retried in the next pass.
   }
 

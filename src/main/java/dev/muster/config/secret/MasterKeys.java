@@ -28,6 +28,7 @@ public interface MasterKeys {
   /**
    * Unwraps a data key.
    *
+   * @param id the id that the master key had when it wrapped the data key
    * @throws SecretException if the master key is unavailable, or the data key was wrapped with
    *     another key or context
    */

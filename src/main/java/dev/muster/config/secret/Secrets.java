@@ -38,6 +38,10 @@ public final class Secrets {
     this.keys = new DataKeys(masterKeys);
   }
 
+  boolean hasMasterKey() {
+    return keys.hasMasterKey();
+  }
+
   /**
    * Encrypts an item's content.
    *

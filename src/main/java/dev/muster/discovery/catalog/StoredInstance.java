@@ -35,6 +35,8 @@ public final class StoredInstance {
   private static final String ORIGINAL = "original";
 
   private static final byte[] CHECKS_MARKER = Bytes.utf8('"' + CheckJson.FIELD + "\":[{").array();
+  private static final byte[] ENCRYPTED_MARKER =
+      Bytes.utf8('"' + CheckJson.ENCRYPTED + "\":{").array();
   private static final byte[] NO_WEIGHT_MARKER = Bytes.utf8("\"weight\":0").array();
   private static final byte[] NACOS_MARKER = Bytes.utf8('"' + NacosMetadata.PREFIX).array();
 
@@ -55,7 +57,7 @@ public final class StoredInstance {
   record Document(
       @JsonUnwrapped Instance instance,
       @Nullable Long graceSeconds,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CheckJson.CheckDocument> checks,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CheckJson.StoredCheck> checks,
       @Nullable String original) {}
 
   /** The parts that need no validation. */
@@ -94,7 +96,7 @@ public final class StoredInstance {
         new Document(
             instance,
             graceMillis == null ? null : graceMillis / 1_000,
-            checks.stream().map(CheckJson::toDocument).toList(),
+            checks.stream().map(CheckJson::toStored).toList(),
             original));
   }
 
@@ -116,11 +118,20 @@ public final class StoredInstance {
   public List<CheckSpec> checks() {
     List<CheckSpec> decoded = checks;
     if (decoded == null) {
-      JsonNode json = hasChecks(data) ? TREE.read(data).get(CheckJson.FIELD) : null;
-      decoded = List.copyOf(CheckJson.read(json));
+      decoded =
+          hasChecks(data)
+              ? List.copyOf(CheckJson.readStored(TREE.read(data).path(CheckJson.FIELD)))
+              : List.of();
       checks = decoded;
     }
     return decoded;
+  }
+
+  /** Encodes this instance with other checks. */
+  public Bytes withChecks(List<CheckSpec> others) {
+    OptionalLong grace = graceMillis();
+    return encode(
+        instance(), grace.isPresent() ? grace.getAsLong() : null, others, originalPayload());
   }
 
   /** Returns the time from lease expiry to removal, if one is set. */
@@ -177,6 +188,11 @@ public final class StoredInstance {
    */
   public static boolean hasChecks(Bytes data) {
     return contains(data, CHECKS_MARKER);
+  }
+
+  /** Like {@link #hasChecks}, for checks with encrypted credentials. */
+  public static boolean hasEncryptedChecks(Bytes data) {
+    return contains(data, ENCRYPTED_MARKER);
   }
 
   /**

@@ -41,14 +41,21 @@ public final class InstanceRegistry {
   private final AddressPolicy policy;
   private final RegistrationWriter writer;
 
-  /** Creates a registry with the default limits. */
+  /** Creates a registry with the default limits, for a cluster without a master key. */
   public InstanceRegistry(
       ReplicatedStore store,
       Sessions sessions,
       Heartbeats heartbeats,
       AddressPolicy policy,
       LongSupplier clockMillis) {
-    this(store, sessions, heartbeats, policy, InstanceLimits.DEFAULT, clockMillis);
+    this(
+        store,
+        sessions,
+        heartbeats,
+        policy,
+        InstanceLimits.DEFAULT,
+        CheckEncryption.NONE,
+        clockMillis);
   }
 
   /** Creates a registry. {@code clockMillis} is the wall clock for timestamps in the status. */
@@ -58,12 +65,14 @@ public final class InstanceRegistry {
       Heartbeats heartbeats,
       AddressPolicy policy,
       InstanceLimits limits,
+      CheckEncryption encryption,
       LongSupplier clockMillis) {
     this.store = store;
     this.sessions = sessions;
     this.heartbeats = heartbeats;
     this.policy = policy;
-    this.writer = new RegistrationWriter(store, sessions, heartbeats, limits, clockMillis);
+    this.writer =
+        new RegistrationWriter(store, sessions, heartbeats, limits, encryption, clockMillis);
   }
 
   /**

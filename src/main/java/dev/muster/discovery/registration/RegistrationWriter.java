@@ -9,6 +9,7 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLifetime;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.registration.CheckEncryption.Prepared;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -37,6 +38,7 @@ final class RegistrationWriter {
   private final Sessions sessions;
   private final Heartbeats heartbeats;
   private final InstanceLimits limits;
+  private final CheckEncryption encryption;
   private final LongSupplier clockMillis;
 
   RegistrationWriter(
@@ -44,11 +46,13 @@ final class RegistrationWriter {
       Sessions sessions,
       Heartbeats heartbeats,
       InstanceLimits limits,
+      CheckEncryption encryption,
       LongSupplier clockMillis) {
     this.store = store;
     this.sessions = sessions;
     this.heartbeats = heartbeats;
     this.limits = limits;
+    this.encryption = encryption;
     this.clockMillis = clockMillis;
   }
 
@@ -65,6 +69,18 @@ final class RegistrationWriter {
           DiscoveryErrors.unknownNamespace(key.namespace()));
     }
     limits.check(key, registration.instance());
+    return encryption
+        .prepare(key, registration, state)
+        .thenCompose(prepared -> write(key, prepared, requester, bound, state));
+  }
+
+  private CompletableFuture<Attempt<Registered>> write(
+      InstanceKey key,
+      Prepared prepared,
+      Requester requester,
+      @Nullable Session bound,
+      State state) {
+    Registration registration = prepared.registration();
     Node node = Copies.findOriginal(state, key);
     Session currentSession = InstanceLifetime.sessionOf(node, state);
     boolean isTakeover =
@@ -72,14 +88,13 @@ final class RegistrationWriter {
     if (node != null
         && !isTakeover
         && keepsLifetime(node, currentSession, registration.presence())) {
-      return update(key, node, state, currentSession, registration, requester);
+      return update(key, node, state, currentSession, prepared, requester);
     }
     List<Change> replaced = Copies.deleteReplaced(state, key, registration.instance());
     if (node == null && replaced.isEmpty()) {
       Admission.checkQuota(key, state);
     }
-    Creation creation =
-        new Creation(key, node, replaced, state, registration, clockMillis.getAsLong());
+    Creation creation = new Creation(key, node, replaced, state, prepared, clockMillis.getAsLong());
     return registration.presence() instanceof Presence.Lease lease
         ? createWithLease(creation, lease, LeaseOwner.opened(isTakeover ? node : null, requester))
         : create(creation, bound);
@@ -95,23 +110,24 @@ final class RegistrationWriter {
       @Nullable Node before,
       List<Change> replacedCopies,
       State state,
-      Registration registration,
+      Prepared prepared,
       long nowMillis) {
 
     List<Guard> guards() {
-      List<Guard> guards = new ArrayList<>();
+      List<Guard> guards = new ArrayList<>(prepared.guards());
       guards.add(new Guard.Exists(NamespaceNodes.path(key.namespace())));
       Node occupant = state.tree().find(key.path());
       guards.add(
           occupant == null
               ? new Guard.Absent(key.path())
               : new Guard.Created(key.path(), occupant.stat().createdRevision()));
-      guards.addAll(registration.guards(key, before, state));
+      guards.addAll(prepared.registration().guards(key, before, state));
       return guards;
     }
 
     List<Change> changes(InstanceLifetime lifetime) {
-      List<Change> changes = new ArrayList<>();
+      Registration registration = prepared.registration();
+      List<Change> changes = new ArrayList<>(prepared.changes());
       changes.add(new Change.Ensure(key.servicePath(), NodeLifetime.container()));
       changes.addAll(replacedCopies);
       if (before != null) {
@@ -154,8 +170,9 @@ final class RegistrationWriter {
       Node node,
       State state,
       @Nullable Session session,
-      Registration registration,
+      Prepared prepared,
       Requester requester) {
+    Registration registration = prepared.registration();
     Bytes data = registration.encode();
     Registrant registrant = registration.registrant();
     boolean isRepeated = node.data().equals(data);
@@ -174,7 +191,7 @@ final class RegistrationWriter {
       return (renewal == null ? store.linearizable() : renewal)
           .thenApply(current -> ifUnchanged(key, node, session, current));
     }
-    List<Guard> guards = new ArrayList<>();
+    List<Guard> guards = new ArrayList<>(prepared.guards());
     guards.add(new Guard.Created(key.path(), node.stat().createdRevision()));
     if (session != null) {
       guards.add(new Guard.SessionAlive(session.id()));
@@ -182,8 +199,8 @@ final class RegistrationWriter {
     guards.addAll(registration.guards(key, node, state));
     guards.add(new Guard.AttributesVersion(key.path(), node.stat().attributesVersion()));
     var written = registration.withRegistrant(LeaseOwner.withOpener(attributes, node, requester));
-    List<Change> changes =
-        new ArrayList<>(Copies.deleteReplaced(state, key, registration.instance()));
+    List<Change> changes = new ArrayList<>(prepared.changes());
+    changes.addAll(Copies.deleteReplaced(state, key, registration.instance()));
     changes.add(
         written.equals(node.attributes())
             ? new Change.SetData(key.path(), data)

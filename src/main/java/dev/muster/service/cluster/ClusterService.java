@@ -12,6 +12,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.replicated.DiskUsage;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.peer.ClusterNodes;
+import dev.muster.store.replicated.peer.MasterKeyUse;
 import dev.muster.store.replicated.peer.NodeReport;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -111,7 +112,17 @@ public class ClusterService {
       @Nullable Long diskFreeBytes,
       @Nullable NodeDigest digest,
       @Nullable List<String> missingMasterKeys,
+      @Nullable List<NodeMasterKey> masterKeys,
       @Nullable List<String> productionGaps) {}
+
+  public record NodeMasterKey(
+      String id, @Nullable String fingerprint, boolean wraps, int dataKeys, boolean usable) {
+    static NodeMasterKey of(MasterKeyUse key, NodeReport node) {
+      String fingerprint = key.isMissing() ? null : key.fingerprint();
+      return new NodeMasterKey(
+          key.id(), fingerprint, key.wraps(), key.dataKeys(), node.canUse(key));
+    }
+  }
 
   public record ClusterNodeList(List<ClusterNode> nodes, Set<String> silentNodes) {}
 
@@ -205,6 +216,7 @@ public class ClusterService {
   private ClusterNode describe(String name, NodeReport node, @Nullable Long lag) {
     DiskUsage disk = node.disk();
     NodeReport.Digest digest = node.digest();
+    List<MasterKeyUse> keys = node.masterKeys();
     return new ClusterNode(
         name,
         node.version(),
@@ -219,6 +231,7 @@ public class ClusterService {
         disk == null ? null : disk.freeBytes(),
         digest == null ? null : new NodeDigest(digest.applied(), digest.sha256()),
         node.missingMasterKeys().isEmpty() ? null : node.missingMasterKeys(),
+        keys == null ? null : keys.stream().map(key -> NodeMasterKey.of(key, node)).toList(),
         node.productionGaps());
   }
 }

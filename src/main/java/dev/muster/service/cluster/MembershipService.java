@@ -6,6 +6,8 @@ import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.store.replicated.ClusterMembership;
 import dev.muster.store.replicated.ClusterMembership.Role;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.peer.ClusterNodes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.Locale;
@@ -16,9 +18,11 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class MembershipService {
   private final ClusterMembership membership;
+  private final LearnerKeys learnerKeys;
 
-  MembershipService(ClusterMembership membership) {
+  MembershipService(ClusterMembership membership, ReplicatedStore store, ClusterNodes nodes) {
     this.membership = membership;
+    this.learnerKeys = new LearnerKeys(store, nodes);
   }
 
   public record ChangedMember(String name) {}
@@ -44,7 +48,14 @@ public class MembershipService {
         replaced == null ? Map.of() : Map.of("replaces", replaced));
     return call.perform(Action.CLUSTER_PROMOTE, ClusterService.CLUSTER)
         .submit(
-            () -> replaced == null ? membership.promote(name) : membership.replace(replaced, name),
+            () ->
+                learnerKeys
+                    .check(name)
+                    .thenCompose(
+                        checked ->
+                            replaced == null
+                                ? membership.promote(name)
+                                : membership.replace(replaced, name)),
             done -> changed(name));
   }
 

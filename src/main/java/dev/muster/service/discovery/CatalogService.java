@@ -48,16 +48,19 @@ public class CatalogService {
   private final BlockingQueries queries;
   private final SubscriptionRegistry subscribers;
   private final ReaderTracker readers;
+  private final InstanceMasking masking;
 
   CatalogService(
       ReplicatedStore store,
       BlockingQueries queries,
       SubscriptionRegistry subscribers,
-      ReaderTracker readers) {
+      ReaderTracker readers,
+      InstanceMasking masking) {
     this.store = store;
     this.queries = queries;
     this.subscribers = subscribers;
     this.readers = readers;
+    this.masking = masking;
   }
 
   /**
@@ -218,18 +221,20 @@ public class CatalogService {
             return Observation.absent(() -> unknownInstance(key));
           }
           return Observation.of(
-              node.stat().modifiedRevision(),
-              () -> {
-                call.reauthorize(); // Masking must use the permissions as they are after a wait.
-                return new RegisteredInstance(
-                    InstanceView.asRegistered(
-                        state,
-                        ServiceSettings.of(state.tree().find(key.servicePath())),
-                        key.id(),
-                        node),
-                    InstanceMasking.visibleJson(call, path, node),
-                    InstanceMasking.applies(path, node));
-              });
+                  node.stat().modifiedRevision(),
+                  () -> {
+                    call.reauthorize(); // Masking must use the permissions as they are after a
+                    // wait.
+                    return new RegisteredInstance(
+                        InstanceView.asRegistered(
+                            state,
+                            ServiceSettings.of(state.tree().find(key.servicePath())),
+                            key.id(),
+                            node),
+                        masking.visibleData(call, state, path, node),
+                        InstanceMasking.applies(path, node));
+                  })
+              .slowIf(InstanceMasking.isSlow(path, node));
         };
     return call.perform(Action.READ, ServiceKey.addressOf(key))
         .run(() -> queries.poll(call, options, WatchPoint.node(path), query));

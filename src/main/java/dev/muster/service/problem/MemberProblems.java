@@ -39,6 +39,7 @@ final class MemberProblems {
       addIf(Math.abs(skew) > CLOCK_SKEW_MILLIS_MAX, ProblemKind.CLOCK_SKEW, name, skew / 1_000);
       addOwn(name, node);
     }
+    found.addAll(RotationSteps.next(report));
     // Any node's backup has all data.
     List<List<String>> gaps =
         report.byNode().values().stream().map(NodeReport::productionGaps).toList();
@@ -59,7 +60,7 @@ final class MemberProblems {
       addIf(isFull, ProblemKind.DISK_FULL, name, "");
       addIf(!isFull && disk.freeBytes() < disk.bytes() / 10, ProblemKind.DISK_LOW, name, "");
     }
-    String keys = String.join(", ", node.missingMasterKeys());
+    String keys = String.join(", ", node.unusableMasterKeys());
     addIf(!keys.isEmpty(), ProblemKind.MASTER_KEY_UNUSABLE, name, keys);
     for (ProblemKind kind : ProblemKind.values()) {
       String detail = node.findings().get(kind.name());

@@ -55,11 +55,13 @@ public class TreeService {
   private final RawTree tree;
   private final Sessions sessions;
   private final BlockingQueries queries;
+  private final InstanceMasking masking;
 
-  TreeService(RawTree tree, Sessions sessions, BlockingQueries queries) {
+  TreeService(RawTree tree, Sessions sessions, BlockingQueries queries, InstanceMasking masking) {
     this.tree = tree;
     this.sessions = sessions;
     this.queries = queries;
+    this.masking = masking;
   }
 
   /**
@@ -85,7 +87,7 @@ public class TreeService {
     return poll(call, options, WatchPoint.node(path), state -> observeData(call, state, path));
   }
 
-  private static Observation<NodeData> observeData(Call call, State state, Path path) {
+  private Observation<NodeData> observeData(Call call, State state, Path path) {
     if (path.isAtOrUnder(DataKeys.ALL)) {
       throw new MusterException(
           ErrorCode.NOT_ALLOWED, "Encryption keys cannot be read through the API.");
@@ -99,12 +101,13 @@ public class TreeService {
     }
     PrivateZnodes.checkRead(call, path, node);
     return Observation.of(
-        node.stat().modifiedRevision(),
-        () ->
-            new NodeData(
-                InstanceMasking.visibleData(call, path, node),
-                BasicStat.of(node.stat()),
-                InstanceMasking.applies(path, node)));
+            node.stat().modifiedRevision(),
+            () ->
+                new NodeData(
+                    masking.visibleData(call, state, path, node),
+                    BasicStat.of(node.stat()),
+                    InstanceMasking.applies(path, node)))
+        .slowIf(InstanceMasking.isSlow(path, node));
   }
 
   public Uni<Versioned<NodeStat>> stat(Call call, Path path, ReadOptions options) {

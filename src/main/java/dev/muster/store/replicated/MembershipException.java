@@ -27,7 +27,9 @@ public final class MembershipException extends MusterException {
     /** The only voter cannot be removed or give up leadership. */
     LAST_VOTER,
     /** The single node was started without a cluster port. */
-    NO_CLUSTER_PORT
+    NO_CLUSTER_PORT,
+    /** The learner could not read the secrets that the voters can. */
+    MISSING_MASTER_KEY
   }
 
   private final Reason reason;

@@ -25,6 +25,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.write.Precondition;
 import dev.muster.webhook.WebhookSpec;
+import dev.muster.webhook.WebhookUrls;
 import dev.muster.webhook.WebhookWriter;
 import dev.muster.webhook.service.WebhookViews.WebhookDelivery;
 import dev.muster.webhook.service.WebhookViews.WebhookDeliveryPage;
@@ -42,11 +43,14 @@ import java.util.function.Function;
 @Singleton
 public class WebhookService {
   private final WebhookWriter writer;
+  private final WebhookUrls urls;
   private final BlockingQueries queries;
   private final OutboundPolicy outbound;
 
-  WebhookService(WebhookWriter writer, BlockingQueries queries, OutboundPolicy outbound) {
+  WebhookService(
+      WebhookWriter writer, WebhookUrls urls, BlockingQueries queries, OutboundPolicy outbound) {
     this.writer = writer;
+    this.urls = urls;
     this.queries = queries;
     this.outbound = outbound;
   }
@@ -71,12 +75,12 @@ public class WebhookService {
             new WebhookList(
                 namespace,
                 Webhook.list(state, namespace).stream()
-                    .map(webhook -> WebhookInfo.of(new Outbox(state, webhook)))
+                    .map(webhook -> WebhookInfo.of(new Outbox(state, webhook), urls))
                     .toList()));
   }
 
   public Uni<Versioned<WebhookInfo>> get(Call call, WebhookKey key, ReadOptions options) {
-    return read(call, key.namespace, options, state -> WebhookInfo.of(outbox(state, key)))
+    return read(call, key.namespace, options, state -> WebhookInfo.of(outbox(state, key), urls))
         .map(result -> result.withVersion(result.get().revision()));
   }
 
@@ -151,7 +155,7 @@ public class WebhookService {
     return perform(call, Action.ADMIN_READ, namespace)
         .run(
             () ->
-                queries.read(
+                queries.readOnWorker(
                     call,
                     options,
                     state -> {

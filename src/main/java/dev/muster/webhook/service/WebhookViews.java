@@ -4,11 +4,12 @@ import dev.muster.outbound.HttpUrl;
 import dev.muster.outbox.Delivery;
 import dev.muster.outbox.Outbox;
 import dev.muster.outbox.Webhook;
+import dev.muster.webhook.WebhookUrls;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Webhooks and deliveries as the API shows them, without credentials. */
+/** Webhooks and deliveries as the API shows them, without signing secrets and Slack URLs. */
 public final class WebhookViews {
   private WebhookViews() {}
 
@@ -25,13 +26,13 @@ public final class WebhookViews {
       @Nullable String error,
       long revision) {
 
-    static WebhookInfo of(Outbox outbox) {
+    static WebhookInfo of(Outbox outbox, WebhookUrls urls) {
       Webhook webhook = outbox.webhook();
       Webhook.Settings settings = webhook.settings();
       Delivery.Attempt last = outbox.lastAttempt();
       return new WebhookInfo(
           webhook.name(),
-          settings.encryptedUrl().isEmpty() ? settings.url() : null,
+          urls.visible(outbox.state(), webhook),
           HttpUrl.parse(settings.url(), "secret").origin(),
           settings.format().text(),
           settings.events(),

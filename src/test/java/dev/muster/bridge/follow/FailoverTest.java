@@ -5,6 +5,7 @@ import static dev.muster.bridge.follow.RegionFixture.NS;
 import static dev.muster.bridge.follow.RegionFixture.assertStatus;
 import static dev.muster.bridge.follow.RegionFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,6 +29,10 @@ import dev.muster.config.rollout.MetricServer;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.Credentials;
+import dev.muster.config.secret.Encryptor;
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.Secrets;
+import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.error.ErrorCode;
 import dev.muster.gitsource.SourceSettings;
 import dev.muster.outbox.EventType;
@@ -272,6 +277,43 @@ class FailoverTest {
     assertEquals(0, receivers(east));
     east.promote();
     assertEquals(2, receivers(east));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aStandbyFollowsAnEncryptedUrlWithoutConsentAndEncryptsItOnceItCan(boolean hasKey) {
+    String url = "http://127.0.0.1/hunter2";
+    String owner = Webhook.credentialOwner("ci", "url");
+    List<Change> changes = new ArrayList<>();
+    String encrypted =
+        new Credentials(east.secrets)
+            .encrypt(east.store.local(), NS, owner, url, new ArrayList<>(), changes);
+    var settings =
+        new Webhook.Settings("http://127.0.0.1", Webhook.Format.STANDARD, List.of(), encrypted, "");
+    changes.add(new Change.Ensure(NamespaceNodes.webhooks(NS), NodeLifetime.persistent()));
+    changes.add(new Change.Put(Webhook.path(NS, "ci"), Bytes.EMPTY, settings.attributes()));
+    Follower.write(east.store, changes);
+
+    Standby standby = hasKey ? west : new Standby(west.store, new Secrets(MasterKeys.NONE), NS);
+    standby.follow(east, true, false);
+    assertEquals(List.of(), standby.gaps());
+    assertEquals(!hasKey, dormant().contains("hunter2"));
+    var credentials = new Credentials(west.secrets);
+    assertTrue(
+        new Encryptor(west.store, TestMasterKeys.of("b"), List.of(new DormantUrls(credentials)))
+            .catchUp());
+    String stored = dormant();
+    assertFalse(stored.contains("hunter2"));
+    west.follow(east, true, false);
+    assertEquals(stored, dormant());
+
+    west.promote();
+    String promoted = Webhook.find(west.store.local(), NS, "ci").settings().encryptedUrl();
+    assertEquals(url, credentials.decrypt(west.store.local(), NS, owner, promoted));
+  }
+
+  private String dormant() {
+    return String.valueOf(new StandbyRecord(west.store.local(), NS).dormant());
   }
 
   /** Counts the queues that get an event. */

@@ -61,9 +61,11 @@ class KeyCommandTest {
     for (String id : List.of("a", "b")) {
       byte[] wrapped = ring.wrap(id, DATA_KEY, CONTEXT);
       assertArrayEquals(DATA_KEY, ring.unwrap(id, wrapped, CONTEXT));
-      String other = id.equals("a") ? "b" : "a";
-      assertThrows(SecretException.class, () -> ring.unwrap(other, wrapped, CONTEXT));
+      assertThrows(SecretException.class, () -> ring.unwrap(id, wrapped, new byte[] {1}));
     }
+    // The command is asked only about data keys that name its key.
+    byte[] managed = ring.wrap("b", DATA_KEY, CONTEXT);
+    assertThrows(SecretException.class, () -> ring.unwrap("a", managed, CONTEXT));
   }
 
   @ParameterizedTest

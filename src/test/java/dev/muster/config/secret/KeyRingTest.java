@@ -1,5 +1,6 @@
 package dev.muster.config.secret;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -9,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,8 +56,15 @@ class KeyRingTest {
   }
 
   @Test
-  void rejectsDuplicateIds() {
-    String twice = TestMasterKeys.text("a", "a");
-    assertThrows(IllegalArgumentException.class, () -> KeyRing.of(twice, null));
+  void judgesAKeyByWhatItUnwrapsAndNotByItsId() {
+    byte[] dataKey = {1, 2, 3};
+    byte[] wrapped = TestMasterKeys.of("a").wrap("a", dataKey, new byte[0]);
+    String namesake = TestMasterKeys.text("b").replace("b:", "a:");
+    String renamed = TestMasterKeys.text("a").replace("a:", "c:");
+    for (String text : List.of(namesake + "," + TestMasterKeys.text("a"), renamed)) {
+      assertArrayEquals(dataKey, KeyRing.of(text, null).unwrap("a", wrapped, new byte[0]));
+    }
+    KeyRing wrong = KeyRing.of(namesake, null);
+    assertThrows(SecretException.class, () -> wrong.unwrap("a", wrapped, new byte[0]));
   }
 }

@@ -14,15 +14,19 @@ import dev.muster.store.replicated.LocalStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.pcollections.TreePMap;
 
 class MasterKeyRotationTest {
-  @Test
-  void oldMasterKeyCanBeRemovedAfterRotation() {
+  /** The new key has the old one's id if the data comes from another cluster's backup. */
+  @ParameterizedTest
+  @ValueSource(strings = {"new:", "old:"})
+  void oldMasterKeyCanBeRemovedAfterRotation(String newId) {
+    String newKey = TestMasterKeys.text("new").replace("new:", newId);
     try (LocalStore store = new LocalStore()) {
       AtomicReference<String> file = new AtomicReference<>(TestMasterKeys.text("old"));
-      MasterKeys masterKeys = new KeyRing(file::get, null);
+      KeyRing masterKeys = new KeyRing(file::get, null);
       Secrets secrets = new Secrets(masterKeys);
       List<Guard> guards = new ArrayList<>();
       List<Change> changes = new ArrayList<>();
@@ -40,10 +44,22 @@ class MasterKeyRotationTest {
       MasterKeyRotation rotation = new MasterKeyRotation(store, masterKeys, Runnable::run);
       rotation.begin(new LeaderTerm(termRevision));
 
-      file.set(TestMasterKeys.text("new", "old"));
+      file.set(newKey + "," + TestMasterKeys.text("old"));
       assertEquals("hunter2", secrets.decrypt(store.local(), "n", "item", ciphertext).utf8());
       rotation.tick(0);
-      file.set(TestMasterKeys.text("new"));
+      assertEquals(
+          List.of("wraps 1 of generation 1", "holds 0 of generation 0"),
+          new MasterKeyCheck(masterKeys, Runnable::run)
+              .findUses(store.local()).stream()
+                  .map(
+                      key ->
+                          "%s %d of generation %d"
+                              .formatted(
+                                  key.wraps() ? "wraps" : "holds",
+                                  key.dataKeys(),
+                                  key.generation()))
+                  .toList());
+      file.set(newKey);
       assertEquals("hunter2", secrets.decrypt(store.local(), "n", "item", ciphertext).utf8());
       assertEquals(
           "hunter2",

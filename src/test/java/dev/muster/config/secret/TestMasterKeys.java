@@ -24,7 +24,7 @@ public final class TestMasterKeys {
         .collect(Collectors.joining(","));
   }
 
-  public static MasterKeys of(String... ids) {
+  public static KeyRing of(String... ids) {
     return KeyRing.of(text(ids), null);
   }
 

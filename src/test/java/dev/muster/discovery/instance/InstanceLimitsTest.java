@@ -10,6 +10,7 @@ import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.protection.LeaseFixture;
+import dev.muster.discovery.registration.CheckEncryption;
 import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
@@ -38,6 +39,7 @@ class InstanceLimitsTest extends LeaseFixture {
           heartbeats,
           AddressPolicy.NONE,
           new InstanceLimits(300, 70, 10_000),
+          CheckEncryption.NONE,
           () -> wallClockMillis);
 
   static Stream<Arguments> extended() {

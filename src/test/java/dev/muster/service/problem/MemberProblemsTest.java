@@ -37,7 +37,8 @@ class MemberProblemsTest {
             null,
             List.of("k"),
             List.of(),
-            Map.of("CERTIFICATE_EXPIRED", "", "OF_A_NEWER_VERSION", ""));
+            Map.of("CERTIFICATE_EXPIRED", "", "OF_A_NEWER_VERSION", ""),
+            null);
     assertEquals(
         List.of(
             "NO_REDUNDANCY",
@@ -75,7 +76,8 @@ class MemberProblemsTest {
         null,
         List.of(),
         gaps,
-        findings);
+        findings,
+        null);
   }
 
   /** Checks three members, of which those without a report are down. */

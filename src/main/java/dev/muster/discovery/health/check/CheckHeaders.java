@@ -8,23 +8,33 @@ import dev.muster.discovery.instance.StoredJson;
 import dev.muster.store.core.Bytes;
 import java.util.List;
 
-/** Masks the header values of HTTP checks, which often hold credentials. */
+/** Masks the header values, queries and bodies of HTTP checks, which often hold credentials. */
 public final class CheckHeaders {
-  private static final String MASK = "<redacted>";
+  static final String MASK = "<redacted>";
   private static final StoredJson<JsonNode> JSON = new StoredJson<>(JsonNode.class);
 
   private CheckHeaders() {}
 
-  /** Returns a stored instance with every header value and request body masked. */
+  /** Returns a stored instance with every header value, query and request body masked. */
   public static Bytes mask(Bytes stored) {
     JsonNode instance = JSON.read(stored);
     for (JsonNode check : instance.path(CheckJson.FIELD)) {
       check.path("headers").properties().forEach(header -> header.setValue(new TextNode(MASK)));
-      if (check instanceof ObjectNode fields && fields.has("body")) {
-        fields.put("body", MASK);
+      if (check instanceof ObjectNode fields) {
+        fields.remove(CheckJson.ENCRYPTED);
+        if (fields.has("body")) {
+          fields.put("body", MASK);
+        }
+        if (fields.has("path")) {
+          fields.put("path", maskQuery(fields.path("path").asText()));
+        }
       }
     }
     return JSON.toBytes(instance);
+  }
+
+  static String maskQuery(String path) {
+    return path.replaceFirst("\\?.+", "?" + MASK);
   }
 
   /**
@@ -42,6 +52,10 @@ public final class CheckHeaders {
       if (checks.get(i) instanceof CheckSpec.Http http && MASK.equals(http.body())) {
         throw new InvalidInstanceException(
             "checks[" + i + "].body", "is the placeholder " + MASK + "; send the real value");
+      }
+      if (checks.get(i) instanceof CheckSpec.Http http && http.path().endsWith("?" + MASK)) {
+        throw new InvalidInstanceException(
+            "checks[" + i + "].path", "contains the placeholder " + MASK + "; send the real query");
       }
     }
     return checks;

@@ -2,6 +2,7 @@ package dev.muster.discovery.health.check;
 
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +10,7 @@ import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.instance.Health;
 import java.util.ArrayList;
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class CheckJson {
   /** The field of an instance that holds the array of checks. */
   public static final String FIELD = "checks";
+
+  /** The field of a stored check that holds its ciphertext. A request cannot set it. */
+  public static final String ENCRYPTED = "encrypted";
 
   private static final JsonMapper STRICT =
       JsonMapper.builder()
@@ -94,7 +99,37 @@ public final class CheckJson {
   public record TlsDocument(
       @Nullable Boolean verify, @Nullable String serverName, @Nullable String ca) {}
 
+  /** A check as an instance's node stores it. */
+  public record StoredCheck(
+      @JsonUnwrapped CheckDocument check, CheckCredentials.@Nullable Encrypted encrypted) {}
+
   private CheckJson() {}
+
+  public static StoredCheck toStored(CheckSpec check) {
+    return new StoredCheck(
+        toDocument(check), check instanceof CheckSpec.Http http ? http.encrypted() : null);
+  }
+
+  /** Like {@link #read}, for checks that may be encrypted. Modifies the JSON. */
+  public static List<CheckSpec> readStored(JsonNode json) {
+    List<JsonNode> ciphertexts = json.valueStream().map(check -> check.path(ENCRYPTED)).toList();
+    for (JsonNode check : json) {
+      if (check instanceof ObjectNode fields) {
+        fields.remove(ENCRYPTED);
+      }
+    }
+    List<CheckSpec> checks = new ArrayList<>(read(json));
+    for (int i = 0; i < checks.size(); i++) {
+      JsonNode stored = ciphertexts.get(i);
+      if (stored.isObject() && checks.get(i) instanceof CheckSpec.Http http) {
+        var encrypted =
+            new CheckCredentials.Encrypted(
+                stored.path("namespace").asText(), stored.path("text").asText());
+        checks.set(i, http.withRequest(http.path(), http.headers(), http.body(), encrypted));
+      }
+    }
+    return checks;
+  }
 
   public static CheckDocument toDocument(CheckSpec check) {
     CheckSettings settings = check.settings();

@@ -35,6 +35,7 @@ public sealed interface CheckSpec {
    * @param tls null for http
    * @param body the request body, or null for none
    * @param followRedirects whether to follow redirects that keep the scheme, host and port
+   * @param encrypted if set, the query, the header values and the body are only placeholders
    */
   record Http(
       CheckSettings settings,
@@ -45,7 +46,8 @@ public sealed interface CheckSpec {
       @Nullable String bodyContains,
       @Nullable CheckTlsSettings tls,
       @Nullable String body,
-      boolean followRedirects)
+      boolean followRedirects,
+      CheckCredentials.@Nullable Encrypted encrypted)
       implements CheckSpec {
     public static final Set<String> METHODS =
         Set.of("GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE");
@@ -97,6 +99,29 @@ public sealed interface CheckSpec {
         SortedMap<String, String> headers,
         StatusRanges expectedStatus,
         @Nullable String bodyContains,
+        @Nullable CheckTlsSettings tls,
+        @Nullable String body,
+        boolean followRedirects) {
+      this(
+          settings,
+          path,
+          method,
+          headers,
+          expectedStatus,
+          bodyContains,
+          tls,
+          body,
+          followRedirects,
+          null);
+    }
+
+    public Http(
+        CheckSettings settings,
+        String path,
+        String method,
+        SortedMap<String, String> headers,
+        StatusRanges expectedStatus,
+        @Nullable String bodyContains,
         @Nullable CheckTlsSettings tls) {
       this(settings, path, method, headers, expectedStatus, bodyContains, tls, null, false);
     }
@@ -104,6 +129,24 @@ public sealed interface CheckSpec {
     @Override
     public String type() {
       return "http";
+    }
+
+    Http withRequest(
+        String newPath,
+        SortedMap<String, String> newHeaders,
+        @Nullable String newBody,
+        CheckCredentials.@Nullable Encrypted ciphertext) {
+      return new Http(
+          settings,
+          newPath,
+          method,
+          newHeaders,
+          expectedStatus,
+          bodyContains,
+          tls,
+          newBody,
+          followRedirects,
+          ciphertext);
     }
 
     private static SortedMap<String, String> checkHeaders(Map<String, String> headers) {

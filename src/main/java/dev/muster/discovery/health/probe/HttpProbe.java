@@ -1,5 +1,6 @@
 package dev.muster.discovery.health.probe;
 
+import dev.muster.discovery.health.check.CheckCredentials;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.check.CheckTlsSettings;
@@ -161,10 +162,7 @@ final class HttpProbe {
         () ->
             probe.finish(
                 new ProbeResult.Completed(
-                    health,
-                    excerpt.size() == 0
-                        ? statusLine
-                        : statusLine + ": " + excerpt.toString(StandardCharsets.UTF_8).strip()));
+                    health, statusLine + quote(excerpt.toString(StandardCharsets.UTF_8).strip())));
     response.handler(
         chunk -> {
           int length = Math.min(chunk.length(), EXCERPT_BYTES_MAX - excerpt.size());
@@ -174,6 +172,16 @@ final class HttpProbe {
           }
         });
     response.endHandler(ended -> end.run());
+  }
+
+  /** Every reader of the service sees the output, so it must not repeat a credential. */
+  private String quote(String excerpt) {
+    if (excerpt.isEmpty()) {
+      return "";
+    }
+    return CheckCredentials.isQuotedIn(excerpt, spec)
+        ? ", with a body that quotes the request"
+        : ": " + excerpt;
   }
 
   private void searchBody(HttpClientResponse response, String statusLine, String text) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -43,8 +44,19 @@ public final class ClusterNodes {
   private long keyCheckMillis;
   private volatile List<String> missingKeys = List.of();
 
-  /** The last two fields of a {@link NodeReport}. */
-  public record OwnChecks(@Nullable List<String> gaps, Map<String, String> findings) {}
+  /** The last three fields of a {@link NodeReport}. */
+  public record OwnChecks(
+      @Nullable List<String> gaps,
+      Map<String, String> findings,
+      @Nullable List<MasterKeyUse> masterKeys) {
+    public OwnChecks(@Nullable List<String> gaps, Map<String, String> findings) {
+      this(gaps, findings, null);
+    }
+
+    public OwnChecks with(List<MasterKeyUse> keys) {
+      return new OwnChecks(gaps, findings, keys);
+    }
+  }
 
   public record ProcessInfo(String version, long startedMillis) {}
 
@@ -121,7 +133,8 @@ public final class ClusterNodes {
         null,
         List.of(),
         checks.gaps,
-        checks.findings);
+        checks.findings,
+        checks.masterKeys);
   }
 
   /**
@@ -156,18 +169,24 @@ public final class ClusterNodes {
    * @param withDigest whether each node also hashes its whole state, which can be slow
    */
   public CompletableFuture<ClusterReport> collect(boolean withDigest) {
-    return collect(withDigest, out -> out.writeBoolean(withDigest));
+    return collect(broadcast.allNodes(), withDigest, out -> out.writeBoolean(withDigest));
+  }
+
+  /** Requests one node's report with a digest, for which the node also tests its key command. */
+  public CompletableFuture<ClusterReport> collectFrom(String node) {
+    return collect(new TreeSet<>(List.of(node)), true, out -> out.writeBoolean(true));
   }
 
   /** Requests reports that have the nodes' own checks, but no digests. */
   public CompletableFuture<ClusterReport> collectChecks() {
-    return collect(false, out -> out.write(new byte[] {0, 1}));
+    return collect(broadcast.allNodes(), false, out -> out.write(new byte[] {0, 1}));
   }
 
-  private CompletableFuture<ClusterReport> collect(boolean withDigest, PeerCodec.Writer flags) {
+  private CompletableFuture<ClusterReport> collect(
+      SortedSet<String> nodes, boolean withDigest, PeerCodec.Writer flags) {
     return broadcast
         .send(
-            broadcast.allNodes(),
+            nodes,
             PeerCodec.write(VERSION, flags),
             withDigest ? DIGEST_TIMEOUT_MILLIS : TIMEOUT_MILLIS)
         .thenApply(

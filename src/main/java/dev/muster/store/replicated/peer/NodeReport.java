@@ -4,6 +4,7 @@ import dev.muster.store.replicated.DiskUsage;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,11 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param commitPosition the last log position that the node knows to be committed
  * @param disk null if the node has no data disk
  * @param digest null unless it was requested
- * @param missingMasterKeys ids of keys that secrets need and the node cannot use; checked only on
- *     request
+ * @param missingMasterKeys ids of keys that the node cannot use, although secrets need them or it
+ *     lists them; checked only on request
  * @param productionGaps what the node lacks for production; null unless requested
  * @param findings the details of the problems that only the node can see, by kind; sent with the
  *     gaps
+ * @param masterKeys the use of each master key; sent with the gaps, and null without them or if the
+ *     node's version does not report it
  */
 public record NodeReport(
     String version,
@@ -34,7 +37,8 @@ public record NodeReport(
     @Nullable Digest digest,
     List<String> missingMasterKeys,
     @Nullable List<String> productionGaps,
-    Map<String, String> findings) {
+    Map<String, String> findings,
+    @Nullable List<MasterKeyUse> masterKeys) {
 
   /**
    * The hexadecimal SHA-256 of a state, which is equal on all nodes at the same log position.
@@ -42,6 +46,20 @@ public record NodeReport(
    * @param applied the state's log position
    */
   public record Digest(long applied, String sha256) {}
+
+  /** Returns whether the node has one of its reported keys, and its key command works for it. */
+  public boolean canUse(MasterKeyUse key) {
+    return !key.isMissing()
+        && !(key.fingerprint().startsWith(MasterKeyUse.COMMAND_PREFIX)
+            && missingMasterKeys.contains(key.id()));
+  }
+
+  /** Like {@link #missingMasterKeys}, but up to date for all keys that need no key command. */
+  public List<String> unusableMasterKeys() {
+    return masterKeys == null
+        ? missingMasterKeys
+        : masterKeys.stream().filter(key -> !canUse(key)).map(MasterKeyUse::id).toList();
+  }
 
   NodeReport with(@Nullable Digest newDigest, List<String> missingKeys) {
     return new NodeReport(
@@ -56,7 +74,8 @@ public record NodeReport(
         newDigest,
         missingKeys,
         productionGaps,
-        findings);
+        findings,
+        masterKeys);
   }
 
   void write(DataOutputStream out) throws IOException {
@@ -85,6 +104,12 @@ public record NodeReport(
         out.writeUTF(finding.getKey());
         out.writeUTF(finding.getValue());
       }
+      if (masterKeys != null) {
+        out.writeInt(masterKeys.size());
+        for (MasterKeyUse key : masterKeys) {
+          key.write(out);
+        }
+      }
     }
   }
 
@@ -102,7 +127,16 @@ public record NodeReport(
         readNames(in),
         // The gaps and the findings follow only if they were requested.
         in.available() > 0 ? readNames(in) : null,
-        readFindings(in));
+        readFindings(in),
+        in.available() > 0 ? readMasterKeys(in) : null);
+  }
+
+  private static List<MasterKeyUse> readMasterKeys(DataInputStream in) throws IOException {
+    List<MasterKeyUse> keys = new ArrayList<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      keys.add(MasterKeyUse.read(in));
+    }
+    return keys;
   }
 
   private static List<String> readNames(DataInputStream in) throws IOException {

@@ -176,6 +176,29 @@ class ProbeTest {
   }
 
   @Test
+  void quotesAnErrorPageUnlessItRepeatsACredential() throws Exception {
+    var spec =
+        get(
+            settings(20_000),
+            StatusRanges.SUCCESS,
+            null,
+            null,
+            Map.of("authorization", "Bearer hunter2hunter2"));
+    for (String page : List.of("Bearer token expired", "Unknown token hunter2h...")) {
+      try (TestServer server =
+          TestServer.tcp(
+              socket -> {
+                TestServer.readHead(socket);
+                TestServer.write(socket, response("401 Unauthorized", page));
+              })) {
+        String output = probe(server, spec).output();
+        assertTrue(output.startsWith("HTTP 401"), output);
+        assertEquals(!page.contains("hunter2"), output.contains(page), output);
+      }
+    }
+  }
+
+  @Test
   void acceptsTheResponsesThatConsulAccepts() throws Exception {
     for (String head :
         List.of(

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Timeout;
 /** Tests status collection on two nodes with separate stores. The first leads and collects. */
 @Timeout(60)
 class ClusterNodesTest {
+  private static final List<MasterKeyUse> KEYS = List.of(new MasterKeyUse("a", "f", true, 2, 1));
+
   private final LocalStore store = new LocalStore();
   private final LocalStore laggingStore = new LocalStore();
   private final MemoryPeers peers = new MemoryPeers("local");
@@ -52,7 +54,7 @@ class ClusterNodesTest {
             () ->
                 CompletableFuture.completedFuture(new Digest(nodeStore.local().applied(), version)),
             () -> CompletableFuture.completedFuture(List.of("a", "b")),
-            () -> new ClusterNodes.OwnChecks(List.of("https"), Map.of("A", "b, c")),
+            () -> new ClusterNodes.OwnChecks(List.of("https"), Map.of("A", "b, c"), KEYS),
             Runnable::run);
     node.listen();
     return node;
@@ -91,7 +93,19 @@ class ClusterNodesTest {
     assertEquals(Set.of(), reports.unresponsive());
     assertEquals(
         new NodeReport(
-            "1.9", 7, true, 1, 1, 0, 0, new DiskUsage(1_000, 400), null, List.of(), null, Map.of()),
+            "1.9",
+            7,
+            true,
+            1,
+            1,
+            0,
+            0,
+            new DiskUsage(1_000, 400),
+            null,
+            List.of(),
+            null,
+            Map.of(),
+            null),
         reportOf(reports, "n2"));
     assertEquals(0, reports.lag(reportOf(reports, "local")));
     assertEquals(2, reports.lag(reportOf(reports, "n2")));
@@ -124,6 +138,7 @@ class ClusterNodesTest {
   void checksComeWithoutADigest() {
     NodeReport report = reportOf(nodes.collectChecks().join(), "n2");
     assertNull(report.digest());
+    assertEquals(KEYS, report.masterKeys());
     assertEquals(Map.of("A", "b, c"), report.findings());
     assertEquals(List.of("a", "b"), report.missingMasterKeys());
   }
