@@ -4,6 +4,7 @@ import dev.muster.file.TextFiles;
 import io.smallrye.config.PropertiesConfigSource;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,8 +13,8 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eclipse.microprofile.config.spi.ConfigSourceProvider;
 
 /**
- * Reads {@code config/application.properties} if it has a byte order mark. Quarkus silently misses
- * the first setting of such a file in UTF-8, and every setting in UTF-16.
+ * Reads {@code config/application.properties}. Quarkus silently misses settings after a byte order
+ * mark or a lone carriage return, and replaces the bytes that are not UTF-8.
  */
 public final class SettingsFile implements ConfigSourceProvider {
   /** The ordinal that Quarkus gives this file. */
@@ -26,11 +27,20 @@ public final class SettingsFile implements ConfigSourceProvider {
 
   static List<ConfigSource> sources(Path file) {
     try {
-      if (!Files.isRegularFile(file) || !TextFiles.hasByteOrderMark(Files.readAllBytes(file))) {
+      if (!Files.isRegularFile(file)) {
         return List.of();
       }
       Properties settings = new Properties();
-      settings.load(new StringReader(TextFiles.read(file)));
+      byte[] utf8 = TextFiles.toPlainUtf8(Files.readAllBytes(file));
+      settings.load(new StringReader(new String(utf8, StandardCharsets.UTF_8)));
+      // A comment may have any charset.
+      for (String name : settings.stringPropertyNames()) {
+        if (settings.getProperty(name, "").contains("\uFFFD")) {
+          throw StartFailures.invalidConfiguration(
+              "The value of %s in %s is not valid UTF-8. Save the file as UTF-8."
+                  .formatted(name, file));
+        }
+      }
       return List.of(new PropertiesConfigSource(settings, file.toString(), ORDINAL));
     } catch (IOException e) {
       throw StartFailures.invalidConfiguration("Cannot read " + file + ": " + e);

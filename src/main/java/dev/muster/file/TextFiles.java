@@ -43,11 +43,6 @@ public final class TextFiles {
     return isUtf16(bytes) ? new String(bytes, UTF_16).getBytes(UTF_8) : bytes;
   }
 
-  /** Returns whether the bytes are UTF-8 or UTF-16 with a byte order mark. */
-  public static boolean hasByteOrderMark(byte[] bytes) {
-    return startsWith(bytes, UTF_8_MARK) || isUtf16(bytes);
-  }
-
   /** Returns whether the bytes are valid UTF-16 with a byte order mark. */
   public static boolean isUtf16(byte[] bytes) {
     boolean hasMark = startsWith(bytes, UTF_16BE_MARK) || startsWith(bytes, UTF_16LE_MARK);

@@ -20,14 +20,14 @@ import java.util.regex.Pattern;
  * @param assignments in the file's order, which matters because a reference sees only earlier ones
  */
 public record EnvFile(String text, List<Assignment> assignments) {
-  private static final String BLANKS = "[ \\t\\x0B\\f\\r\\x85\\xA0]*+";
+  private static final String BLANKS = "[ \\t\\x0B\\f\\x85\\xA0]*+";
   private static final Pattern SPACE = Pattern.compile("\\p{IsWhite_Space}++");
-  private static final Pattern COMMENT = Pattern.compile("#[^\\n]*+");
+  private static final Pattern COMMENT = Pattern.compile("#[^\\r\\n]*+");
   private static final Pattern EXPORT = Pattern.compile("export[ \\t]++");
   private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_.\\[\\]-]++");
   private static final Pattern SEPARATOR = Pattern.compile(BLANKS + "[=:]" + BLANKS);
-  private static final Pattern LINE_END = Pattern.compile(BLANKS + "(\\n|\\z)");
-  private static final Pattern REST_OF_LINE = Pattern.compile("[^\\n]*+");
+  private static final Pattern LINE_END = Pattern.compile(BLANKS + "([\\r\\n]|\\z)");
+  private static final Pattern REST_OF_LINE = Pattern.compile("[^\\r\\n]*+");
   private static final Pattern TRAILING_SPACE = Pattern.compile("(?U)(?<!\\s)\\s++\\z");
   private static final Pattern ESCAPE = Pattern.compile("\\\\([abfnrtv$\"\\\\]|0\\d{0,3})");
 

@@ -90,4 +90,11 @@ class EnvFileTest {
 
     assertEquals("1 $C ${C:-2} ${C:?}", file.properties().get("B").value());
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\n", "\r\n", "\r"})
+  void everyKindOfLineEndEndsALine(String end) {
+    String text = String.join(end, "# Shop", "A=", "PASSED", "B=1", "C=\"2\"", "");
+    assertEquals(Map.of("A", "", "B", "1", "C", "2"), variables(text));
+  }
 }
