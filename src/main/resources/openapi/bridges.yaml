@@ -112,6 +112,7 @@ SnapshotSchema:
   target: The item or folder that the schema applies to
   coversFolder: Whether the target is a folder
   content: The Base64 of the JSON Schema
+  enforcesFormats: Whether the keyword `format` is enforced
 
 BridgeSyncStarted:
   name: The bridge's name

@@ -65,7 +65,7 @@ public final class SettingsRestore {
     for (Schema schema : schemasIn(saved)) {
       Schema existing = Schemas.find(current, namespace, schema.target());
       if (existing == null
-          || existing.scope() != schema.scope()
+          || !existing.node().attributes().equals(schema.node().attributes())
           || !existing.node().data().equals(schema.node().data())) {
         steps.add(
             new Step(
@@ -179,12 +179,12 @@ public final class SettingsRestore {
   private void putSchema(Schema schema, @Nullable Schema existing) {
     requireAccepted(
         schemas
-            .put(
+            .copy(
                 namespace,
                 schema.target(),
                 schema.scope(),
                 schema.node().data(),
-                true,
+                schema.enforcesFormats(),
                 unchanged(existing))
             .join());
   }

@@ -1,12 +1,15 @@
 package dev.muster.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.muster.config.change.SchemaWriter;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.schema.Schemas;
 import dev.muster.config.transfer.BundleChanges;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -64,6 +67,21 @@ class SettingsRestoreTest {
             "Changes the namespace's settings (description: new -> old; " + RULE_CHANGES + ")."),
         run(restore));
     assertEquals(new ChangeRule(0, List.of(), false), ChangeRule.of(store.local(), "n"));
+  }
+
+  @Test
+  void aRestoredSchemaEnforcesFormatsOnlyIfTheSavedOneDid() {
+    var schemas = new SchemaWriter(store);
+    Bytes json = Bytes.utf8("{\"format\": \"ipv4\"}");
+    schemas.copy("n", "a", Schemas.Scope.ITEM, json, false, new Precondition.None()).join();
+    saved = store.local();
+    schemas.delete("n", "a", new Precondition.None()).join();
+    schemas.put("n", "a", Schemas.Scope.ITEM, json, false, new Precondition.None()).join();
+    var restore = new SettingsRestore(store, "n", false);
+
+    assertEquals(List.of("Restores the schema of 'a'."), run(restore));
+    assertFalse(Objects.requireNonNull(Schemas.find(store.local(), "n", "a")).enforcesFormats());
+    assertEquals(List.of(), run(restore));
   }
 
   @Test

@@ -92,7 +92,8 @@ public record ConfigSnapshot(
   }
 
   /** A JSON Schema, with the Base64 of its text. */
-  public record SnapshotSchema(String target, boolean coversFolder, String content) {}
+  public record SnapshotSchema(
+      String target, boolean coversFolder, String content, boolean enforcesFormats) {}
 
   ConfigSnapshot withSetup(String newVersion, @Nullable NamespaceSetup newSetup) {
     return new ConfigSnapshot(epoch, newVersion, upstream, items, schemas, newSetup);

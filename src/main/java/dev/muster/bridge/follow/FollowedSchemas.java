@@ -80,7 +80,8 @@ record FollowedSchemas(
   /** Returns an item that this region still lacks, and that the schema would keep out, or null. */
   private @Nullable String olderItem(State state, ConfigSnapshot snapshot, SnapshotSchema remote) {
     Node root = Objects.requireNonNull(state.tree().find(NamespaceNodes.path(target.namespace())));
-    Node node = Node.assemble(text(remote), TreePMap.empty(), root.stat(), TreePMap.empty());
+    var attributes = Schemas.attributes(scope(remote), remote.enforcesFormats());
+    Node node = Node.assemble(text(remote), attributes, root.stat(), TreePMap.empty());
     List<Schema> schema = List.of(new Schema(remote.target(), scope(remote), node));
     var validator = new ContentValidator();
     for (var item : snapshot.items()) {
@@ -109,8 +110,13 @@ record FollowedSchemas(
     WriteResult result =
         (remote == null
                 ? writer.delete(target.namespace(), name, unchanged)
-                : writer.put(
-                    target.namespace(), name, scope(remote), text(remote), true, unchanged))
+                : writer.copy(
+                    target.namespace(),
+                    name,
+                    scope(remote),
+                    text(remote),
+                    remote.enforcesFormats(),
+                    unchanged))
             .join();
     if (result instanceof WriteResult.Rejected rejected) {
       return rejected.detail();
@@ -131,7 +137,9 @@ record FollowedSchemas(
   }
 
   private static boolean matches(Schema local, SnapshotSchema remote) {
-    return local.scope() == scope(remote) && local.node().data().equals(text(remote));
+    return local.scope() == scope(remote)
+        && local.enforcesFormats() == remote.enforcesFormats()
+        && local.node().data().equals(text(remote));
   }
 
   private static Scope scope(SnapshotSchema schema) {

@@ -142,7 +142,11 @@ public record SnapshotReader(State state, String namespace, List<String> prefixe
       boolean coversFolder = schema.scope() == Schemas.Scope.PREFIX;
       if (ConfigSnapshot.selects(prefixes, schema.target() + (coversFolder ? "/" : ""))) {
         schemas.add(
-            new SnapshotSchema(schema.target(), coversFolder, base64(schema.node().data())));
+            new SnapshotSchema(
+                schema.target(),
+                coversFolder,
+                base64(schema.node().data()),
+                schema.enforcesFormats()));
       }
     }
     return schemas;

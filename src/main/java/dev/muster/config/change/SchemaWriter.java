@@ -28,6 +28,7 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.pcollections.PSortedMap;
@@ -42,7 +43,7 @@ public class SchemaWriter {
   }
 
   /**
-   * Sets a target's schema.
+   * Sets a target's schema, which enforces formats. Repeating the stored one changes nothing.
    *
    * @param json stored as is; rejected if it is not a valid schema
    * @param allowViolations whether to defer validating existing items until their next publish
@@ -54,10 +55,55 @@ public class SchemaWriter {
       Bytes json,
       boolean allowViolations,
       Precondition precondition) {
+    PSortedMap<String, String> attributes = Schemas.attributes(scope, true);
+    Set<PSortedMap<String, String>> same = Set.of(attributes, Schemas.attributes(scope, false));
+    return write(
+        namespace,
+        target,
+        scope,
+        new Stored(json, attributes, same),
+        allowViolations,
+        precondition);
+  }
+
+  /** Sets a schema as a backup or another region has it. Existing items are not validated. */
+  public CompletableFuture<WriteResult> copy(
+      String namespace,
+      String target,
+      Scope scope,
+      Bytes json,
+      boolean enforcesFormats,
+      Precondition precondition) {
+    PSortedMap<String, String> attributes = Schemas.attributes(scope, enforcesFormats);
+    var stored = new Stored(json, attributes, Set.of(attributes));
+    return write(namespace, target, scope, stored, true, precondition);
+  }
+
+  /**
+   * The node of a schema.
+   *
+   * @param equivalent the attributes with which an existing node of the same JSON is left alone
+   */
+  private record Stored(
+      Bytes json,
+      PSortedMap<String, String> attributes,
+      Set<PSortedMap<String, String>> equivalent) {
+    boolean matches(Node node) {
+      return node.data().equals(json) && equivalent.contains(node.attributes());
+    }
+  }
+
+  private CompletableFuture<WriteResult> write(
+      String namespace,
+      String target,
+      Scope scope,
+      Stored schema,
+      boolean allowViolations,
+      Precondition precondition) {
+    Bytes json = schema.json;
     Limits.requireAtMost("schema.bytes", json.length(), ConfigLimits.SCHEMA_BYTES_MAX, "bytes");
     Path path = Schemas.path(namespace, target);
     Configs.path(namespace, target); // Rejects an invalid item or folder name.
-    PSortedMap<String, String> attributes = scope.attributes();
     return ParseExecutor.run(true, () -> SchemaCheck.compile(json.array()))
         .thenCompose(
             check -> {
@@ -66,7 +112,7 @@ public class SchemaWriter {
               return PlanWriter.runOnWorker(
                   store,
                   ConfigLimits.EDIT_ATTEMPTS_MAX,
-                  state -> put(state, namespace, path, json, attributes, existing, precondition));
+                  state -> put(state, namespace, path, schema, existing, precondition));
             })
         .exceptionally(SchemaWriter::toRejection);
   }
@@ -86,8 +132,7 @@ public class SchemaWriter {
       State state,
       String namespace,
       Path path,
-      Bytes json,
-      PSortedMap<String, String> attributes,
+      Stored schema,
       ExistingItems existing,
       Precondition precondition) {
     Preconditions.requireNamespace(state, namespace);
@@ -95,7 +140,7 @@ public class SchemaWriter {
     Preconditions.check(precondition, "the schema of '" + existing.target() + "'", current);
     List<Guard> guards = new ArrayList<>(4);
     guards.add(new Guard.Exists(NamespaceNodes.path(namespace)));
-    if (current != null && current.data().equals(json) && current.attributes().equals(attributes)) {
+    if (current != null && schema.matches(current)) {
       guards.add(new Guard.Modified(path, current.stat().modifiedRevision()));
       return PlannedWrite.unchanged(guards, current);
     }
@@ -111,7 +156,7 @@ public class SchemaWriter {
     List<Change> changes =
         List.of(
             new Change.Ensure(Schemas.path(namespace), NodeLifetime.persistent()),
-            new Change.Put(path, json, attributes));
+            new Change.Put(path, schema.json, schema.attributes));
     return PlannedWrite.put(
         guards,
         changes,

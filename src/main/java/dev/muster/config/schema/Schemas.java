@@ -25,6 +25,7 @@ import org.pcollections.TreePMap;
 public final class Schemas {
   private static final Path ALL = Path.of("/muster/schemas");
   private static final String SCOPE = "scope";
+  private static final String FORMATS = "formats";
 
   public enum Scope {
     ITEM,
@@ -33,16 +34,23 @@ public final class Schemas {
     public String text() {
       return name().toLowerCase(Locale.ROOT);
     }
-
-    public PSortedMap<String, String> attributes() {
-      return TreePMap.singleton(SCOPE, text());
-    }
   }
 
   /** A schema in a namespace; its text is the node's data. */
-  public record Schema(String target, Scope scope, Node node) {}
+  public record Schema(String target, Scope scope, Node node) {
+    /** Returns whether {@code format} is enforced, which it is not in a schema of 0.9.0. */
+    public boolean enforcesFormats() {
+      return node.attributes().containsKey(FORMATS);
+    }
+  }
 
   private Schemas() {}
+
+  /** Returns the attributes of a schema's node. */
+  public static PSortedMap<String, String> attributes(Scope scope, boolean enforcesFormats) {
+    PSortedMap<String, String> scoped = TreePMap.singleton(SCOPE, scope.text());
+    return enforcesFormats ? scoped.plus(FORMATS, "enforced") : scoped;
+  }
 
   public static Path path(String namespace) {
     return ALL.child(namespace);

@@ -30,7 +30,7 @@ import java.util.Set;
  *   <li>TOML dates and times and unresolved HOCON substitutions are strings.
  *   <li>Nothing is fetched: references must point into the schema itself.
  *   <li>Patterns use RE2, which runs in linear time and has no look-ahead or back references.
- *   <li>{@code format} is only an annotation, as in 2020-12.
+ *   <li>The formats of 2020-12 are enforced, except for {@code regex}.
  * </ul>
  *
  * <p>Instances are immutable and thread-safe. Cache them, because compiling costs more than
@@ -52,9 +52,11 @@ public final class SchemaCheck {
   public record Violation(String pointer, int line, String message) {}
 
   private final JsonSchema schema;
+  private final boolean enforcesFormats;
 
-  private SchemaCheck(JsonSchema schema) {
+  private SchemaCheck(JsonSchema schema, boolean enforcesFormats) {
     this.schema = schema;
+    this.enforcesFormats = enforcesFormats;
   }
 
   /**
@@ -64,7 +66,12 @@ public final class SchemaCheck {
    *     or an external reference
    */
   public static SchemaCheck compile(byte[] schema) {
-    return new SchemaCheck(SchemaCompiler.compile(schema));
+    return new SchemaCheck(SchemaCompiler.compile(schema), true);
+  }
+
+  /** Returns this schema with {@code format} as a mere annotation. */
+  public SchemaCheck ignoringFormats() {
+    return new SchemaCheck(schema, false);
   }
 
   /**
@@ -114,7 +121,8 @@ public final class SchemaCheck {
 
   private Set<ValidationMessage> run(JsonNode content, int stepsMax) {
     try {
-      return schema.validate(new StepLimit(stepsMax), content, OutputFormat.DEFAULT);
+      return schema.validate(
+          new StepLimit(stepsMax, enforcesFormats), content, OutputFormat.DEFAULT);
     } catch (JsonSchemaException e) {
       throw new FormatException("The schema cannot be applied: " + e.getMessage());
     } catch (StackOverflowError e) {
@@ -143,15 +151,15 @@ public final class SchemaCheck {
     private final int stepsMax;
     private int steps;
 
-    private StepLimit(int stepsMax) {
-      super(config());
+    private StepLimit(int stepsMax, boolean enforcesFormats) {
+      super(config(enforcesFormats));
       this.stepsMax = stepsMax;
     }
 
-    private static ExecutionConfig config() {
+    private static ExecutionConfig config(boolean enforcesFormats) {
       ExecutionConfig config = new ExecutionConfig();
       config.setLocale(Locale.ENGLISH);
-      config.setFormatAssertionsEnabled(false);
+      config.setFormatAssertionsEnabled(enforcesFormats);
       return config;
     }
 

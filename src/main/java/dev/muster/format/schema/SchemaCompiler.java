@@ -1,6 +1,7 @@
 package dev.muster.format.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.networknt.schema.JsonMetaSchema;
 import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaException;
 import com.networknt.schema.JsonSchemaFactory;
@@ -94,10 +95,16 @@ final class SchemaCompiler {
   }
 
   private static JsonSchemaFactory factory(VersionFlag version) {
+    JsonMetaSchema dialect =
+        JsonMetaSchema.builder(JsonSchemaFactory.checkVersion(version).getInstance())
+            .formats(EnforcedFormat::select)
+            .build();
     return JsonSchemaFactory.getInstance(
         version,
         builder ->
-            builder.schemaLoaders(loaders -> loaders.add(iri -> loadBundledOnly(iri.toString()))));
+            builder
+                .metaSchema(dialect)
+                .schemaLoaders(loaders -> loaders.add(iri -> loadBundledOnly(iri.toString()))));
   }
 
   /**

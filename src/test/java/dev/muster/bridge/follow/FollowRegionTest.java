@@ -1,5 +1,6 @@
 package dev.muster.bridge.follow;
 
+import static java.util.stream.Collectors.toMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -174,6 +175,23 @@ class FollowRegionTest extends RegionFixture {
     assertStatus("incomplete", standby.poll(), "schema:own");
     assertStatus("synced", standby.force());
     assertEquals(NEEDS_PORT, schema("own"));
+  }
+
+  @Test
+  void aSchemaEnforcesFormatsOnlyIfItsOriginalDoes() {
+    String ip = "{\"properties\": {\"ip\": {\"format\": \"ipv4\"}}}";
+    putSchema(primary, "new", ip);
+    done(
+        new SchemaWriter(primary.store)
+            .copy(NS, "old", Schemas.Scope.PREFIX, Bytes.utf8(ip), false, NONE));
+    primary.publish("old/a.json", "{\"ip\": \"nope\"}");
+
+    assertStatus("synced", standby.poll());
+
+    assertEquals(
+        Map.of("new", true, "old", false),
+        Schemas.page(standby.store.local(), NS, "", 10, target -> true).entries().stream()
+            .collect(toMap(Schemas.Schema::target, Schemas.Schema::enforcesFormats)));
   }
 
   @Test

@@ -255,6 +255,42 @@ class SchemaCheckTest {
         () -> assertEquals(1, check.check(document(Format.JSON, text)).size()));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "ipv4, 10.0.0.1, nope",
+    "ipv6, ::1, 10.0.0.1",
+    "hostname, db.internal, db_1",
+    "idn-hostname, köln.example, -a",
+    "email, ann@example.com, ann",
+    "idn-email, ann@example.com, ann",
+    "uri, https://db/a, no uri",
+    "date, 2027-01-31, 2027-02-31",
+    "time, 06:00:00Z, 25:00:00Z",
+    "date-time, 2027-01-31T06:00:00Z, 2027-01-31",
+    "duration, PT5S, 5s",
+    "uuid, 123e4567-e89b-12d3-a456-426614174000, 123"
+  })
+  void enforcesFormatsInEveryDialect(String format, String valid, String invalid) {
+    for (String dialect : List.of("", "\"$schema\":\"http://json-schema.org/draft-07/schema#\",")) {
+      String schema = "{%s\"properties\":{\"a\":{\"format\":\"%s\"}}}".formatted(dialect, format);
+      SchemaCheck check = SchemaCheck.compile(schema.getBytes(UTF_8));
+      Documents wrong = document(Format.PROPERTIES, "a=" + invalid);
+
+      assertEquals(List.of(), check.check(document(Format.YAML, "a: '" + valid + "'")));
+      assertEquals(
+          List.of("/a"), check.check(wrong).stream().map(SchemaCheck.Violation::pointer).toList());
+      assertEquals(List.of(), check.ignoringFormats().check(wrong));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"hostname, 1", "style, 0", "regex, 0", "int32, 0"})
+  void aLongTextFailsOnlyAStandardFormat(String format, int violations) {
+    SchemaCheck check = SchemaCheck.compile(("{\"format\":\"" + format + "\"}").getBytes(UTF_8));
+    String text = "\"" + "a.".repeat(200_000) + "(\"";
+    assertEquals(violations, check.check(document(Format.JSON, text)).size());
+  }
+
   @Test
   void rejectsXml() {
     assertThrows(FormatException.class, () -> CHECK.check(document(Format.XML, "<a/>")));

@@ -8,13 +8,19 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.muster.config.change.SchemaWriter;
+import dev.muster.config.schema.Schemas;
 import dev.muster.protocol.rest.Http;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.write.Precondition;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -52,6 +58,32 @@ class SchemaResourceTest {
         .body(content.getBytes(StandardCharsets.UTF_8))
         .put(Http.itemPath(namespace, item))
         .then();
+  }
+
+  @Test
+  void aFormatIsEnforcedUnlessAnEarlierReleaseHasStoredItsSchema() {
+    String namespace = Http.createNamespace();
+    String schema = "{\"properties\":{\"ip\":{\"format\":\"ipv4\"}}}";
+    putSchema(namespace, "a.yaml", schema).statusCode(201);
+    publish(namespace, "a.yaml", "ip: nope").statusCode(422);
+
+    new SchemaWriter(store)
+        .copy(
+            namespace,
+            "a.yaml",
+            Schemas.Scope.ITEM,
+            Bytes.utf8(schema),
+            false,
+            new Precondition.None())
+        .join();
+    assertEquals(
+        Map.of("scope", "item"),
+        Objects.requireNonNull(Schemas.find(store.local(), namespace, "a.yaml"))
+            .node()
+            .attributes());
+    putSchema(namespace, "a.yaml", schema).body("result", equalTo("unchanged"));
+    publish(namespace, "a.yaml", "ip: nope").statusCode(201);
+    putSchema(namespace, "a.yaml", schema + "\n").body("code", equalTo("items-violate-schema"));
   }
 
   /** Clients parse a plain-text item by its extension, so it is validated in that format. */
