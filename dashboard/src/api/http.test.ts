@@ -34,21 +34,16 @@ test("a write has no timeout", async () => {
   expect(settled).not.toHaveBeenCalled();
 });
 
-test("an ETag weakened by a proxy yields its revision and a strong If-Match", async () => {
+test("an ETag weakened by a proxy yields its revision", async () => {
   const sent: (string | null)[] = [];
   vi.stubGlobal("fetch", (_: Request, { headers }: { headers: Headers }) => {
     sent.push(headers.get("If-Match"));
     return Promise.resolve(new Response("{}", { headers: { ETag: 'W/"42"' } }));
   });
   const node = { path: { path: "a" } };
-  const { etag, headers } = await call("GET", "tree/{path}", node);
+  const { etag } = await call("GET", "tree/{path}", node);
   await call("PUT", "tree/{path}", { ...node, body: "", ifRevision: etag });
-  await call("PUT", "tree/{path}", {
-    ...node,
-    body: "",
-    headers: { "If-Match": headers.get("ETag") ?? "" },
-  });
-  expect(sent).toEqual([null, '"42"', '"42"']);
+  expect(sent).toEqual([null, '"42"']);
 });
 
 /** Answers every request with an empty body, and returns the list of requests. */

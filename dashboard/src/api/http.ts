@@ -177,9 +177,6 @@ function headersOf(request: Request, options: RequestOptions): Headers {
     headers.set("Muster-Min-Revision", String(newestRevision));
   }
   if (cluster !== undefined) headers.set("Muster-Cluster", cluster);
-  // A compressing proxy turns "42" into W/"42". The revision is the same, but If-Match rejects weak tags.
-  const tag = headers.get("If-Match");
-  if (tag?.startsWith("W/")) headers.set("If-Match", tag.slice(2));
   if (options.ifRevision === 0) headers.set("If-None-Match", "*");
   else if (options.ifRevision !== undefined) headers.set("If-Match", `"${options.ifRevision}"`);
   return headers;

@@ -63,7 +63,7 @@ PolledItem:
 
 PolledWatch:
   path: The percent-encoded path below `/api/v1/`, with its query, of an effective configuration, a namespace's services, a service's instances, an election or a group
-  etag: The `ETag` that the client has, without the quotes; omit it to get the resource at once
+  etag: The `ETag` that the client has; omit it to get the resource at once
 
 WatchResult:
   status: The status that a GET of the path would return, such as 200, 304 or 403. It is 429 if the response has no room for the result

@@ -198,7 +198,7 @@ class NginxIT {
         () -> "the poll waits",
         () -> send(200, admin("GET", SHOP + "/listeners/polled", "")).body().contains("poller"));
     assertFalse(poll.isDone());
-    write(200, admin("PUT", item, "after").header("If-Match", weak.substring(2)));
+    write(200, admin("PUT", item, "after").header("If-Match", weak));
     assertEquals("after", poll.get().body());
   }
 

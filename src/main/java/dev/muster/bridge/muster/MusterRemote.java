@@ -97,7 +97,7 @@ final class MusterRemote implements RemoteRegion {
 
   private static long revision(RemoteResponse response, String header) {
     response.requireSuccess();
-    String digits = response.header(header).replaceAll("^W/|\"", "");
+    String digits = response.header(header).replaceAll("^W/|\"|-[a-z]+", "");
     if (!digits.matches("[0-9]{1,18}")) {
       throw response.failure("no valid " + header + " header: check the URL and the type");
     }

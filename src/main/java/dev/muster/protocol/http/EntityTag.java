@@ -9,6 +9,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,14 @@ public final class EntityTag {
   private static final String GZIP_SUFFIX = "-" + ContentEncoding.GZIP + "\"";
 
   private static final String ANY = "*";
-  private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"");
+  private static final Pattern QUOTED = Pattern.compile("(W/)?\"[^\"]*\"");
+
+  /**
+   * A revision's tag as a client may have received it. A proxy that compresses a response makes its
+   * tag weak (nginx) or appends the encoding (Apache, Caddy), but the revision is the same.
+   */
+  private static final Pattern RECEIVED =
+      Pattern.compile("(?:W/)?(\"?)([0-9]{1,19})(?:-(?:gzip|br|zstd|deflate)){0,2}\\1");
 
   /** A comma between two tags. Another server's tag may have commas inside its quotes. */
   private static final Pattern SEPARATOR = Pattern.compile("(?<=\")\\s*,\\s*(?=(W/)?\")");
@@ -71,10 +79,6 @@ public final class EntityTag {
     if (tag.equals(ANY)) {
       return new Precondition.Present();
     }
-    if (tag.startsWith("W/")) {
-      throw new MusterException(
-          ErrorCode.INVALID_ETAG, "If-Match requires a strong entity tag, without the W/ prefix.");
-    }
     Long revision = revision(tag);
     if (revision == null) {
       throw invalid();
@@ -101,9 +105,7 @@ public final class EntityTag {
       return List.of();
     }
     List<Long> revisions = new ArrayList<>(1);
-    for (String listed : SEPARATOR.split(noneMatch.trim(), -1)) {
-      // Compressing proxies turn strong tags into weak ones.
-      String tag = listed.startsWith("W/") ? listed.substring(2) : listed;
+    for (String tag : SEPARATOR.split(noneMatch.trim(), -1)) {
       Long revision = revision(tag);
       if (revision != null) {
         revisions.add(revision);
@@ -115,16 +117,17 @@ public final class EntityTag {
     return revisions;
   }
 
-  /** Returns null unless the tag is one of Muster's. */
+  /** Returns the revision of a tag in a header, which needs its quotes, or null. */
   private static @Nullable Long revision(String tag) {
-    if (tag.length() < 3 || !tag.startsWith("\"") || !tag.endsWith("\"")) {
-      return null;
-    }
-    int end = tag.endsWith(GZIP_SUFFIX) ? tag.length() - GZIP_SUFFIX.length() : tag.length() - 1;
-    String digits = tag.substring(1, Math.max(1, end));
+    return tag.endsWith("\"") ? parse(tag) : null;
+  }
+
+  /** Returns the revision of an ETag with or without its quotes, or null if it is not Muster's. */
+  public static @Nullable Long parse(String tag) {
+    Matcher matcher = RECEIVED.matcher(tag);
     try {
-      return digits.chars().allMatch(c -> c >= '0' && c <= '9') ? Long.valueOf(digits) : null;
-    } catch (NumberFormatException emptyOrTooLarge) {
+      return matcher.matches() ? Long.valueOf(matcher.group(2)) : null;
+    } catch (NumberFormatException tooLarge) {
       return null;
     }
   }

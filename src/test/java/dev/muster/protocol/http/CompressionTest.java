@@ -152,7 +152,7 @@ class CompressionTest {
         .then()
         .statusCode(412)
         .body("code", equalTo("revision-conflict"));
-    for (String tag : List.of("\"-gzip\"", "\"1-br\"", "\"1-gzip", "-gzip\"", "\"x-gzip\"")) {
+    for (String tag : List.of("\"-gzip\"", "\"1-abc\"", "\"1-gzip", "-gzip\"", "\"x-gzip\"")) {
       assertEquals(400, get(path, "If-None-Match", tag, "Prefer", "wait=1").statusCode(), tag);
     }
   }

@@ -9,6 +9,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,7 +54,7 @@ class CachesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"\"abc\"", "W/\"1-br\"", "\"a,b\"", "\"\"", "\"99999999999999999999\""})
+  @ValueSource(strings = {"\"abc\"", "W/\"1-abc\"", "\"a,b\"", "\"\"", "\"99999999999999999999\""})
   void aForeignTagMatchesNothingButFailsALongPoll(String tag) {
     having(tag).get(item).then().statusCode(200).header("ETag", etag);
     having(tag + ", " + etag).get(item).then().statusCode(304);
@@ -85,5 +86,50 @@ class CachesTest {
   @ValueSource(strings = {"1", "\"a", "\"1\", 2", "\"1\",", "\"1\", *"})
   void aMalformedListStaysAnError(String tags) {
     having(tags).get(item).then().statusCode(400).body("code", equalTo("invalid-etag"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"%s\"", "W/\"%s\"", "\"%s-gzip\"", "W/\"%s-gzip\"", "\"%s-br\""})
+  void aTagWorksAsItWasReceived(String form) {
+    String revision = etag.replace("\"", "");
+    String tag = form.replace("%s", revision);
+    having(tag).header("Prefer", "wait=0").get(item).then().statusCode(304);
+    for (String sent : List.of(tag, tag.replace("\"", ""))) {
+      given()
+          .header("Muster-Client", "cart-1")
+          .queryParam("revision", sent)
+          .put(base + "/reports/cart.yaml")
+          .then()
+          .statusCode(200)
+          .body("revision", equalTo(Integer.valueOf(revision)));
+    }
+    given()
+        .header("Muster-Client", "cart-1")
+        .contentType("application/json")
+        .body(Map.of("reports", List.of(Map.of("name", "cart.yaml", "revision", tag))))
+        .post(base + "/reports")
+        .then()
+        .statusCode(200);
+    given().header("If-Match", tag).body("pool: 2").put(item).then().statusCode(200);
+    given().header("If-Match", tag).body("pool: 3").put(item).then().statusCode(412);
+  }
+
+  @Test
+  void aBatchPollTakesATagAsItWasReceived() {
+    String path = base.substring(Http.API.length() + 1) + "/services";
+    String tag = "W/" + given().get(base + "/services").header("ETag");
+    given()
+        .contentType("application/json")
+        .body(Map.of("watches", List.of(Map.of("path", path, "etag", tag))))
+        .post(Http.API + "/poll")
+        .then()
+        .body("watches[0].status", equalTo(304));
+    given()
+        .contentType("application/json")
+        .body(Map.of("watches", List.of(Map.of("path", path, "etag", "abc"))))
+        .post(Http.API + "/poll")
+        .then()
+        .statusCode(400)
+        .body("field", equalTo("watches[0].etag"));
   }
 }

@@ -1,6 +1,7 @@
 package dev.muster.protocol.rest.binding;
 
 import dev.muster.error.MusterException;
+import dev.muster.protocol.http.EntityTag;
 import dev.muster.protocol.http.Query;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -8,6 +9,7 @@ import jakarta.ws.rs.DefaultValue;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
+import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 record QueryParameter(
     Class<?> type, long min, long max, List<String> allowed, @Nullable Object omitted) {
+  /** The parameters in which a client may send back an ETag as it has received it. */
+  private static final Set<String> REVISIONS = Set.of("revision", "base");
+
   static QueryParameter of(AnnotatedElement declaration, Class<?> type) {
     Min min = declaration.getAnnotation(Min.class);
     Max max = declaration.getAnnotation(Max.class);
@@ -56,6 +61,12 @@ record QueryParameter(
     }
     if (type == Boolean.class) {
       return query.flag(name);
+    }
+    if (type == Long.class && REVISIONS.contains(name)) {
+      Long revision = EntityTag.parse(text);
+      if (revision != null && revision >= min && revision <= max) {
+        return revision;
+      }
     }
     if (type == Integer.class || type == Long.class) {
       return number(type, query.number(name, 0, min, max));

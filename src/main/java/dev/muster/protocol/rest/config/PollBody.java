@@ -1,9 +1,11 @@
 package dev.muster.protocol.rest.config;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.muster.config.delivery.Watchlist;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.JsonBodyReader;
+import dev.muster.protocol.rest.binding.RevisionDeserializer;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.config.ItemKey;
 import dev.muster.store.core.Limits;
@@ -23,11 +25,15 @@ public record PollBody(
     @Nullable Boolean content,
     @Nullable Long revision) {
   /** An item to watch and the revision that the client has: 0 or omitted if it has none. */
-  public record PolledItem(String namespace, String name, @Nullable Long revision) {}
+  public record PolledItem(
+      String namespace,
+      String name,
+      @JsonDeserialize(using = RevisionDeserializer.class) @Nullable Long revision) {}
 
   /** Another resource to watch, and the ETag that the client has, if any. */
   @Schema(name = "PolledWatch")
-  public record Watch(String path, @Nullable Long etag) {
+  public record Watch(
+      String path, @JsonDeserialize(using = RevisionDeserializer.class) @Nullable Long etag) {
     List<Long> etags() {
       return etag == null ? List.of() : List.of(etag);
     }

@@ -3,6 +3,7 @@ package dev.muster.protocol.rest.discovery;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.error.ErrorCode;
@@ -16,6 +17,7 @@ import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.binding.ReadParams;
+import dev.muster.protocol.rest.binding.RevisionDeserializer;
 import dev.muster.protocol.rest.binding.StreamParams;
 import dev.muster.protocol.rest.binding.Watchable;
 import dev.muster.protocol.rest.openapi.Events;
@@ -126,7 +128,8 @@ public class ServicesResource {
   public record Weights(
       @Schema(maxItems = DiscoveryLimits.WEIGHT_RULES_MAX) List<ServiceBody.Weight> weights) {}
 
-  public record ConfirmationBody(@Min(0) Long revision) {}
+  public record ConfirmationBody(
+      @Min(0) @JsonDeserialize(using = RevisionDeserializer.class) Long revision) {}
 
   @GET
   @Operation(

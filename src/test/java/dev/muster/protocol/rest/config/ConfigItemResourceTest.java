@@ -135,15 +135,7 @@ class ConfigItemResourceTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {
-        "42",
-        "\"x\"",
-        "\"-1\"",
-        "\"99999999999999999999\"",
-        "\"1\", \"2\"",
-        "W/\"1\"",
-        ""
-      })
+      strings = {"42", "\"x\"", "\"-1\"", "\"99999999999999999999\"", "\"1\", \"2\"", "W/1", ""})
   void rejectsMalformedEtags(String tag) {
     given()
         .header("If-Match", tag)

@@ -181,7 +181,7 @@ class PollResourceTest extends LongPollTestBase {
           {"items":[{"namespace":"n"}]}                                | missing-field
           {"items":[null]}                                             | invalid-field
           {"items":[{"namespace":"n","name":"x","revision":-1}]}       | invalid-field
-          {"items":[{"namespace":"n","name":"x","revision":"1"}]}      | invalid-field
+          {"items":[{"namespace":"n","name":"x","revision":"x"}]}      | invalid-field
           {"items":[{"namespace":"n","name":"x"}],"revision":-1}       | invalid-field
           {"items":[{"namespace":"n","name":"x"}],"content":"yes"}     | invalid-field
           {"items":[{"namespace":"n","name":"x"},{"namespace":"n","name":"x"}]} | invalid-field

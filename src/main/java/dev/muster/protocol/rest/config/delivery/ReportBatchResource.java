@@ -2,6 +2,7 @@ package dev.muster.protocol.rest.config.delivery;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.muster.config.delivery.UnreadKey;
 import dev.muster.config.delivery.UnusedKeys;
 import dev.muster.error.MusterException;
@@ -9,6 +10,7 @@ import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.MaxBytes;
 import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.RevisionDeserializer;
 import dev.muster.service.Action;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
@@ -42,7 +44,7 @@ public class ReportBatchResource {
 
   public record ItemReport(
       String name,
-      long revision,
+      @JsonDeserialize(using = RevisionDeserializer.class) Long revision,
       @Nullable String failed,
       @Nullable Boolean restart,
       @Nullable Boolean overridden,

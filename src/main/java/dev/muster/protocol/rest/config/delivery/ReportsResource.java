@@ -50,7 +50,7 @@ public class ReportsResource {
       @Parameter(
               required = true,
               description =
-                  "The item's `ETag` without the quotes, or its `revision` in the `layers` of an effective configuration")
+                  "The item's `ETag`, or its `revision` in the `layers` of an effective configuration")
           @RestQuery
           @Min(1)
           @Nullable Long revision,
@@ -67,8 +67,7 @@ public class ReportsResource {
       throw MusterException.invalidParameter("restart", "cannot be combined with 'failed'");
     }
     if (revision == null) {
-      throw MusterException.invalidParameter(
-          "revision", "is required. Send the content's ETag without the quotes");
+      throw MusterException.invalidParameter("revision", "is required. Send the content's ETag");
     }
     return reports.report(
         call(),

@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest.config.review;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.change.request.Proposal;
 import dev.muster.config.item.Content;
@@ -7,6 +8,7 @@ import dev.muster.config.item.MetadataChange;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.protocol.rest.binding.RevisionDeserializer;
 import dev.muster.protocol.rest.config.ItemChanges;
 import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.store.core.Bytes;
@@ -44,7 +46,7 @@ public record ChangeRequestBody(
       @Nullable String description,
       @Nullable Map<String, String> labels,
       @Nullable Boolean secret,
-      @Nullable Long base,
+      @JsonDeserialize(using = RevisionDeserializer.class) @Nullable Long base,
       @Nullable PlannedRollout rollout,
       @Nullable PropertyChange property,
       @Schema(minItems = 1, maxItems = PROPERTIES_MAX)
