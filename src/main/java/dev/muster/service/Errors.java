@@ -121,7 +121,7 @@ public final class Errors {
 
   private static MusterException fromLimitExceeded(LimitExceededException limit) {
     MusterException converted =
-        new MusterException(ErrorCode.LIMIT_EXCEEDED, String.valueOf(limit.getMessage()))
+        new MusterException(ErrorCode.LIMIT_EXCEEDED, limit.detail())
             .with("limit", limit.limit())
             .with("value", limit.value())
             .with("max", limit.max());

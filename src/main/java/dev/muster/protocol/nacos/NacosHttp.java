@@ -3,8 +3,10 @@ package dev.muster.protocol.nacos;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.compat.nacos.NacosFields;
+import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.MediaTypes;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.RequestLimits;
@@ -51,8 +53,23 @@ final class NacosHttp {
     if (exchange.context().get(FORM_READ) != null) {
       return Uni.createFrom().item(exchange);
     }
+    requireNoUpload(exchange);
     exchange.context().put(FORM_READ, true);
     return exchange.form(bytesMax);
+  }
+
+  private static void requireNoUpload(Exchange exchange) {
+    if (exchange.parameter("import", "").equals("true")) {
+      throw MusterException.invalidParameter(
+          "import",
+          "belongs to the Nacos console, which is not supported. Send the zip as the body of"
+              + " POST /api/v1/namespaces/{namespace}/import");
+    }
+    if (MediaTypes.withoutParameters(exchange.header("Content-Type")).startsWith("multipart/")) {
+      throw new MusterException(
+          ErrorCode.UNSUPPORTED_MEDIA_TYPE,
+          "Multipart forms are not supported. Send the fields as application/x-www-form-urlencoded.");
+    }
   }
 
   static Uni<HttpResult> respond(Exchange exchange, Uni<? extends Versioned<?>> read) {

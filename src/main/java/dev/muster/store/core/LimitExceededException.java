@@ -25,6 +25,11 @@ public final class LimitExceededException extends IllegalArgumentException {
     this.max = max;
   }
 
+  /** Returns the message for a user, to whom an item's or a key's content is no node. */
+  public String detail() {
+    return String.valueOf(getMessage()).replaceFirst("^node\\.data ", "The content ");
+  }
+
   /** Returns the limit's stable name, such as {@code node.data}. */
   public String limit() {
     return limit;

@@ -60,6 +60,25 @@ class NacosHttpTest {
   }
 
   @Test
+  void anUnsupportedUploadNamesItsCause() {
+    var large = send("POST", "v1/cs/configs", "dataId=a&content=" + "x".repeat(2_000_000)).join();
+    assertEquals(413, large.statusCode());
+    assertEquals("The content is 2000000 bytes, but must be at most 1048576.", large.body());
+    given()
+        .multiPart("file", "export.zip", new byte[] {'%', 'P', 'K'})
+        .post(url("v1/cs/configs?import=true"))
+        .then()
+        .statusCode(400)
+        .body(containsString("/api/v1/namespaces/{namespace}/import"));
+    given()
+        .multiPart("content", "100%")
+        .post(url("v1/cs/configs?dataId=a"))
+        .then()
+        .statusCode(415)
+        .body(containsString("Multipart"));
+  }
+
+  @Test
   void typeTextSkipsValidation() {
     String form = "dataId=a.yml&content=name:+@name@";
     assertEquals(422, send("POST", "v1/cs/configs", form + "&type=yaml").join().statusCode());
