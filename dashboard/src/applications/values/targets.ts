@@ -24,7 +24,7 @@ export interface Cell {
   readonly key: string;
 }
 
-const EDITABLE = /\.(properties|ya?ml|json)$/;
+const EDITABLE = /\.(properties|ya?ml|json)$/i;
 const LIST_ELEMENT = /\[\d+]/;
 
 /** Whether the item is the application's own file for exactly this profile. */

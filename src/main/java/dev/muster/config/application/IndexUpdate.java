@@ -230,7 +230,10 @@ final class IndexUpdate {
       if (node == null) {
         files.remove(item);
       } else if (ApplicationNames.mayNameApplication(layout.pathOf(item))) {
-        files.put(item, item.endsWith(".json") && budget.read(rules, item, node).error() != null);
+        files.put(
+            item,
+            LayerName.extensionOf(item).equals("json")
+                && budget.read(rules, item, node).error() != null);
       }
     }
     return files.equals(before) ? before : files;

@@ -4,7 +4,9 @@ import dev.muster.config.WriteResult;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.item.NewItemNames;
 import dev.muster.config.schema.ContentValidator;
+import dev.muster.format.Format;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
@@ -45,13 +47,44 @@ public final class InvalidFiles {
   public static Bundle keep(State state, String namespace, Bundle bundle) {
     InvalidFiles files = new InvalidFiles(state, namespace, bundle);
     bundle.items().values().forEach(files::add);
-    return new Bundle(
-        files.items,
-        files.skipped,
-        files.warnings,
-        files.problems,
-        bundle.origin(),
-        bundle.omittedSecrets());
+    return files.toBundle(bundle);
+  }
+
+  /**
+   * Rejects or skips the new files that a stray space would hide from applications. The items that
+   * an export's manifest lists, and keys that are not named like a file, keep any name.
+   */
+  public static Bundle checkNames(State state, String namespace, Bundle bundle, boolean skips) {
+    InvalidFiles files = new InvalidFiles(state, namespace, bundle);
+    for (Bundle.Item item : bundle.items().values()) {
+      String problem = files.findNameProblem(item);
+      if (problem == null) {
+        files.items.put(item.name(), item);
+      } else if (skips) {
+        files.skip(item.name(), "has a space at the start or the end of its name");
+      } else {
+        files.problems.add(new TransferException.FileError(item.name(), problem + SKIP_HINT));
+      }
+    }
+    return files.toBundle(bundle);
+  }
+
+  private @Nullable String findNameProblem(Bundle.Item item) {
+    String problem = NewItemNames.findProblem(item.name());
+    if (problem == null
+        || !item.isTypeInferred()
+        || Format.ofName(item.name().replaceAll("(?U)\\s", "")).isEmpty()) {
+      return null;
+    }
+    try {
+      return Configs.find(state, namespace, item.name()) == null ? problem : null;
+    } catch (IllegalArgumentException invalidName) {
+      return null; // The plan reports it.
+    }
+  }
+
+  private Bundle toBundle(Bundle source) {
+    return new Bundle(items, skipped, warnings, problems, source.origin(), source.omittedSecrets());
   }
 
   static boolean mayReplace(@Nullable Node existing) {

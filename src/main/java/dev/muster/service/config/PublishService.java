@@ -3,8 +3,10 @@ package dev.muster.service.config;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.request.RequiredCanary;
+import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
+import dev.muster.config.item.NewItemNames;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;
@@ -44,15 +46,20 @@ public class PublishService {
         Action.CONFIG_PUT,
         key,
         false,
-        writer ->
-            revealing(call, key, writer)
-                .put(
-                    key.namespace(),
-                    key.name(),
-                    Content.of(type, key.name(), data),
-                    metadata,
-                    call.publication(),
-                    precondition));
+        writer -> {
+          if (call.protocol().equals(Protocols.REST)
+              && Configs.find(store.local(), key.namespace(), key.name()) == null) {
+            NewItemNames.checkNew(key.name());
+          }
+          return revealing(call, key, writer)
+              .put(
+                  key.namespace(),
+                  key.name(),
+                  Content.of(type, key.name(), data),
+                  metadata,
+                  call.publication(),
+                  precondition);
+        });
   }
 
   /** Applies a JSON merge patch. A nonzero line selects a document in a multi-document file. */

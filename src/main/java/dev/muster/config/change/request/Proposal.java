@@ -9,6 +9,7 @@ import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.history.Origin;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
+import dev.muster.config.item.NewItemNames;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.RolloutPlan;
 import java.util.ArrayList;
@@ -107,6 +108,9 @@ public record Proposal(
 
   private @Nullable ItemVersion apply(CurrentItem current) {
     if (content != null) {
+      if (current.node() == null) {
+        NewItemNames.checkNew(item);
+      }
       return ItemEdits.put(edited(content), metadata, Validation.STRICT).apply(current);
     }
     if (properties.isEmpty()) {

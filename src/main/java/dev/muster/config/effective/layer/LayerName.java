@@ -1,6 +1,8 @@
 package dev.muster.config.effective.layer;
 
 import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -33,7 +35,31 @@ public record LayerName(String folder, String base) {
         new LayerName(
             item.substring(0, Math.max(0, slash)),
             item.substring(slash + 1, plus < 0 ? dot : Math.min(plus, dot)));
-    return name.extensions(ClientSpec.EXTENSIONS).contains(item.substring(dot + 1)) ? name : null;
+    return name.extensions(ClientSpec.EXTENSIONS).contains(extensionOf(item)) ? name : null;
+  }
+
+  /** Returns the text after the last dot, in lower case: an extension's case does not matter. */
+  public static String extensionOf(String item) {
+    return item.substring(item.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Returns the children of a folder that have this base and one of the extensions, lowest
+   * precedence first. {@code app.yaml} takes precedence over {@code app.YAML}.
+   */
+  public List<String> filesIn(Node parent, List<String> extensions) {
+    // The names that start with the base and a dot: '/' is the next character.
+    Set<String> namesakes = parent.children().subMap(base + ".", base + "/").keySet();
+    List<String> files = new ArrayList<>();
+    for (String extension : extensions) {
+      for (String file : namesakes) {
+        if (extension.equalsIgnoreCase(file.substring(base.length() + 1))
+            && !files.contains(file)) {
+          files.add(file);
+        }
+      }
+    }
+    return files;
   }
 
   /** Returns whether an item's file or one of its folders is named after an application. */
@@ -44,12 +70,12 @@ public record LayerName(String folder, String base) {
 
   /**
    * Returns why an item is no layer although only its extension prevents that, as for {@code
-   * app.YAML} or {@code app.env}. Returns null for any other item.
+   * app.hocon} or {@code app.env}. Returns null for any other item.
    */
   public static @Nullable String misspelling(String item) {
     int dot = item.lastIndexOf('.');
     String start = item.substring(0, dot + 1);
-    String extension = item.substring(dot + 1).toLowerCase(Locale.ROOT);
+    String extension = extensionOf(item);
     if (UNMERGED_EXTENSIONS.contains(extension)) {
       LayerName name = parse(start + "properties");
       return name == null || !name.isInPlace()
@@ -62,8 +88,8 @@ public record LayerName(String folder, String base) {
                       ? "use muster run --env-file " + item
                       : "convert it to " + start + "properties");
     }
-    String intended = start + (extension.equals("hocon") ? "conf" : extension);
-    return intended.equals(item) || parse(intended) == null
+    String intended = start + "conf";
+    return !extension.equals("hocon") || parse(intended) == null
         ? null
         : "%s is not a layer of any application. Rename it to %s.".formatted(item, intended);
   }
@@ -77,15 +103,15 @@ public record LayerName(String folder, String base) {
     }
     String start = item.substring(0, item.lastIndexOf('.') + 1);
     return ClientSpec.EXTENSIONS.stream()
+        .dropWhile(extension -> !extension.equals(extensionOf(item)))
         .map(extension -> start + extension)
-        .dropWhile(other -> !other.equals(item))
-        .skip(1)
+        .filter(other -> !other.equals(item))
         .toList();
   }
 
   /** Returns whether an item has an extension that Spring Cloud Config Server reads. */
   public static boolean isSpring(String item) {
-    return SPRING_EXTENSIONS.contains(item.substring(item.lastIndexOf('.') + 1));
+    return SPRING_EXTENSIONS.contains(extensionOf(item));
   }
 
   /**

@@ -227,8 +227,7 @@ public final class LayerSearch {
     if (bare != null && isItem(bare) && Content.of(bare).format(name.base()).isStructured()) {
       addIf(isEnabled, name.base(), bare, reason);
     }
-    for (String extension : extensions) {
-      String file = name.base() + "." + extension;
+    for (String file : name.filesIn(folder, extensions)) {
       Node node = folder.child(file);
       if (node != null && isItem(node)) {
         addIf(isEnabled, name.resolve(file), node, reason);

@@ -290,7 +290,7 @@ final class SpringSearch {
       }
       String path = origin.item().substring(0, origin.item().lastIndexOf('/') + 1) + location;
       String file = path.substring(path.lastIndexOf('/') + 1);
-      if (file.isEmpty() || EXTENSIONS.stream().anyMatch(ext -> file.endsWith("." + ext))) {
+      if (file.isEmpty() || (file.contains(".") && LayerName.isSpring(file))) {
         lookedFor(path);
         for (String prefix : folders.matching(path.substring(0, path.length() - file.length()))) {
           checkLimit("imported folders", ++importedFolders, EffectiveLimits.FOLDERS_MAX);
@@ -347,10 +347,10 @@ final class SpringSearch {
     }
     String base = path.equals(LayerName.DEFAULTS) ? "defaults" : "application";
     String reason = profile.isEmpty() ? base : "profile " + profile;
-    for (String extension : extensions) {
-      Node node = Configs.asItem(folder.child(name.base() + "." + extension));
+    for (String file : name.filesIn(folder, extensions)) {
+      Node node = Configs.asItem(folder.child(file));
       if (node != null) {
-        into.add(new File(path + "." + extension, node, reason, !profile.isEmpty()));
+        into.add(new File(name.resolve(file), node, reason, !profile.isEmpty()));
       }
     }
     for (Variant variant : Variant.find(folder, name, extensions, Configs::isItem)) {

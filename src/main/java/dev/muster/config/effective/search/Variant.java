@@ -48,7 +48,7 @@ public record Variant(String item, Node node, SortedMap<String, String> conditio
       }
       int dot = file.lastIndexOf('.');
       if (dot > start.length()
-          && extensions.contains(file.substring(dot + 1))
+          && extensions.stream().anyMatch(file.substring(dot + 1)::equalsIgnoreCase)
           && isItem.test(child.getValue())) {
         variants.add(of(name.resolve(file), child.getValue()));
         EffectiveException.checkLimit(

@@ -91,8 +91,10 @@ public class TransferService {
                         call.require(Verb.READ, Addresses.item(namespace, item));
                       }
                       TransferOptions routed = options.withDefaultRollout(state, namespace);
+                      Bundle named =
+                          InvalidFiles.checkNames(state, namespace, placed, options.keepInvalid());
                       return apply(
-                          call, state, namespace, prefix, placed, routed, HarmRule.NONE, () -> {});
+                          call, state, namespace, prefix, named, routed, HarmRule.NONE, () -> {});
                     }));
     Address scope =
         folder.isEmpty() ? Addresses.configs(namespace) : Addresses.item(namespace, folder);

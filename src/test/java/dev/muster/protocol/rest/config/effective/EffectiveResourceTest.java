@@ -220,15 +220,34 @@ class EffectiveResourceTest extends EffectiveConfigTestBase {
 
   @Test
   void anItemWithAMisspelledExtensionIsReportedAsNoLayer() {
-    String warning = "cart.YAML is not a layer of any application. Rename it to cart.yaml.";
+    String warning =
+        "application.hocon is not a layer of any application. Rename it to application.conf.";
     assertEquals(
         List.of(warning),
         given()
-            .contentType("application/yaml")
+            .contentType("application/hocon")
             .body("a: 1".getBytes(StandardCharsets.UTF_8))
-            .put(Http.itemPath(namespace, "cart.YAML"))
+            .put(Http.itemPath(namespace, "application.hocon"))
             .path("warnings"));
     assertEquals(List.of(warning), get("cart", "").extract().path("ignored.reason"));
+  }
+
+  @Test
+  void theCaseOfAnExtensionDoesNotMatter() {
+    put("pay.yaml", "a: 1");
+    put("pay.YAML", "a: 2");
+    put("pay.Properties", "b=1");
+    put("pay-prod.YML", "c: 1");
+    for (String query : List.of("?profile=prod", "?profile=prod&as=spring")) {
+      get("pay", query)
+          .body("layers.item", contains("pay.YAML", "pay.yaml", "pay.Properties", "pay-prod.YML"));
+    }
+    get("pay", "?extensions=PROPERTIES").body("layers.item", contains("pay.Properties"));
+    put("till.YAML", "a: 1");
+    given()
+        .get(Http.API + "/namespaces/" + namespace + "/applications/till")
+        .then()
+        .statusCode(200);
   }
 
   // Output formats
