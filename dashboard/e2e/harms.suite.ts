@@ -207,6 +207,23 @@ test("an import that would delete every item is refused, and then allowed", asyn
   browser.expectNoErrors();
 });
 
+test("an import offers the options that its errors recommend", async () => {
+  const { api, page, dialog, go } = await setUp("recommended", { "pay.yaml": "fee: 1\n" });
+  await go("/configs");
+  // btoa encodes a text as ISO-8859-1.
+  const keys = [
+    { key: "build.yaml", value: btoa("version: @project.version@") },
+    { key: "city.properties", value: btoa("city=Köln") },
+  ];
+  await chooseArchive(page, "consul.json", Buffer.from(JSON.stringify(keys)));
+  await dialog.getByText("use invalid=keep").first().waitFor();
+  await dialog.getByLabel("Charset").fill("ISO-8859-1");
+  await dialog.getByText("(invalid=keep)").click();
+  await dialog.getByText("+city=Köln").waitFor();
+  await confirmDialog(page, "Change 2 items");
+  expect(await api("GET", "/properties/city.properties?key=city")).toMatchObject({ value: "Köln" });
+});
+
 test("an import that lacks a secret layer is refused, and then allowed", async () => {
   const { put } = await setUp("exported", { "cart.yaml": "password: development\n" });
   await put("cart-prod.yaml?secret=true", "password: real\n");

@@ -5,6 +5,7 @@ import type { PlanRequest } from "../../ui/plan/api";
 import { useDebounced } from "../../ui/useDebounced";
 import { prefixOf } from "../names";
 import { useFolderActions } from "../permissions";
+import { KeepInvalidSwitch } from "./KeepInvalidSwitch";
 
 /** Copies items to another namespace. */
 export function CopyDialog({
@@ -19,6 +20,7 @@ export function CopyDialog({
   const [target, setTarget] = useState("");
   const [prefix, setPrefix] = useState(prefixOf(folder));
   const [mirror, setMirror] = useState(false);
+  const [keepInvalid, setKeepInvalid] = useState(false);
   const debouncedPrefix = useDebounced(prefix, 400);
   const { copyTargets } = useFolderActions(namespace, folder);
   const request: PlanRequest | undefined =
@@ -27,7 +29,12 @@ export function CopyDialog({
       : {
           route: "namespaces/{namespace}/copy",
           path: { namespace: target },
-          query: { from: namespace, prefix: debouncedPrefix, mode: mirror ? "mirror" : undefined },
+          query: {
+            from: namespace,
+            prefix: debouncedPrefix,
+            mode: mirror ? "mirror" : undefined,
+            invalid: keepInvalid ? "keep" : undefined,
+          },
         };
   return (
     <PlanDialog title={`Copy from ${namespace}`} request={request} onClose={onClose}>
@@ -53,6 +60,7 @@ export function CopyDialog({
         isChecked={mirror}
         onChange={(_, checked) => setMirror(checked)}
       />
+      <KeepInvalidSwitch isChecked={keepInvalid} onChange={setKeepInvalid} />
     </PlanDialog>
   );
 }

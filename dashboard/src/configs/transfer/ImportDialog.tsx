@@ -10,6 +10,7 @@ import { useState } from "react";
 import { PlanDialog } from "../../ui/plan/PlanDialog";
 import type { PlanRequest } from "../../ui/plan/api";
 import { useDebounced } from "../../ui/useDebounced";
+import { KeepInvalidSwitch } from "./KeepInvalidSwitch";
 
 const FORMATS = [
   ["auto", "Detect automatically"],
@@ -41,12 +42,17 @@ export function ImportDialog({
   const [format, setFormat] = useState("auto");
   const [fields, setFields] = useState({ under: folder, root: "", charset: "", environment: "" });
   const [mirror, setMirror] = useState(false);
+  const [keepInvalid, setKeepInvalid] = useState(false);
   const debounced = useDebounced(fields, 400);
   const mayBeApollo = format === "auto" || format === "apollo";
   const request: PlanRequest | undefined = file && {
     route: "namespaces/{namespace}/import",
     path: { namespace },
-    query: { ...debounced, mode: mirror ? "mirror" : undefined },
+    query: {
+      ...debounced,
+      mode: mirror ? "mirror" : undefined,
+      invalid: keepInvalid ? "keep" : undefined,
+    },
     userQuery: { format: format === "auto" ? undefined : format },
     body: file,
   };
@@ -88,6 +94,7 @@ export function ImportDialog({
         isChecked={mirror}
         onChange={(_, checked) => setMirror(checked)}
       />
+      <KeepInvalidSwitch isChecked={keepInvalid} onChange={setKeepInvalid} />
     </PlanDialog>
   );
 }
