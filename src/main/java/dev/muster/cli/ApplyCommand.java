@@ -90,7 +90,7 @@ final class ApplyCommand implements Callable<Integer> {
       for (Path entry : entries.sorted().toList()) {
         String name = entry.getFileName().toString();
         boolean isMetadata = METADATA_FILE.matcher(name).matches();
-        if (name.startsWith(".") && !isMetadata) {
+        if (name.startsWith(".") && !isMetadata && !isInExport(prefix)) {
           continue;
         }
         if (name.contains("\uFFFD")) {
@@ -117,5 +117,12 @@ final class ApplyCommand implements Callable<Integer> {
       }
     }
     return count;
+  }
+
+  /** Returns whether a folder has the items of an unpacked export, some of which may be hidden. */
+  private boolean isInExport(String prefix) {
+    int items = ('/' + prefix).indexOf("/items/");
+    return items >= 0
+        && Files.exists(directory.resolve(prefix.substring(0, items) + "muster.json"));
   }
 }

@@ -112,6 +112,18 @@ class CliTest extends CliFixture {
   }
 
   @Test
+  void applyIncludesTheHiddenItemsOfAnExport() throws IOException {
+    file(
+        "shop/muster.json",
+        """
+        {"muster": 1, "items": [{"name": ".env", "file": "items/.env", "contentType": "text/plain"}]}
+        """);
+    file("shop/items/.env", "A=1");
+    ok("apply", directory.resolve("shop").toString());
+    assertEquals(List.of(".env"), ok("config", "list", "--json").json().findValuesAsText("name"));
+  }
+
+  @Test
   void applyKeepsInvalidFilesOnRequest() throws IOException {
     file("b.json", "{");
     file("map.png", "x".repeat(2 << 20));

@@ -120,7 +120,9 @@ public final class ContentValidator {
     List<Violation> violations = new ArrayList<>();
     ParsedContent parsed = new ParsedContent(item, content);
     for (Schema schema : covering) {
-      violations.addAll(violations(schema, compiled.get(schema.node().data()), parsed));
+      SchemaCheck check = compiled.get(schema.node().data());
+      violations.addAll(
+          violations(schema, schema.enforcesFormats() ? check : check.ignoringFormats(), parsed));
     }
     if (violations.isEmpty()) {
       return null;

@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A set of items to import or export, independent of any namespace.
@@ -57,8 +58,18 @@ public record Bundle(
    * @param change the metadata fields that the source specifies; an import leaves the others alone
    * @param isTypeInferred whether the content type is only a guess, so that an existing item keeps
    *     its own
+   * @param label a single label that the source specifies, or null
    */
-  public record Item(String name, Content content, MetadataChange change, boolean isTypeInferred) {
+  public record Item(
+      String name,
+      Content content,
+      MetadataChange change,
+      boolean isTypeInferred,
+      @Nullable Label label) {
+    public Item(String name, Content content, MetadataChange change, boolean isTypeInferred) {
+      this(name, content, change, isTypeInferred, null);
+    }
+
     /** Creates an item whose type and metadata are all specified. */
     public Item(String name, Content content, ItemMetadata metadata) {
       this(name, content, MetadataChange.replaceAll(metadata), false);
@@ -66,14 +77,27 @@ public record Bundle(
 
     /** Returns the metadata that a new item would get. */
     public ItemMetadata metadata() {
-      return change.mergeInto(ItemMetadata.NONE);
+      return changeOf(ItemMetadata.NONE).mergeInto(ItemMetadata.NONE);
+    }
+
+    /** Returns the change to an item's present metadata, including the single label. */
+    MetadataChange changeOf(ItemMetadata present) {
+      if (label == null) {
+        return change;
+      }
+      SortedMap<String, String> labels = new TreeMap<>(present.labels());
+      labels.compute(label.name, (key, old) -> label.value);
+      return new MetadataChange(change.owner(), change.description(), labels, change.secret());
     }
 
     /** Returns a copy with a specified content type. */
     public Item withType(String type) {
-      return new Item(name, new Content(type, content.data()), change, false);
+      return new Item(name, new Content(type, content.data()), change, false, label);
     }
   }
+
+  /** A label to set, or to remove if its value is null. An item keeps its other labels. */
+  public record Label(String name, @Nullable String value) {}
 
   /** A file that is not imported, and the reason. The names are part of the REST API. */
   public record SkippedFile(String file, String why) {}
@@ -126,7 +150,14 @@ public record Bundle(
     }
     String prefix = folder + '/';
     Bundle moved =
-        map(item -> new Item(prefix + item.name, item.content, item.change, item.isTypeInferred));
+        map(
+            item ->
+                new Item(
+                    prefix + item.name,
+                    item.content,
+                    item.change,
+                    item.isTypeInferred,
+                    item.label));
     SortedSet<String> secrets = new TreeSet<>();
     omittedSecrets.forEach(secret -> secrets.add(prefix + secret));
     return new Bundle(moved.items, skipped, warnings, problems, origin, secrets);

@@ -9,6 +9,7 @@ import dev.muster.config.change.Plan;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.item.MetadataChange;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.error.MusterException;
@@ -44,9 +45,11 @@ public final class BundleChanges {
     List<ItemChange> changes = new ArrayList<>();
     for (Bundle.Item item : bundle.items().values()) {
       ItemEdit edit =
-          current ->
-              ItemEdits.put(content(item, current.node()), item.change(), Validation.UNLESS_BLANK)
-                  .apply(current);
+          current -> {
+            Content content = content(item, current.node());
+            MetadataChange metadata = item.changeOf(current.metadata());
+            return ItemEdits.put(content, metadata, Validation.UNLESS_BLANK).apply(current);
+          };
       changes.add(new ItemChange(item.name(), edit));
     }
     if (mode == Mode.MIRROR) {
@@ -135,7 +138,8 @@ public final class BundleChanges {
   }
 
   private static String describe(Plan plan, String item, Blocker blocker) {
-    String detail = blocker.detail();
+    String detail =
+        blocker.error() instanceof LimitExceededException limit ? limit.detail() : blocker.detail();
     if (blocker.error() instanceof MusterException error) {
       return switch (error.code()) {
         case INVALID_FIELD -> error.member("field") + ": " + detail;

@@ -30,7 +30,7 @@ record Archive(Map<String, byte[]> files, List<String> links, String comment) {
   }
 
   /** Returns whether this is a metadata file that an operating system adds. */
-  private static boolean isSystemFile(String path) {
+  static boolean isSystemFile(String path) {
     return SYSTEM_FILE.matcher(path).find();
   }
 

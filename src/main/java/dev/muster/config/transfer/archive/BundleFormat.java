@@ -34,7 +34,7 @@ public enum BundleFormat {
     if (!ZipReader.isZip(bytes)) {
       return CONSUL.read(bytes, options);
     }
-    Archive archive = ZipReader.read(bytes).within(options.root());
+    Archive archive = ZipReader.read(bytes, options.charset()).within(options.root());
     return detect(archive).read(archive, options);
   }
 
@@ -46,7 +46,7 @@ public enum BundleFormat {
    */
   public Bundle read(byte[] bytes, ImportOptions options) {
     if (this != CONSUL) {
-      return read(ZipReader.read(bytes).within(options.root()), options);
+      return read(ZipReader.read(bytes, options.charset()).within(options.root()), options);
     }
     if (!options.root().isEmpty()) {
       throw new TransferException("The 'root' parameter only applies to zip archives.");

@@ -1,9 +1,13 @@
 package dev.muster.config.transfer.archive;
 
+import dev.muster.config.item.Content;
+import dev.muster.config.item.MetadataChange;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.TransferException;
 import dev.muster.config.transfer.TransferLimits;
+import dev.muster.store.core.Bytes;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * skipped.
  */
 final class ConsulExport {
+  /** The label in which Consul's API keeps a key's flags, unless they are 0. */
+  private static final String FLAGS_LABEL = "consul.flags";
+
   private ConsulExport() {}
 
   /** An exported entry. Missing fields are empty. */
@@ -20,6 +27,7 @@ final class ConsulExport {
     private String key = "";
     private String value = "";
     private boolean isText = true;
+    private @Nullable BigInteger flags = BigInteger.ZERO;
 
     void read(JsonStream json) throws IOException {
       if (json.isObject()) {
@@ -31,6 +39,8 @@ final class ConsulExport {
               } else if (name.equals("value")) {
                 value = text == null ? "" : text;
                 isText = text != null || member.isNull(); // Consul exports an empty value as null.
+              } else if (name.equals("flags") && !member.isNull()) {
+                flags = member.integer();
               }
             });
       }
@@ -76,10 +86,15 @@ final class ConsulExport {
       bundle.skip(pair.key, "is a folder");
     } else {
       byte[] value = pair.decoded();
+      BigInteger flags = pair.flags;
       if (value == null) {
         bundle.reject(pair.key, "The \"value\" is not base64.");
+      } else if (flags == null || flags.signum() < 0 || flags.bitLength() > Long.SIZE) {
+        bundle.reject(pair.key, "The \"flags\" are not an unsigned 64-bit integer.");
       } else {
-        bundle.add(pair.key, pair.key, ContentTypes.of(pair.key, value), value);
+        var content = new Content(ContentTypes.of(pair.key, value), Bytes.wrap(value));
+        var label = new Bundle.Label(FLAGS_LABEL, flags.signum() == 0 ? null : flags.toString());
+        bundle.add(pair.key, new Bundle.Item(pair.key, content, MetadataChange.NONE, true, label));
       }
     }
   }

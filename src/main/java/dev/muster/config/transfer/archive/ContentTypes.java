@@ -1,13 +1,18 @@
 package dev.muster.config.transfer.archive;
 
 import dev.muster.config.item.Content;
+import dev.muster.file.TextFiles;
 import dev.muster.format.Format;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Infers the content type of an imported file. */
 public final class ContentTypes {
+  private static final Pattern CHARSET = Pattern.compile("(?i)\\s*;\\s*charset=[^;]*");
+
   private ContentTypes() {}
 
   /**
@@ -16,6 +21,24 @@ public final class ContentTypes {
    */
   public static String of(String name, byte[] content) {
     return Content.inferType(name).orElseGet(() -> ofContent(content).contentType());
+  }
+
+  /**
+   * Removes the charset that a text had before it was edited, if its editor has saved it in another
+   * one: the new bytes are UTF-8 with another meaning, or are not valid in the earlier charset.
+   */
+  static Content withoutOutdatedCharset(Content edited) {
+    if (!Format.ofContentType(edited.type()).isText()) {
+      return edited;
+    }
+    var undeclared = new Content(CHARSET.matcher(edited.type()).replaceAll(""), edited.data());
+    boolean isUtf16 = TextFiles.isUtf16(edited.data().array());
+    boolean wasUtf16 = edited.type().toLowerCase(Locale.ROOT).contains("utf-16");
+    String asDeclared = edited.text();
+    String asUtf8 = undeclared.text();
+    boolean isOutdated =
+        asDeclared == null || (isUtf16 ? !wasUtf16 : asUtf8 != null && !asUtf8.equals(asDeclared));
+    return isOutdated ? undeclared : edited;
   }
 
   private static Format ofContent(byte[] content) {

@@ -2,6 +2,7 @@ package dev.muster.config.transfer.archive;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -9,6 +10,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import dev.muster.config.transfer.TransferException;
 import dev.muster.config.transfer.TransferLimits;
 import java.io.IOException;
+import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,10 +63,20 @@ final class JsonStream {
         throw new TransferException(file, "Invalid JSON: unexpected text after the value.");
       }
     } catch (JacksonException malformed) {
-      throw new TransferException(file, "Invalid JSON: " + malformed.getOriginalMessage());
+      throw new TransferException(file, describe(malformed));
     } catch (IOException malformed) {
       throw new TransferException(file, "Invalid JSON: " + malformed.getMessage());
     }
+  }
+
+  /** Names the line, and omits Jackson's advice to enable a feature of the parser. */
+  private static String describe(JacksonException malformed) {
+    JsonLocation at = malformed.getLocation();
+    return "Invalid JSON: "
+        + malformed
+            .getOriginalMessage()
+            .replaceFirst("(: enable `| \\(not recognized as one).*", "")
+        + (at == null || at.getLineNr() < 1 ? "" : " (line " + at.getLineNr() + ")");
   }
 
   boolean isArray() {
@@ -94,6 +106,11 @@ final class JsonStream {
             && parser.getNumberType() != JsonParser.NumberType.BIG_INTEGER
         ? parser.getLongValue()
         : defaultValue;
+  }
+
+  /** Returns the current value if it is an integer, or null. */
+  @Nullable BigInteger integer() throws IOException {
+    return parser.hasToken(JsonToken.VALUE_NUMBER_INT) ? parser.getBigIntegerValue() : null;
   }
 
   /** Visits each element of the current value, which must be an array. */

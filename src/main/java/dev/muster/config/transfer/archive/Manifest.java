@@ -10,6 +10,7 @@ import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.TransferException;
 import dev.muster.config.transfer.TransferLimits;
+import dev.muster.file.TextFiles;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.hash.Sha256;
 import java.io.IOException;
@@ -29,7 +30,7 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
 
   private static final Pattern VERSION_FIELD = Pattern.compile("\"muster\"\\s*:\\s*\\d");
 
-  /** An item and the file that holds its content. The checksum is informational, not verified. */
+  /** An item and the file that holds its content. The checksum only shows whether it was edited. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   record Item(
       String name,
@@ -50,6 +51,10 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
           metadata.owner(),
           metadata.description(),
           metadata.labels());
+    }
+
+    boolean isEdited(Bytes content) {
+      return !sha256.isEmpty() && !sha256.equals(checksum(content));
     }
 
     ItemMetadata metadata() {
@@ -75,7 +80,9 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
   /** Returns whether a file has the version field of a manifest, whatever else it has. */
   static boolean resembles(byte[] json) {
     return json.length <= TransferLimits.MANIFEST_BYTES_MAX
-        && VERSION_FIELD.matcher(new String(json, StandardCharsets.UTF_8)).find();
+        && VERSION_FIELD
+            .matcher(new String(TextFiles.toPlainUtf8(json), StandardCharsets.UTF_8))
+            .find();
   }
 
   static Manifest read(String file, byte[] json) {

@@ -8,11 +8,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -86,29 +85,11 @@ public final class MusterArchive {
                 TransferLimits.ARCHIVE_BYTES_MAX));
   }
 
-  /** Assigns each item a unique file, named as much like the item as file systems allow. */
   private static List<Manifest.Item> manifestItems(Bundle bundle) {
-    Set<String> folders = new HashSet<>();
-    for (String name : bundle.items().keySet()) {
-      for (int slash = name.indexOf('/'); slash >= 0; slash = name.indexOf('/', slash + 1)) {
-        folders.add(FOLDER + sanitize(name.substring(0, slash)));
-      }
-    }
-    Set<String> taken = new HashSet<>(folders);
-    List<Manifest.Item> listed = new ArrayList<>();
-    for (Bundle.Item item : bundle.items().values()) {
-      String file = FOLDER + sanitize(item.name());
-      while (!taken.add(file)) {
-        file += '~'; // The name collides with a folder or with another sanitized name.
-      }
-      listed.add(Manifest.Item.of(item, file));
-    }
-    return listed;
-  }
-
-  /** Replaces the characters that some file systems forbid. */
-  private static String sanitize(String name) {
-    return name.replaceAll("[\\\\:*?\"<>|]", "_");
+    Map<String, String> files = ExportFiles.of(bundle.items().keySet());
+    return bundle.items().values().stream()
+        .map(item -> Manifest.Item.of(item, Objects.requireNonNull(files.get(item.name()))))
+        .toList();
   }
 
   private static void put(ZipOutputStream zip, String file, byte[] content) throws IOException {

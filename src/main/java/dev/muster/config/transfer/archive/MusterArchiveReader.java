@@ -1,28 +1,53 @@
 package dev.muster.config.transfer.archive;
 
+import static dev.muster.config.transfer.archive.ExportFiles.composed;
+import static dev.muster.config.transfer.archive.ExportFiles.folded;
+import static dev.muster.config.transfer.archive.ExportFiles.folderOf;
+import static dev.muster.config.transfer.archive.ExportFiles.nameOf;
 import static dev.muster.config.transfer.archive.MusterArchive.FOLDER;
 import static dev.muster.config.transfer.archive.MusterArchive.MANIFEST;
-import static java.util.stream.Collectors.toSet;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.TransferException;
 import dev.muster.store.core.Bytes;
-import java.text.Normalizer;
+import dev.muster.store.core.Limits;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Reads a {@link MusterArchive}, also one that was unpacked, edited and zipped again. */
 final class MusterArchiveReader {
-  private MusterArchiveReader() {}
+  /** Files that editors and file managers leave beside the ones that a person has opened. */
+  private static final Pattern LEFTOVER =
+      Pattern.compile("(?:^|/)(?:\\.[^/]+\\.sw[op]|\\.directory)$|(?:~|:Zone\\.Identifier)$");
+
+  private final Archive archive;
+  private final Manifest manifest;
+  private final Set<String> omittedSecrets;
+  private final Bundle.Builder bundle = new Bundle.Builder();
+
+  /** The files that have not become an item yet. */
+  private final Map<String, byte[]> remaining;
+
+  /** The items' folder for each folder of the export, whose name may have been escaped. */
+  private final Map<String, String> itemFolders = new HashMap<>();
+
+  private MusterArchiveReader(Archive archive, Manifest manifest) {
+    this.archive = archive;
+    this.manifest = manifest;
+    this.omittedSecrets = OmittedSecrets.read(archive);
+    this.remaining = new LinkedHashMap<>(archive.files());
+  }
 
   /** Returns whether an archive is an export, also if it was zipped again with its folder. */
   static boolean matches(Archive upload) {
@@ -34,7 +59,7 @@ final class MusterArchiveReader {
   }
 
   /** Removes the folders that enclose the manifest and all other files. */
-  private static Archive unwrap(Archive upload) {
+  static Archive unwrap(Archive upload) {
     String folder =
         upload
             .paths()
@@ -47,86 +72,137 @@ final class MusterArchiveReader {
         : upload;
   }
 
-  /**
-   * Reads an export whose files may have been edited, added or removed. The checksums are therefore
-   * not verified.
-   */
+  /** Reads an export whose files may have been edited, added or removed. */
   static Bundle read(Archive upload) {
     Archive archive = unwrap(upload);
-    byte[] json = archive.files().get(MANIFEST);
+    return new MusterArchiveReader(archive, manifest(archive)).read();
+  }
+
+  static Manifest manifest(Archive unwrapped) {
+    byte[] json = unwrapped.files().get(MANIFEST);
     if (json == null) {
       throw new TransferException("The archive has no " + MANIFEST + ".");
     }
-    Manifest manifest = Manifest.read(MANIFEST, json);
-    Bundle.Builder bundle = new Bundle.Builder();
-    Set<String> known = addListed(archive, manifest, bundle);
-    known.addAll(List.of(MANIFEST, OmittedSecrets.FILE));
-    Set<String> secrets = OmittedSecrets.read(archive);
-    manifest.items().forEach(item -> secrets.remove(item.name()));
-    Map<String, byte[]> others = new LinkedHashMap<>(archive.files());
-    others.keySet().removeAll(known);
-    new Archive(others, archive.links(), "")
-        .forEachFile(bundle, (file, content) -> addUnlisted(file, content, secrets, bundle));
-    secrets.forEach(bundle::omitSecret);
+    return Manifest.read(MANIFEST, json);
+  }
+
+  private Bundle read() {
+    remaining.remove(MANIFEST);
+    remaining.remove(OmittedSecrets.FILE);
+    List<Manifest.Item> missing = new ArrayList<>();
+    for (Manifest.Item item : manifest.items()) {
+      omittedSecrets.remove(item.name());
+      mapFolders(item);
+      if (archive.files().containsKey(item.file())) {
+        addListed(item, item.file());
+      } else {
+        missing.add(item);
+      }
+    }
+    addRespelled(missing);
+    new Archive(remaining, archive.links(), "").forEachFile(bundle, this::addUnlisted);
+    omittedSecrets.forEach(bundle::omitSecret);
     return bundle.build(
         "namespace " + manifest.namespace() + " at revision " + manifest.revision());
   }
 
-  /** Adds the items of the manifest that still have a file, and returns the paths of the files. */
-  private static Set<String> addListed(Archive archive, Manifest manifest, Bundle.Builder bundle) {
-    Map<String, String> similar = new HashMap<>();
-    archive.files().keySet().forEach(file -> similar.put(withoutCase(file), file));
-    Set<String> listed = manifest.items().stream().map(Manifest.Item::file).collect(toSet());
-    Set<String> used = new HashSet<>();
-    for (Manifest.Item item : manifest.items()) {
-      String file =
-          archive.files().containsKey(item.file())
-              ? item.file()
-              : similar.get(withoutCase(item.file()));
-      if (file == null) {
-        bundle.warn("'%s' is not imported, because its file was removed.".formatted(item.name()));
-        continue;
-      }
-      used.add(file);
-      if (file.equals(item.file())
-          || (!listed.contains(file) && composed(file).equals(composed(item.file())))) {
-        byte[] content = Objects.requireNonNull(archive.files().get(file));
-        Content typed = new Content(item.contentType(), Bytes.wrap(content));
-        bundle.add(file, new Bundle.Item(item.name(), typed, item.metadata()));
+  /** Maps the folders of a file to those of its item, unless the item was moved in the manifest. */
+  private void mapFolders(Manifest.Item item) {
+    String folder = folderOf(item.file());
+    String itemFolder = folderOf(item.name());
+    if (depth(folder) != depth(FOLDER + itemFolder) || depth(folder) > Limits.PATH_DEPTH_MAX) {
+      return;
+    }
+    while (!itemFolder.isEmpty()) {
+      if (folder.equals(FOLDER + itemFolder)) {
+        itemFolders.put(composed(folder), itemFolder);
       } else {
-        // On macOS and Windows, one of two such files replaces the other when they are unpacked.
+        itemFolders.putIfAbsent(composed(folder), itemFolder);
+      }
+      folder = parent(folder);
+      itemFolder = parent(itemFolder);
+    }
+  }
+
+  private static long depth(String folder) {
+    return folder.chars().filter(c -> c == '/').count();
+  }
+
+  private static String parent(String folder) {
+    return folderOf(folder.substring(0, folder.length() - 1));
+  }
+
+  /**
+   * Adds the items whose files a file system has respelled: macOS decomposes letters, and it and
+   * Windows merge the folders of an earlier export that differ only in case.
+   */
+  private void addRespelled(List<Manifest.Item> missing) {
+    Map<String, String> similar = new HashMap<>();
+    archive.files().keySet().forEach(file -> similar.put(folded(file), file));
+    Map<String, Long> listed =
+        manifest.items().stream().collect(groupingBy(item -> folded(item.file()), counting()));
+    Map<String, String> decomposed = new HashMap<>();
+    remaining.keySet().forEach(file -> decomposed.put(composed(file), file));
+    for (Manifest.Item item : missing) {
+      String same = decomposed.remove(composed(item.file()));
+      String file = similar.get(folded(item.file()));
+      if (same != null) {
+        addListed(item, same);
+      } else if (file != null && listed.getOrDefault(folded(file), 0L) > 1) {
+        // One of two such files has replaced the other when they were unpacked.
         bundle.reject(
             item.file(),
-            "The file is missing, but %s has almost the same name. Unpack the export on a case-sensitive file system, or correct the item in %s."
+            "The file is missing, but %s has almost the same name. Export the namespace again, or correct the item in %s."
                 .formatted(file, MANIFEST));
+      } else if (file != null && composed(nameOf(file)).equals(composed(nameOf(item.file())))) {
+        addListed(item, file);
+      } else {
+        bundle.warn("'%s' is not imported, because its file was removed.".formatted(item.name()));
       }
     }
-    return used;
+  }
+
+  private void addListed(Manifest.Item item, String file) {
+    remaining.remove(file);
+    Bytes data = Bytes.wrap(Objects.requireNonNull(archive.files().get(file)));
+    Content content = new Content(item.contentType(), data);
+    if (item.isEdited(data)) {
+      content = ContentTypes.withoutOutdatedCharset(content);
+    }
+    bundle.add(file, new Bundle.Item(item.name(), content, item.metadata()));
   }
 
   /** Adds a file that the manifest lacks. One that supplies an omitted secret becomes a secret. */
-  private static void addUnlisted(
-      String file, byte[] content, Set<String> omittedSecrets, Bundle.Builder bundle) {
+  private void addUnlisted(String file, byte[] content) {
     if (Archive.isGitFile(file)) {
       bundle.skip(file, "belongs to git");
     } else if (DirectoryArchive.isMetadataFile(file)) {
       bundle.reject(file, "An export has its metadata in " + MANIFEST + ".");
     } else if (!file.startsWith(FOLDER)) {
       bundle.skip(file, "is not in the folder " + FOLDER);
+    } else if (LEFTOVER.matcher(file).find()) {
+      bundle.skip(file, "was left by an editor or a file manager");
     } else {
-      String name = file.substring(FOLDER.length());
+      String name = itemName(file);
       var change = new MetadataChange(null, null, null, omittedSecrets.remove(name) ? true : null);
       Content typed = new Content(ContentTypes.of(name, content), Bytes.wrap(content));
       bundle.add(file, new Bundle.Item(name, typed, change, true));
     }
   }
 
-  /** Undoes the decomposition of accented letters in the file names of macOS. */
-  private static String composed(String file) {
-    return Normalizer.normalize(file, Normalizer.Form.NFC);
-  }
-
-  private static String withoutCase(String file) {
-    return composed(file).toLowerCase(Locale.ROOT);
+  /** Returns the name of a new file's item, in the folder of the items around it. */
+  private String itemName(String file) {
+    if (omittedSecrets.contains(file.substring(FOLDER.length()))) {
+      return file.substring(FOLDER.length());
+    }
+    String path = composed(file);
+    String folder = folderOf(path);
+    if (depth(folder) > Limits.PATH_DEPTH_MAX) {
+      return path.substring(FOLDER.length()); // The plan rejects it.
+    }
+    while (!folder.equals(FOLDER) && !itemFolders.containsKey(folder)) {
+      folder = parent(folder);
+    }
+    return itemFolders.getOrDefault(folder, "") + path.substring(folder.length());
   }
 }

@@ -2,6 +2,9 @@ package dev.muster.config.transfer.archive;
 
 import dev.muster.config.transfer.TransferException;
 import dev.muster.config.transfer.TransferLimits;
+import dev.muster.file.TextFiles;
+import dev.muster.format.FormatException;
+import dev.muster.format.TextEncoding;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -76,12 +79,17 @@ final class NacosMetadata {
 
   private static String text(String file, byte[] content) {
     TransferLimits.checkManifestSize(file, content);
-    return new String(content, StandardCharsets.UTF_8);
+    try {
+      return TextEncoding.decode(TextFiles.toPlainUtf8(content), StandardCharsets.UTF_8);
+    } catch (FormatException otherCharset) {
+      throw new TransferException(file, "The file is not valid UTF-8. Save it as UTF-8.");
+    }
   }
 
   private void readV1(String text) {
     text.lines()
-        .filter(line -> !line.isBlank())
+        .map(String::strip)
+        .filter(line -> !line.isEmpty())
         .forEach(
             line -> {
               int end = line.indexOf(V1_APPLICATION);

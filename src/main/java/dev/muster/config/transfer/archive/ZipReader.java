@@ -6,15 +6,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.CRC32;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
+import org.apache.commons.compress.archivers.zip.UnicodePathExtraField;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
@@ -30,6 +34,10 @@ import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
  */
 final class ZipReader {
   private final ZipFile zip;
+
+  /** Each entry is unpacked once, however many charsets are tried for the names. */
+  private final IdentityHashMap<ZipArchiveEntry, byte[]> contents = new IdentityHashMap<>();
+
   private long compressedBytesLeft;
   private long unpackedBytesLeft = TransferLimits.CONTENTS_BYTES_MAX;
 
@@ -45,43 +53,69 @@ final class ZipReader {
         && (bytes[2] == 3 || bytes[2] == 5);
   }
 
+  static Archive read(byte[] bytes) {
+    return read(bytes, StandardCharsets.UTF_8);
+  }
+
   /**
    * Unpacks an archive.
    *
+   * @param charset that of file names which are not UTF-8; see {@link ZipNames}
    * @throws TransferException if any part of it is unreadable
    */
-  static Archive read(byte[] bytes) {
+  static Archive read(byte[] bytes, Charset charset) {
     if (!isZip(bytes)) {
       throw new TransferException("The file is not a zip archive.");
     }
     try (var channel = new SeekableInMemoryByteChannel(bytes)) {
       int end = ZipDirectory.check(bytes);
-      String comment = utf8("its comment", ByteBuffer.wrap(bytes).position(end));
+      String comment = new String(bytes, end, bytes.length - end, StandardCharsets.UTF_8);
       // Without the comment, the library cannot mistake a part of it for the end record.
       var builder = ZipFile.builder().setSeekableByteChannel(channel.truncate(end));
       try (ZipFile zip = builder.setIgnoreLocalFileHeader(true).get()) {
-        return new ZipReader(zip, end).unpack(comment);
+        var reader = new ZipReader(zip, end);
+        return ZipNames.decode(names -> reader.unpack(comment, names), charset);
       }
     } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
       throw damaged("its directory cannot be read");
     }
   }
 
-  private Archive unpack(String comment) {
+  /** Returns the archive, or empty if a name is not valid in the charset. */
+  private Optional<Archive> unpack(String comment, Charset charset) {
     Map<String, byte[]> files = new LinkedHashMap<>();
     List<String> links = new ArrayList<>();
     for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
-      String name =
-          utf8("a file name", ByteBuffer.wrap(entry.getRawName()))
-              .replace('\\', '/')
-              .replaceFirst("^(?:\\./)++(?=.)", "");
+      String name;
+      try {
+        name = name(entry, charset).replace('\\', '/').replaceFirst("^(?:\\./)++(?=.)", "");
+      } catch (CharacterCodingException otherCharset) {
+        return Optional.empty();
+      }
       if (entry.isUnixSymlink()) { // A link's content is only a path on the source machine.
         links.add(name);
-      } else if (!name.endsWith("/") && files.put(name, content(name, entry)) != null) {
-        throw new TransferException(name, "The archive has this file twice.");
+      } else if (!name.endsWith("/")) {
+        byte[] content = contents.computeIfAbsent(entry, first -> content(name, entry));
+        if (files.put(name, content) != null) {
+          throw new TransferException(name, "The archive has this file twice.");
+        }
       }
     }
-    return new Archive(files, links, comment);
+    return Optional.of(new Archive(files, links, comment));
+  }
+
+  /** Decodes a name. An entry may declare it to be UTF-8, or repeat it in UTF-8 as WinRAR does. */
+  private static String name(ZipArchiveEntry entry, Charset undeclared)
+      throws CharacterCodingException {
+    byte[] name = entry.getRawName();
+    boolean isUtf8 = entry.getGeneralPurposeBit().usesUTF8ForNames();
+    if (entry.getExtraField(UnicodePathExtraField.UPATH_ID) instanceof UnicodePathExtraField path
+        && path.getNameCRC32() == checksum(name)) {
+      name = path.getUnicodeName();
+      isUtf8 = true;
+    }
+    Charset charset = isUtf8 ? StandardCharsets.UTF_8 : undeclared;
+    return charset.newDecoder().decode(ByteBuffer.wrap(name)).toString();
   }
 
   private byte[] content(String name, ZipArchiveEntry entry) {
@@ -126,9 +160,7 @@ final class ZipReader {
               ? raw
               : new InflaterInputStream(raw, inflater);
       boolean isComplete = in.readNBytes(content, 0, content.length) == content.length;
-      CRC32 checksum = new CRC32();
-      checksum.update(content);
-      return isComplete && in.read() == -1 && checksum.getValue() == entry.getCrc();
+      return isComplete && in.read() == -1 && checksum(content) == entry.getCrc();
     } catch (IOException unreadable) {
       return false;
     } finally {
@@ -136,12 +168,10 @@ final class ZipReader {
     }
   }
 
-  private static String utf8(String description, ByteBuffer bytes) {
-    try {
-      return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
-    } catch (CharacterCodingException malformed) {
-      throw damaged(description + " is not UTF-8");
-    }
+  private static long checksum(byte[] bytes) {
+    CRC32 checksum = new CRC32();
+    checksum.update(bytes);
+    return checksum.getValue();
   }
 
   static TransferException damaged(String detail) {

@@ -1,11 +1,14 @@
 package dev.muster.config.transfer.archive;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.transfer.Bundle;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the import of Consul exports. */
 class ConsulExportTest extends ArchiveFixture {
@@ -45,5 +48,18 @@ class ConsulExportTest extends ArchiveFixture {
     for (String other : List.of("", "{}", "[", "x", "null")) {
       assertRejected(BundleFormat.CONSUL, other.getBytes(StandardCharsets.UTF_8), "");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-1, unsigned",
+    "18446744073709551616, unsigned",
+    "\"42\", unsigned",
+    "NaN, 'Non-standard token ''NaN'' (line 1)'"
+  })
+  void rejectsInvalidFlags(String flags, String cause) {
+    byte[] export = ("[{\"key\":\"a\",\"flags\":" + flags + "}]").getBytes(StandardCharsets.UTF_8);
+    String problem = assertRejected(BundleFormat.CONSUL, export, "").get(0);
+    assertTrue(problem.contains(cause), problem);
   }
 }

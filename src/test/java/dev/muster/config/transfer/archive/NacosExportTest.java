@@ -7,8 +7,15 @@ import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.TransferLimits;
 import dev.muster.config.transfer.Zips;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the import of Nacos exports. */
 class NacosExportTest extends ArchiveFixture {
@@ -102,9 +109,6 @@ class NacosExportTest extends ArchiveFixture {
   @Test
   void rejectsMalformedNacosExport() {
     assertEquals(
-        List.of("x: Expected a path of the form group/dataId."),
-        assertRejected(BundleFormat.NACOS, Zips.of("x", ""), ""));
-    assertEquals(
         List.of("G1/a.yaml: Item 'G1/a.yaml' is already defined by DEFAULT_GROUP/G1/a.yaml."),
         assertRejected(
             BundleFormat.NACOS, Zips.of("DEFAULT_GROUP/G1/a.yaml", "", "G1/a.yaml", ""), ""));
@@ -147,5 +151,53 @@ class NacosExportTest extends ArchiveFixture {
           read(export).items().values().stream().map(item -> item.metadata().isSecret()).toList());
     }
     assertEquals(1, read(Zips.of("cipher-db.yml", "a: 1")).warnings().size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DEFAULT_GROUP/cart.yml, README.md, README.md, format=directory",
+    "out/DEFAULT_GROUP/cart.yml, out/README.md, README.md, format=directory",
+    "dev/DEFAULT_GROUP/cart.yml, README.md, dev/DEFAULT_GROUP/cart.yml, root=dev"
+  })
+  void theDefaultGroupIsNeverTakenForAFolder(
+      String file, String other, String refused, String option) {
+    byte[] zip = Zips.of(file, "a: 1", other, "text");
+
+    var problem = BundleFormat.detectAndRead(zip, ImportOptions.DEFAULT).problems().get(0);
+
+    assertEquals(refused, problem.file());
+    assertTrue(problem.message().contains(option), problem::message);
+    assertEquals(2, BundleFormat.DIRECTORY.read(zip, ImportOptions.DEFAULT).items().size());
+  }
+
+  @Test
+  void anExportWithoutMetadataMayBeInAFolder() {
+    Bundle bundle = read(Zips.of("out/DEFAULT_GROUP/cart.yml", "a: 1", "out/.gitignore", ""));
+    assertEquals(Set.of("cart.yml"), bundle.items().keySet());
+  }
+
+  @Test
+  void theCharsetAppliesToNamesAndToTheTypeText() {
+    Charset gbk = Charset.forName("GBK");
+    String metadata = "\uFEFFmetadata: [{dataId: 城市, group: DEFAULT_GROUP, type: text}]";
+    byte[] zip =
+        Zips.withNamesIn(
+            gbk,
+            Map.of(
+                "DEFAULT_GROUP/城市",
+                "上海".getBytes(gbk),
+                ".metadata.yml",
+                metadata.getBytes(StandardCharsets.UTF_16LE)));
+
+    Bundle bundle = BundleFormat.detectAndRead(zip, new ImportOptions("", "", gbk));
+
+    assertEquals("上海", Objects.requireNonNull(bundle.items().get("城市")).content().text());
+    assertTrue(assertRejected(BundleFormat.NACOS, zip, "").get(0).contains("charset=GBK"));
+  }
+
+  @Test
+  void theMetadataOfNacos1MayHaveAByteOrderMarkAndTrailingSpaces() {
+    Bundle bundle = read(Zips.of("G/a", "", ".meta.yml", "\uFEFFG.a.app=shop \r\n"));
+    assertEquals("shop", Objects.requireNonNull(bundle.items().get("G/a")).metadata().owner());
   }
 }

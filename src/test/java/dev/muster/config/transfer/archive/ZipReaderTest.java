@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.junit.jupiter.api.Test;
 
 class ZipReaderTest {
@@ -197,5 +199,19 @@ class ZipReaderTest {
   void skipsDirectoryEntries() {
     byte[] zip = Zips.of("a/", "\u0000".repeat(TransferLimits.CONTENTS_BYTES_MAX + 1), "b", "x");
     assertEquals(List.of("b"), List.copyOf(ZipReader.read(zip).files().keySet()));
+  }
+
+  @Test
+  void aNameMayBeRepeatedInUtf8() throws IOException {
+    var out = new ByteArrayOutputStream();
+    try (var zip = new ZipArchiveOutputStream(out)) {
+      zip.setEncoding("GBK");
+      zip.setCreateUnicodeExtraFields(ZipArchiveOutputStream.UnicodeExtraFieldPolicy.ALWAYS);
+      zip.setComment("注释");
+      zip.putArchiveEntry(new ZipArchiveEntry("上海.yaml"));
+      zip.closeArchiveEntry();
+    }
+    assertEquals(
+        List.of("上海.yaml"), List.copyOf(ZipReader.read(out.toByteArray()).files().keySet()));
   }
 }

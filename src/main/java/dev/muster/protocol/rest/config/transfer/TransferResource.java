@@ -107,7 +107,7 @@ public class TransferResource {
       @Parameter(description = "Import only this folder of the archive, with names relative to it")
           @RestQuery
           @Nullable String root,
-      @Parameter(description = "The charset of text files that are not valid UTF-8")
+      @Parameter(description = "The charset of text files and file names that are not valid UTF-8")
           @RestQuery
           @DefaultValue("UTF-8")
           String charset) {

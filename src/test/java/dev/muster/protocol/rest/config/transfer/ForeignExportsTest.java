@@ -14,6 +14,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Imports exports in the formats of Nacos, Consul and Apollo through the REST API. */
@@ -268,7 +269,8 @@ class ForeignExportsTest {
             .getBytes(StandardCharsets.UTF_8);
     importArchive(namespace, "", export)
         .statusCode(422)
-        .body("problems.file", contains("latin.properties"));
+        .body("problems.file", contains("latin.properties"))
+        .body("problems[0].message", containsString("charset"));
     importArchive(namespace, "?charset=nope", export)
         .statusCode(400)
         .body("parameter", equalTo("charset"));
@@ -279,5 +281,26 @@ class ForeignExportsTest {
           .then()
           .body("value", equalTo("é"));
     }
+  }
+
+  @Test
+  void aConsulKeyKeepsItsFlagsAndItsItemsOtherLabels() {
+    String namespace = Http.createNamespace();
+    given().body("1").put(Http.itemPath(namespace, "a") + "?labels=zone=eu").then().statusCode(201);
+    for (String flags : List.of("42", "18446744073709551615", "0")) {
+      byte[] export =
+          ("[{\"key\": \"a\", \"value\": \"MQ==\", \"flags\": " + flags + "}]")
+              .getBytes(StandardCharsets.UTF_8);
+      importArchive(namespace, "", export).body("replaced", equalTo(1));
+      importArchive(namespace, "", export).body("unchanged", equalTo(1));
+      given()
+          .get("/ns/" + namespace + "/v1/kv/a")
+          .then()
+          .body(containsString("\"Flags\":" + flags + ","));
+    }
+    given()
+        .get(Http.API + "/namespaces/" + namespace + "/metadata/a")
+        .then()
+        .body("labels", equalTo(Map.of("zone", "eu")));
   }
 }
