@@ -8,6 +8,7 @@ import dev.muster.config.history.Renaming;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.item.NewItemNames;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -65,8 +66,7 @@ public final class Rename {
 
   /** Returns an item as plain text, so that a secret is encrypted for its new name. */
   private static ItemVersion moved(String oldName, CurrentItem target) {
-    String name = target.name();
-    if (target.node() != null) {
+    String name = target.name(); NewItemNames.checkNew(name); if (target.node() != null) {
       throw exists(name);
     }
     if (target.state().tree().find(Configs.path(target.namespace(), name)) != null) {

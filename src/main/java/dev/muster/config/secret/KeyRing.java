@@ -29,7 +29,8 @@ public final class KeyRing implements MasterKeys {
 
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
-  private static final String CONFIG_HINT = "Set muster.secrets.key-file or muster.secrets.keys";
+  private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*#.*");
+ private static final String CONFIG_HINT = "Set muster.secrets.key-file or muster.secrets.keys";
 
   /** Written instead of the key material if the key command manages the key. */
   private static final String COMMAND = "command";
@@ -104,7 +105,7 @@ public final class KeyRing implements MasterKeys {
   private List<ListedKey> read() {
     List<ListedKey> keys = new ArrayList<>();
     int number = 0;
-    for (String part : text.get().split("[,\\r\\n]", -1)) {
+    for (String part : COMMENT.matcher(text.get()).replaceAll("").split("[,\\r\\n]", -1)) {
       String entry = part.strip();
       if (entry.isEmpty() || entry.startsWith("#")) {
         continue;

@@ -121,6 +121,9 @@ public final class InvalidFiles {
         isOversized(item) || isStored
             ? null
             : ContentValidator.checkSyntaxUnlessBlank(name, content);
+        if (malformed != null && (item.metadata().isSecret() || Releases.wasSecret(state, namespace, name))) {
+      malformed = ContentValidator.withoutQuotes(malformed);
+    }
     if (malformed == null) {
       boolean keepsBytes = mayReplace(existing) && content.isUndeclaredUtf16(name);
       items.put(name, keepsBytes ? item.withType(content.withCharset("UTF-16").type()) : item);

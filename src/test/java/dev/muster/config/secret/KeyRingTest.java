@@ -67,4 +67,11 @@ class KeyRingTest {
     KeyRing wrong = KeyRing.of(namesake, null);
     assertThrows(SecretException.class, () -> wrong.unwrap("a", wrapped, new byte[0]));
   }
+
+  @Test
+  void aCommentMayHaveCommas() {
+    String text = "# retired, do not use: " + TestMasterKeys.text("a", "b") + "\r" + TestMasterKeys.text("c");
+
+    assertEquals("c", KeyRing.of(text, null).currentId());
+  }
 }

@@ -11,8 +11,6 @@ import java.util.regex.Pattern;
 
 /** Infers the content type of an imported file. */
 public final class ContentTypes {
-  private static final Pattern CHARSET = Pattern.compile("(?i)\\s*;\\s*charset=[^;]*");
-
   private ContentTypes() {}
 
   /**
@@ -31,7 +29,7 @@ public final class ContentTypes {
     if (!Format.ofContentType(edited.type()).isText()) {
       return edited;
     }
-    var undeclared = new Content(CHARSET.matcher(edited.type()).replaceAll(""), edited.data());
+    Content undeclared = edited.withCharset(null);
     boolean isUtf16 = TextFiles.isUtf16(edited.data().array());
     boolean wasUtf16 = edited.type().toLowerCase(Locale.ROOT).contains("utf-16");
     String asDeclared = edited.text();
