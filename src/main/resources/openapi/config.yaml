@@ -128,6 +128,7 @@ Diff:
   to: The release on the new side; absent if that side is the request body or empty
   same: Whether both sides are identical
   unified: The differences as a unified diff; absent for binary content
+  note: Says so if the texts differ only in their line endings or byte order marks; otherwise absent
   rows: The rows of a side-by-side diff; only with `rows=true` and text content
   keys: The properties that differ, regardless of order and format; absent unless both sides can be read as properties
   problems: The syntax and schema errors in the request body; absent when releases are compared
@@ -262,6 +263,7 @@ EffectiveProperty:
   value: The value as text, with references resolved unless `resolve=false`
   item: The item whose definition takes effect
   revision: That item's revision; 0 for unpublished content in a preview
+  document: The profiles of the document that defines it, such as `qa`, or `*` if it has none. An edit selects the document by this name
   raw: The value as written; absent if it equals `value`
   references: The keys that were looked up to resolve the value, in order
   overrides: The definitions in lower layers that this one overrides, nearest first

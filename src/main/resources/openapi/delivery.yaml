@@ -20,13 +20,14 @@ ProposedChange:
   secret: Makes the item a secret; an existing secret stays one
   base: The item's revision that the change is based on; the current one if omitted
   property: Edits one property of an existing item and preserves the rest of its text
-  properties: Edits several properties of `content` or, without it, of the existing item. Their lines refer to the text before any of these edits
+  properties: Edits several properties of `content` or, without it, of the existing item. Their documents and lines refer to the text before any of these edits
 
 PropertyChange:
   key: The property's dotted key
   value: The new value; omit it when deleting
   delete: Deletes the property
-  line: A line of the document to edit, in a multi-document file
+  document: The profiles of the document to edit, such as `qa`, or `*` for the one without any
+  line: A line of the document to edit. It needs `base` or a content, and excludes `document`
 
 PlannedRollout:
   steps: The percentages of clients with the time at each, such as `5:10m,25:1h,100`; must end with 100. `none` means no canary, whatever the namespace's default is

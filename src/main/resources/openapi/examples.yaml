@@ -87,6 +87,7 @@ getEffective:
           item: checkout-prod.yaml
           revision: 6
           line: 1
+          document: "*"
           references: []
           overrides: [{item: application.yaml, line: 1, value: db1}]
       unresolved: []

@@ -40,7 +40,13 @@ record NamespaceDiff(ApiClient api, String from, String to) {
         differences.add(difference.put("action", source == null ? "delete" : "create"));
       } else if (!Arrays.equals(content(source), content(target))
           || !source.path("contentType").equals(target.path("contentType"))) {
-        differences.add(difference.put("action", "replace").set("keys", keys(name, source)));
+        JsonNode diff = diff(name, source);
+        difference.put("action", "replace");
+        diff.path("keys").forEach(difference.putArray("keys")::add);
+        if (diff.hasNonNull("note")) {
+          difference.set("note", diff.path("note"));
+        }
+        differences.add(difference);
       }
     }
     return differences;
@@ -58,15 +64,13 @@ record NamespaceDiff(ApiClient api, String from, String to) {
     return items;
   }
 
-  private JsonNode keys(String name, JsonNode source) {
-    JsonNode diff =
-        api.json(
-            new ApiRequest("POST", "namespaces", to, "diff")
-                .appendPath(name.split("/", -1))
-                .linearizable()
-                .header("Content-Type", source.path("contentType").asText())
-                .body(BodyPublishers.ofByteArray(content(source))));
-    return diff.hasNonNull("keys") ? diff.path("keys") : ApiClient.JSON.createArrayNode();
+  private JsonNode diff(String name, JsonNode source) {
+    return api.json(
+        new ApiRequest("POST", "namespaces", to, "diff")
+            .appendPath(name.split("/", -1))
+            .linearizable()
+            .header("Content-Type", source.path("contentType").asText())
+            .body(BodyPublishers.ofByteArray(content(source))));
   }
 
   private static byte[] content(JsonNode item) {

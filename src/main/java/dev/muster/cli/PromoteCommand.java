@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,6 +35,13 @@ final class PromoteCommand implements Callable<Integer> {
       description = "Promote one key of an item. Can be repeated.")
   List<String> itemsAndKeys = new ArrayList<>();
 
+  @Option(
+      names = "--document",
+      paramLabel = "PROFILES",
+      description =
+          "Promote the keys only in the document for these profiles; * is the one without any.")
+  @Nullable String document;
+
   @Mixin PlanOptions plan = new PlanOptions();
   @Mixin AttributionOptions attribution = new AttributionOptions();
 
@@ -47,6 +55,9 @@ final class PromoteCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (document != null && (itemsAndKeys.isEmpty() || !items.isEmpty())) {
+      throw new CliException("--document needs --key ITEM KEY, and no whole item.");
+    }
     if (items.isEmpty() && itemsAndKeys.isEmpty()) {
       return listDifferences();
     }
@@ -69,7 +80,12 @@ final class PromoteCommand implements Callable<Integer> {
     }
     List<Map<String, ?>> picks = new ArrayList<>();
     items.stream().distinct().forEach(item -> picks.add(Map.of("name", item)));
-    keys.forEach((item, picked) -> picks.add(Map.of("name", item, "keys", picked)));
+    keys.forEach(
+        (item, picked) ->
+            picks.add(
+                document == null
+                    ? Map.of("name", item, "keys", picked)
+                    : Map.of("name", item, "keys", picked, "document", document)));
     return picks;
   }
 
@@ -79,6 +95,9 @@ final class PromoteCommand implements Callable<Integer> {
     List<String> lines = new ArrayList<>();
     for (JsonNode item : differences) {
       lines.add(item.path("action").asText() + " " + item.path("name").asText());
+      if (item.hasNonNull("note")) {
+        lines.add("  " + item.path("note").asText());
+      }
       for (JsonNode key : item.path("keys")) {
         lines.add(
             PlanText.change(

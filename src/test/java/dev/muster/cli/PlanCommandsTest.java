@@ -177,10 +177,17 @@ class PlanCommandsTest extends CliFixture {
 
     exits(1, "promote", "--from", staging, "web.yaml", "--key", "web.yaml", "a:b");
     exits(2, "promote", "--from", staging, "--key", "web.yaml");
+    exits(1, "promote", "--from", staging, "--key", "web.yaml", "a:b", "--document", "qa");
+    exits(1, "promote", "--from", staging, "web.yaml", "--document", "*");
     ok("promote", "--from", staging, "--key", "web.yaml", "a:b", "new.txt");
     assertEquals("timeout: 5\na:b: 1\n", ok("config", "get", "web.yaml").out());
     ok("promote", "--from", staging, "web.yaml", "web+zone-a.yaml");
     assertEquals("", ok("promote", "--from", staging).out());
+
+    Http.put(staging, "web.yaml", "timeout: 9\r\n'a:b': 1\r\n");
+    assertEquals(
+        "replace web.yaml\n  Only the line endings differ: LF before, CRLF after.\n",
+        exits(3, "promote", "--from", staging).out());
   }
 
   @Test

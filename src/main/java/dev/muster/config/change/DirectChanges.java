@@ -23,6 +23,8 @@ import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.format.Format;
+import dev.muster.format.edit.DocumentChoice;
+import dev.muster.format.edit.ValueEdit;
 import dev.muster.format.parse.Syntax;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Guard;
@@ -172,12 +174,12 @@ public class DirectChanges {
     return publish(namespace, item, ItemEdits.setMetadata(change), publication, precondition);
   }
 
-  /** Applies a JSON merge patch (RFC 7396) to the JSON or YAML document at {@code line}. */
+  /** Applies a JSON merge patch (RFC 7396) to a JSON or YAML document. */
   public CompletableFuture<WriteResult> patch(
       String namespace,
       String item,
       byte[] patch,
-      int line,
+      DocumentChoice document,
       Publication publication,
       Precondition precondition) {
     return ParseExecutor.run(
@@ -186,7 +188,11 @@ public class DirectChanges {
             problems ->
                 problems.isEmpty()
                     ? publish(
-                        namespace, item, ItemEdits.patch(patch, line), publication, precondition)
+                        namespace,
+                        item,
+                        ItemEdits.patch(patch, document),
+                        publication,
+                        precondition)
                     : CompletableFuture.completedFuture(
                         new Rejected(
                             ErrorCode.INVALID_JSON,
@@ -194,19 +200,16 @@ public class DirectChanges {
                             Map.of("problems", problems))));
   }
 
-  /**
-   * Sets one property of the properties, YAML or JSON document at {@code line}, preserving the rest
-   * of the text.
-   */
+  /** Sets one property of a properties, YAML or JSON document, preserving the rest of the text. */
   public CompletableFuture<WriteResult> setProperty(
       String namespace,
       String item,
       String key,
       String value,
-      int line,
+      DocumentChoice document,
       Publication publication,
       Precondition precondition) {
-    ItemEdit edit = ItemEdits.setProperty(key, value, line);
+    ItemEdit edit = ItemEdits.editValue(new ValueEdit(key, value, document));
     return publish(namespace, item, edit, publication, precondition);
   }
 
@@ -215,10 +218,10 @@ public class DirectChanges {
       String namespace,
       String item,
       String key,
-      int line,
+      DocumentChoice document,
       Publication publication,
       Precondition precondition) {
-    ItemEdit edit = ItemEdits.removeProperty(key, line);
+    ItemEdit edit = ItemEdits.editValue(new ValueEdit(key, null, document));
     return publish(namespace, item, edit, publication, precondition);
   }
 

@@ -13,14 +13,15 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
+import dev.muster.format.edit.DocumentChoice;
 import dev.muster.format.edit.MergePatch;
-import dev.muster.format.edit.SingleProperty;
-import dev.muster.format.parse.Document;
+import dev.muster.format.edit.ValueEdit;
 import dev.muster.format.parse.Documents;
 import dev.muster.store.core.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
@@ -97,54 +98,29 @@ public final class ItemEdits {
         : new Promotion(rollout);
   }
 
-  /** Applies a JSON merge patch to the document at {@code line}. */
-  static ItemEdit patch(byte[] patch, int line) {
+  /** Applies a JSON merge patch to one document. */
+  static ItemEdit patch(byte[] patch, DocumentChoice document) {
     return new PartialEdit(
         patch.length,
         Format::isPatchable,
-        documents -> Optional.of(MergePatch.apply(documents.at(line), patch)));
+        documents -> Optional.of(MergePatch.apply(document.in(documents), patch)));
   }
 
-  public static ItemEdit setProperty(String key, String value, int line) {
-    return propertyEdit(key, value, line);
+  static ItemEdit editValue(ValueEdit edit) {
+    return valueEdits(List.of(edit));
   }
 
-  public static ItemEdit removeProperty(String key, int line) {
-    return propertyEdit(key, null, line);
+  /** Returns an item's content with edited values. Fails if it cannot be edited in this way. */
+  public static Content withValues(String item, Content content, List<ValueEdit> edits) {
+    return edits.isEmpty() ? content : valueEdits(edits).edit(item, content).content();
   }
 
-  /**
-   * Returns an item's content with one property set, or removed if the value is null.
-   *
-   * <p>Fails if the content cannot be edited in this way.
-   */
-  public static Content withProperty(
-      String item, Content content, String key, @Nullable String value, int line) {
-    return propertyEdit(key, value, line).edit(item, content).content();
-  }
-
-  private static PartialEdit propertyEdit(String key, @Nullable String value, int line) {
-    if (value == null) {
-      return new PartialEdit(
-          0,
-          Format::isEditable,
-          documents ->
-              documents
-                  .forKey(key, line)
-                  .flatMap(document -> SingleProperty.remove(document, key))
-                  .flatMap(ItemEdits::inPlace));
-    }
+  private static PartialEdit valueEdits(List<ValueEdit> edits) {
     return new PartialEdit(
-        value.length(),
+        edits.stream().mapToInt(edit -> Objects.toString(edit.value(), "").length()).sum(),
         Format::isEditable,
-        documents -> {
-          Document target = documents.forKey(key, line).orElseGet(() -> documents.at(line));
-          return inPlace(SingleProperty.set(target, key, value));
-        });
-  }
-
-  private static Optional<MergePatch.Patched> inPlace(String text) {
-    return Optional.of(new MergePatch.Patched(text, true));
+        documents ->
+            ValueEdit.applyAll(documents, edits).map(text -> new MergePatch.Patched(text, true)));
   }
 
   private record Deletion(long undoneCreation) implements ItemEdit {

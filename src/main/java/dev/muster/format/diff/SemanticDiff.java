@@ -2,11 +2,13 @@ package dev.muster.format.diff;
 
 import dev.muster.format.Format;
 import dev.muster.format.Property;
+import dev.muster.format.parse.DocumentName;
 import dev.muster.format.parse.Documents;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +23,16 @@ public final class SemanticDiff {
   /**
    * A key that differs.
    *
+   * @param document the name of its document
    * @param before null if the key was added
    * @param after null if the key was removed
    */
   public record KeyChange(
-      String key, KeyChangeKind kind, @Nullable Property before, @Nullable Property after) {}
+      String document,
+      String key,
+      KeyChangeKind kind,
+      @Nullable Property before,
+      @Nullable Property after) {}
 
   /**
    * Returns removed and changed keys in the old file's order, then added keys in the new file's
@@ -49,6 +56,8 @@ public final class SemanticDiff {
     boolean byCondition = before.all().size() > 1 || after.all().size() > 1;
     Map<DocumentKey, Property> oldProperties = properties(before, byCondition);
     Map<DocumentKey, Property> newProperties = properties(after, byCondition);
+    String single = byCondition ? "" : DocumentName.of(newProperties.values());
+    Function<DocumentKey, String> document = key -> byCondition ? key.condition().text() : single;
     if (skipsMoves) {
       removeMoved(oldProperties, newProperties);
     }
@@ -57,15 +66,19 @@ public final class SemanticDiff {
         (key, old) -> {
           Property current = newProperties.get(key);
           if (current == null) {
-            changes.add(new KeyChange(key.name(), KeyChangeKind.REMOVED, old, null));
+            changes.add(
+                new KeyChange(document.apply(key), key.name(), KeyChangeKind.REMOVED, old, null));
           } else if (typed ? !old.hasSameValue(current) : !old.value().equals(current.value())) {
-            changes.add(new KeyChange(key.name(), KeyChangeKind.CHANGED, old, current));
+            changes.add(
+                new KeyChange(
+                    document.apply(key), key.name(), KeyChangeKind.CHANGED, old, current));
           }
         });
     newProperties.forEach(
         (key, current) -> {
           if (!oldProperties.containsKey(key)) {
-            changes.add(new KeyChange(key.name(), KeyChangeKind.ADDED, null, current));
+            changes.add(
+                new KeyChange(document.apply(key), key.name(), KeyChangeKind.ADDED, null, current));
           }
         });
     return List.copyOf(changes);

@@ -4,6 +4,7 @@ import com.github.difflib.DiffUtils;
 import com.github.difflib.algorithm.myers.MyersDiffWithLinearSpace;
 import com.github.difflib.patch.AbstractDelta;
 import dev.muster.format.FormatLimits;
+import dev.muster.format.TextEncoding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,11 +42,13 @@ public final class TextDiff {
   private final List<String> oldLines;
   private final List<String> newLines;
   private final List<Block> blocks;
+  private final @Nullable String note;
 
   private TextDiff(String before, String after) {
     this.oldLines = lines(before);
     this.newLines = lines(after);
     this.blocks = blocks(oldLines, newLines);
+    this.note = invisibleChange(before, after);
   }
 
   public static TextDiff between(String before, String after) {
@@ -107,6 +110,40 @@ public final class TextDiff {
     return blocks.isEmpty();
   }
 
+  /** Returns the {@link #invisibleChange} between the texts, or null. */
+  public @Nullable String note() {
+    return note;
+  }
+
+  /**
+   * Describes the difference between two texts that look the same. Returns null if they are equal,
+   * or differ in more than their line endings and byte order marks.
+   */
+  public static @Nullable String invisibleChange(String before, String after) {
+    if (before.equals(after) || !visible(before).equals(visible(after))) {
+      return null;
+    }
+    String oldText = TextEncoding.withoutBom(before);
+    String newText = TextEncoding.withoutBom(after);
+    if (oldText.equals(newText)) {
+      return "Only the byte order mark differs.";
+    }
+    boolean hasSameMark = before.length() - oldText.length() == after.length() - newText.length();
+    return "Only the line endings%s differ: %s before, %s after."
+        .formatted(hasSameMark ? "" : " and the byte order mark", endings(before), endings(after));
+  }
+
+  private static String visible(String text) {
+    return TextEncoding.withoutBom(text).replace("\r\n", "\n");
+  }
+
+  private static String endings(String text) {
+    if (!text.contains("\r\n")) {
+      return "LF";
+    }
+    return text.replace("\r\n", "").contains("\n") ? "mixed" : "CRLF";
+  }
+
   /** Returns every line of both texts, side by side. */
   public List<Row> rows() {
     List<Row> rows = new ArrayList<>();
@@ -142,7 +179,8 @@ public final class TextDiff {
   }
 
   /**
-   * Returns a unified diff for {@code patch}, or an empty string if the texts are equal.
+   * Returns a unified diff for {@code patch}, or an empty string if the texts are equal. The {@link
+   * #note} follows the range of each hunk, where {@code patch} ignores it.
    *
    * @param contextLines the number of unchanged lines around each change
    */
@@ -174,7 +212,7 @@ public final class TextDiff {
     appendRange(out, first.oldStart() - before, last.oldEnd() + after);
     out.append(" +");
     appendRange(out, first.newStart() - before, last.newEnd() + after);
-    out.append(" @@\n");
+    out.append(note == null ? " @@\n" : " @@ " + note + "\n");
     int oldIndex = first.oldStart() - before;
     for (Block block : hunk) {
       appendLines(out, ' ', oldLines.subList(oldIndex, block.oldStart()));

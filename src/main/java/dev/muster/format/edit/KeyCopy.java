@@ -5,24 +5,20 @@ import dev.muster.format.FormatException;
 import dev.muster.format.ParseStrings;
 import dev.muster.format.Property;
 import dev.muster.format.Property.ValueKind;
+import dev.muster.format.Values;
 import dev.muster.format.parse.Document;
 import dev.muster.format.parse.Documents;
 import dev.muster.format.parse.Documents.Flattened;
 import dev.muster.format.parse.PropertyView;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,85 +36,47 @@ public final class KeyCopy {
   private long parsedChars;
 
   /**
-   * Returns the target's new text. A key without a value of its own selects all keys below it. In
-   * files with several documents, a key is copied between each pair of documents that {@link
-   * Documents#byCondition} matches.
+   * Returns the target's new text. A key without a value of its own selects all keys below it. A
+   * key is copied between documents with the same name, and a new one brings its comments.
    *
    * @throws FormatException if neither file has a key, or if it cannot be copied by itself
    */
-  public String copy(Documents source, Documents target, Collection<String> keys) {
+  public String copy(Documents source, Documents target, Collection<SelectedKey> keys) {
     String text = target.all().get(0).text();
     charge(text);
     charge(source.all().get(0).text());
-    boolean hasSeveral = source.all().size() > 1 || target.all().size() > 1;
-    Map<Documents.Condition, Flattened> sources = source.byCondition(hasSeveral);
-    Map<Documents.Condition, Flattened> targets = target.byCondition(hasSeveral);
-    Set<String> selected =
-        select(Stream.concat(sources.values().stream(), targets.values().stream()), keys);
-    sources.forEach(
-        (condition, document) -> {
-          if (!targets.containsKey(condition)) {
-            requireUnselected(document, selected);
-          }
-        });
-
-    // Last document first: one that becomes empty disappears, which shifts the later indexes.
-    var pairs = new ArrayList<>(targets.entrySet());
-    for (int i = pairs.size() - 1; i >= 0; i--) {
-      text = copy(sources.get(pairs.get(i).getKey()), pairs.get(i).getValue(), text, selected);
+    for (var route : KeyRoutes.of(source, target, keys).entrySet()) {
+      text = copy(route.getKey().source(), route.getKey().target(), text, route.getValue());
     }
     return text;
   }
 
-  /** Expands the keys to those of the properties that they select. */
-  private static Set<String> select(Stream<Flattened> documents, Collection<String> keys) {
-    NavigableMap<String, Boolean> hasValue = new TreeMap<>();
-    documents
-        .flatMap(document -> document.properties().values().stream())
-        .forEach(found -> hasValue.merge(found.key(), !isEmpty(found), Boolean::logicalOr));
-    Set<String> selected = new HashSet<>();
-    for (String key : new TreeSet<>(keys)) {
-      Set<String> matches = new HashSet<>(hasValue.subMap(key, true, key, true).keySet());
-      if (!hasValue.getOrDefault(key, false)) {
-        matches.addAll(hasValue.subMap(key + '.', key + (char) ('.' + 1)).keySet());
-        matches.addAll(hasValue.subMap(key + '[', key + (char) ('[' + 1)).keySet());
-      }
-      if (matches.isEmpty()) {
-        throw new FormatException(
-            "Neither version has the key '" + ParseStrings.shorten(key) + "'.");
-      }
-      selected.addAll(matches);
-    }
-    return selected;
-  }
-
-  private static void requireUnselected(Flattened unmatched, Set<String> selected) {
-    for (Property property : unmatched.properties().values()) {
-      if (selected.contains(property.key())) {
-        throw new FormatException(
-            "The key '%s' is in a document that only the source has, at line %d."
-                .formatted(ParseStrings.shorten(property.key()), property.line()));
-      }
-    }
-  }
-
   private String copy(@Nullable Flattened source, Flattened target, String text, Set<String> keys) {
     Map<String, Property> from = source == null ? Map.of() : source.properties();
-    NavigableSet<String> changed = new TreeSet<>();
-    Stream.concat(from.keySet().stream(), target.properties().keySet().stream())
-        .filter(key -> keys.contains(key) && !isSame(from.get(key), target.properties().get(key)))
-        .forEach(changed::add);
+    NavigableSet<String> changed = new TreeSet<>(keys);
+    changed.removeIf(key -> isSame(from.get(key), target.properties().get(key)));
     if (changed.isEmpty()) {
       return text;
     }
-    Document document = target.document();
-    if (document.format() == Format.PROPERTIES) {
-      return copyProperties(from, document, text, changed);
+    Document before = reparse(target.document(), text);
+    String edited;
+    if (before.format() == Format.PROPERTIES) {
+      edited = copyProperties(from, before, text, changed);
+    } else {
+      edited = TreeCopy.copy(source == null ? null : source.document(), before, changed);
+      verify(from, PropertyView.of(before), PropertyView.of(reparse(before, edited)), changed);
     }
-    String edited =
-        TreeCopy.copy(source == null ? null : source.document(), reparse(document, text), changed);
-    verify(from, target.properties(), PropertyView.of(reparse(document, edited)), changed);
-    return edited;
+    if (source == null || target.properties().keySet().containsAll(changed)) {
+      return edited;
+    }
+    charge(source.document().text());
+    return withComments(source.document(), before, reparse(before, edited));
+  }
+
+  /** Adds the comments of new keys, unless they would become a part of the value before them. */
+  private String withComments(Document source, Document before, Document after) {
+    String text = CommentCopy.copy(source, before, after);
+    return Values.contentEquals(after.root(), reparse(after, text).root()) ? text : after.text();
   }
 
   /** Sets keys before it removes any, so that the document exists throughout. */
@@ -177,7 +135,7 @@ public final class KeyCopy {
     }
   }
 
-  private static boolean isEmpty(Property property) {
+  static boolean isEmpty(Property property) {
     return EMPTY_KINDS.contains(property.kind());
   }
 

@@ -8,21 +8,29 @@ import dev.muster.format.parse.PropertiesReader.Entry;
 import java.util.List;
 import java.util.Optional;
 
-/** Sets or removes one key of a properties file and leaves all other bytes unchanged. */
+/**
+ * Sets or removes one key of a properties file and leaves all other bytes unchanged.
+ *
+ * <p>If all keys and values are written in ASCII, so are new ones. The file's reader may be Java's
+ * {@code Properties}, which takes any other byte for ISO-8859-1.
+ */
 final class PropertiesEditor {
   static String set(Document document, String key, String value) {
     String text = document.text();
     SourceText source = new SourceText(text);
-    List<Entry> definitions = definitions(PropertiesReader.allEntries(source), document, key);
+    List<List<Entry>> documents = PropertiesReader.allEntries(source);
+    boolean ascii =
+        documents.stream()
+            .flatMap(List::stream)
+            .allMatch(each -> isAscii(text.substring(each.keySpan().start(), each.valueEnd())));
+    List<Entry> definitions = definitions(documents, document, key);
     if (definitions.isEmpty()) {
+      String line = ascii ? toAscii(line(key, value)) : line(key, value);
       // The end of the file may belong to another document.
       int end = source.nextLineStart(document.root().span().end());
       return text.indexOf("---", end) < 0
-          ? appendLine(source, line(key, value))
-          : text.substring(0, end)
-              + line(key, value)
-              + source.lineTerminator()
-              + text.substring(end);
+          ? appendLine(source, line)
+          : text.substring(0, end) + line + source.lineTerminator() + text.substring(end);
     }
     Entry entry = definitions.get(definitions.size() - 1);
     if (entry.value().equals(value)) {
@@ -30,9 +38,10 @@ final class PropertiesEditor {
     }
     String separator = entry.bare() ? "=" : "";
     boolean afterWhitespace = !entry.separated() && !entry.bare();
+    String escaped = escapeValue(value, afterWhitespace);
     return text.substring(0, entry.valueStart())
         + separator
-        + escapeValue(value, afterWhitespace)
+        + (ascii ? toAscii(escaped) : escaped)
         + text.substring(entry.valueEnd());
   }
 
@@ -82,14 +91,33 @@ final class PropertiesEditor {
     String text = source.text();
     String terminator = source.lineTerminator();
     String end = text.isEmpty() || text.endsWith("\n") || text.endsWith("\r") ? "" : terminator;
-    int backslashes = text.length();
+    int lineEnd = source.lineEnd(source.lineStart(source.lineOf(Math.max(0, text.length() - 1))));
+    int backslashes = lineEnd;
     while (backslashes > 0 && text.charAt(backslashes - 1) == '\\') {
       backslashes--;
     }
-    if ((text.length() - backslashes) % 2 == 1) {
+    if ((lineEnd - backslashes) % 2 == 1) {
       end += terminator; // A blank line ends the last line's continuation.
     }
     return text + end + line + terminator;
+  }
+
+  static boolean isAscii(String text) {
+    return text.chars().allMatch(c -> c < 0x80);
+  }
+
+  /** Replaces the chars outside ASCII by Unicode escapes. */
+  static String toAscii(String text) {
+    StringBuilder out = new StringBuilder();
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c < 0x80) {
+        out.append(c);
+      } else {
+        escape(out, c, true);
+      }
+    }
+    return out.toString();
   }
 
   private static String escapeKey(String key) {

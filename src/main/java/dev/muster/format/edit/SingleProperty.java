@@ -32,8 +32,8 @@ public final class SingleProperty {
    * Sets one property in a properties, YAML or JSON file. Comments, order, blank lines, line
    * endings, quotes and escapes are preserved.
    *
-   * <p>In YAML and JSON, an existing string stays a string. Any other value becomes a number, a
-   * boolean or null if it is such a JSON literal, and a string otherwise.
+   * <p>In YAML and JSON, an existing string stays a string. Any other value becomes a number or a
+   * boolean if it is such a JSON literal, and a string otherwise.
    *
    * <p>A new key is appended to the document in a properties file. In YAML and JSON it becomes the
    * last member of the deepest existing mapping on its path, with the remaining segments nested.
@@ -46,12 +46,9 @@ public final class SingleProperty {
   public static String set(Document document, String key, String value) {
     requireEditable(document, key);
     ParseStrings.requirePairedSurrogates(value, Span.ofLine(0, 0));
-    String text =
-        document.format() == Format.PROPERTIES
-            ? PropertiesEditor.set(document, key, value)
-            : setInTree(document, key, value);
-    Document.parseAll(document.format(), text); // Checks the limits again.
-    return text;
+    return document.format() == Format.PROPERTIES
+        ? setInProperties(document, key, value)
+        : setInTree(document, key, value);
   }
 
   /**
@@ -121,22 +118,35 @@ public final class SingleProperty {
             .formatted(ParseStrings.shorten(key), verb, cause.getMessage()));
   }
 
+  /** Parses the result again, which also checks the limits. */
+  private static String setInProperties(Document document, String key, String value) {
+    String text = PropertiesEditor.set(document, key, value);
+    Value expected =
+        Values.with((Mapping) document.root(), key, Values.scalar(ScalarType.STRING, value));
+    List<Document> edited = Document.parseAll(Format.PROPERTIES, text);
+    if (!Values.contentEquals(edited.get(document.index()).root(), expected)) {
+      throw notInPlace("set", key, new NotInPlaceException("the file ends with a backslash"));
+    }
+    return text;
+  }
+
   private static String setInTree(Document document, String key, String value) {
     KeyPath path = KeyPath.resolve(document.root(), key);
     TreeEditor editor = new TreeEditor(document);
     try {
       if (path.isFound()) {
         Scalar newValue = replacement(path.last(), key, value);
-        // 007 and 7 are the same integer, but not the same property value.
-        if (Values.contentEquals(path.last(), newValue)
-            && get(document, key).filter(old -> old.value().equals(newValue.text())).isPresent()) {
+        // The property decides, because 007 and 7 are the same integer but different values.
+        if (path.last() instanceof Scalar scalar
+            && !Values.isNull(scalar)
+            && get(document, key).filter(old -> old.value().equals(value)).isPresent()) {
           return document.text();
         }
         Span container = innermostContainerSpan(document.root(), path.steps());
         editor.replace(path.last(), newValue, container);
         return editor.result(with(document.root(), path.steps(), newValue));
       }
-      Value updated = insert(path, key, Values.literal(value), editor);
+      Value updated = insert(path, key, literal(value), editor);
       return editor.result(with(document.root(), path.steps(), updated));
     } catch (NotInPlaceException e) {
       throw notInPlace("set", key, e);
@@ -147,7 +157,13 @@ public final class SingleProperty {
     requireLeaf(old, key);
     return old instanceof Scalar scalar && scalar.type() == ScalarType.STRING
         ? Values.scalar(ScalarType.STRING, value)
-        : Values.literal(value);
+        : literal(value);
+  }
+
+  /** Keeps the text {@code null} a string, because readers take a null for an empty value. */
+  private static Scalar literal(String value) {
+    Scalar literal = Values.literal(value);
+    return Values.isNull(literal) ? Values.scalar(ScalarType.STRING, value) : literal;
   }
 
   private static void requireLeaf(Value old, String key) {

@@ -12,6 +12,7 @@ import dev.muster.format.Value.Sequence;
 import dev.muster.format.Values;
 import dev.muster.format.edit.TreeEditor.NotInPlaceException;
 import dev.muster.format.parse.Document;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,17 +29,25 @@ final class TreeCopy {
   /** A scalar on one line, without an anchor, a tag or a block indicator. */
   private static final Pattern SELF_CONTAINED = Pattern.compile("[^&!|>\\r\\n][^\\r\\n]*");
 
-  /** Also valid inside brackets or braces. */
+  /** Also valid inside brackets or braces, where Spring's parser rejects {@code ?} too. */
   private static final Pattern FLOW_SAFE =
-      Pattern.compile("[\"'][^\\r\\n]*|[^&!|>,\\[\\]{}\\r\\n]+");
+      Pattern.compile("[\"'][^\\r\\n]*|(?!:)[^&!|>?,\\[\\]{}\\r\\n]+");
+
+  private static final Pattern ANCHOR = Pattern.compile("^&\\S+ +");
+
+  /**
+   * The keys to copy.
+   *
+   * @param replacements the source's values for those that the target has too. They stay in their
+   *     place, even if one file nests the key and the other writes it with dots.
+   */
+  private record Selection(NavigableSet<String> keys, Map<String, Value> replacements) {}
 
   private final String sourceText;
-  private final Pattern verbatim;
   private final TreeEditor editor;
 
-  private TreeCopy(String sourceText, Pattern verbatim, Document target) {
+  private TreeCopy(String sourceText, Document target) {
     this.sourceText = sourceText;
-    this.verbatim = verbatim;
     this.editor = new TreeEditor(target);
   }
 
@@ -47,35 +56,47 @@ final class TreeCopy {
    * result: where the two documents differ in structure, other keys may change too.
    */
   static String copy(@Nullable Document source, Document target, NavigableSet<String> keys) {
+    Map<String, Value> replacements = new HashMap<>();
+    Map<String, Value> existing = new HashMap<>();
+    addLeaves("", source == null ? null : source.root(), keys, replacements);
+    addLeaves("", target.root(), keys, existing);
+    replacements.keySet().retainAll(existing.keySet());
+    Selection selection = new Selection(keys, replacements);
     Value merged =
         Objects.requireNonNullElse(
-            merge("", target.root(), source == null ? null : source.root(), keys),
+            merge("", target.root(), source == null ? null : source.root(), selection),
             Values.mapping(Map.of()));
-    NotInPlaceException failure = null;
-    for (Pattern verbatim : List.of(SELF_CONTAINED, FLOW_SAFE)) {
-      try {
-        TreeCopy copy = new TreeCopy(source == null ? "" : source.text(), verbatim, target);
-        copy.edit(target.root(), merged, new Span(0, target.text().length(), 1, 0));
-        return copy.editor.result(merged);
-      } catch (NotInPlaceException e) {
-        failure = e;
-      }
+    TreeCopy copy = new TreeCopy(source == null ? "" : source.text(), target);
+    try {
+      copy.edit(target.root(), merged, new Span(0, target.text().length(), 1, 0), false);
+      return copy.editor.result(merged);
+    } catch (NotInPlaceException e) {
+      throw new FormatException("The keys cannot be changed in place: " + e.getMessage() + ".");
     }
-    throw new FormatException(
-        "The keys cannot be changed in place: "
-            + Objects.requireNonNull(failure).getMessage()
-            + ".");
+  }
+
+  private static void addLeaves(
+      String key, @Nullable Value value, Set<String> keys, Map<String, Value> leaves) {
+    if (value != null && !Values.hasChildren(value) && keys.contains(key)) {
+      leaves.put(key, value);
+    }
+    children(value)
+        .forEach((name, child) -> addLeaves(PropertyKey.join(key, name), child, keys, leaves));
   }
 
   /** Returns the target's value with the source's selected leaves, or null if nothing is left. */
   private static @Nullable Value merge(
-      String key, @Nullable Value target, @Nullable Value source, NavigableSet<String> keys) {
-    String next = keys.ceiling(key);
+      String key, @Nullable Value target, @Nullable Value source, Selection selection) {
+    String next = selection.keys.ceiling(key);
     if (next == null || !next.startsWith(key)) {
       return target;
     }
     boolean isSelected = next.equals(key);
-    if (isSelected && source != null && !Values.hasChildren(source)) {
+    Value replacement = selection.replacements.get(key);
+    if (replacement != null && target != null && !Values.hasChildren(target)) {
+      return replacement;
+    }
+    if (isSelected && replacement == null && source != null && !Values.hasChildren(source)) {
       return source;
     }
     Map<String, Value> sources = children(source);
@@ -84,7 +105,8 @@ final class TreeCopy {
     names.addAll(sources.keySet());
     Map<String, Member> merged = new LinkedHashMap<>();
     for (String name : names) {
-      Value child = merge(PropertyKey.join(key, name), targets.get(name), sources.get(name), keys);
+      Value child =
+          merge(PropertyKey.join(key, name), targets.get(name), sources.get(name), selection);
       if (child != null) {
         merged.put(name, new Member(child.span(), child));
       }
@@ -117,7 +139,8 @@ final class TreeCopy {
   }
 
   @SuppressWarnings("ReferenceEquality") // merge returns the same instance for what it keeps.
-  private void edit(Value old, Value merged, Span container) throws NotInPlaceException {
+  private void edit(Value old, Value merged, Span container, boolean inFlow)
+      throws NotInPlaceException {
     if (old == merged) {
       return;
     }
@@ -131,7 +154,8 @@ final class TreeCopy {
         && Values.hasChildren(after)) {
       editSequence(before, after.items());
     } else {
-      editor.replace(old, asWritten(merged), container);
+      // A collection replaces a value in the flow style.
+      editor.replace(old, asWritten(merged, inFlow || Values.hasChildren(merged)), container);
     }
   }
 
@@ -139,14 +163,14 @@ final class TreeCopy {
     Map<String, Optional<Value>> changes = new LinkedHashMap<>();
     for (String name : before.members().keySet()) {
       if (after.members().containsKey(name)) {
-        edit(before.get(name), after.get(name), before.span());
+        edit(before.get(name), after.get(name), before.span(), before.flow());
       } else {
         changes.put(name, Optional.empty());
       }
     }
     for (String name : after.members().keySet()) {
       if (!before.members().containsKey(name)) {
-        changes.put(name, Optional.of(asWritten(after.get(name))));
+        changes.put(name, Optional.of(asWritten(after.get(name), before.flow())));
       }
     }
     if (!changes.isEmpty()) {
@@ -157,9 +181,9 @@ final class TreeCopy {
   private void editSequence(Sequence before, List<Value> after) throws NotInPlaceException {
     for (int i = 0; i < after.size(); i++) {
       if (i < before.items().size()) {
-        edit(before.items().get(i), after.get(i), before.span());
+        edit(before.items().get(i), after.get(i), before.span(), before.flow());
       } else {
-        editor.append(before, asWritten(after.get(i)));
+        editor.append(before, asWritten(after.get(i), before.flow()));
       }
     }
     if (after.size() < before.items().size()) {
@@ -171,18 +195,23 @@ final class TreeCopy {
    * Makes the editor write a value of the source in its original spelling. Quoting {@code off} or
    * {@code 10_000} would change what an application's YAML 1.1 parser reads.
    */
-  private Value asWritten(Value value) {
+  private Value asWritten(Value value, boolean inFlow) {
     if (value instanceof Mapping mapping) {
       Map<String, Member> members = new LinkedHashMap<>(mapping.members());
-      members.replaceAll((name, member) -> new Member(member.name(), asWritten(member.value())));
+      members.replaceAll(
+          (name, member) -> new Member(member.name(), asWritten(member.value(), inFlow)));
       return Values.mapping(members);
     }
     if (value instanceof Sequence sequence) {
-      return Values.sequence(sequence.items().stream().map(this::asWritten).toList());
+      return Values.sequence(
+          sequence.items().stream().map(item -> asWritten(item, inFlow)).toList());
     }
-    String written = sourceText.substring(value.span().start(), value.span().end());
+    String written =
+        ANCHOR
+            .matcher(sourceText.substring(value.span().start(), value.span().end()))
+            .replaceFirst("");
     // The editor quotes only strings.
-    return verbatim.matcher(written).matches()
+    return (inFlow ? FLOW_SAFE : SELF_CONTAINED).matcher(written).matches()
         ? Values.scalar(ScalarType.REFERENCE, written)
         : value;
   }

@@ -171,12 +171,7 @@ final class TreeEditor {
       throw new NotInPlaceException("it is not at the start of its line");
     }
     int end = memberEnd(member);
-    int lineEnd = end;
-    if (text.charAt(end - 1) != '\n') {
-      lineEnd = source.lineEnd(end);
-      lineEnd += text.startsWith(terminator, lineEnd) ? terminator.length() : 0;
-    }
-    edits.add(start, lineEnd, "");
+    edits.add(start, text.charAt(end - 1) == '\n' ? end : source.nextLineStart(end), "");
   }
 
   /** Inserts lines after the line that contains the offset. */
@@ -185,10 +180,8 @@ final class TreeEditor {
       edits.add(offset, offset, newLines);
       return;
     }
-    int end = source.lineEnd(offset);
-    boolean terminated = text.startsWith(terminator, end);
-    int position = terminated ? end + terminator.length() : end;
-    boolean needsBreak = !terminated && position > 0;
+    int position = source.nextLineStart(offset);
+    boolean needsBreak = source.lineEnd(offset) == text.length() && position > 0;
     edits.add(position, position, needsBreak ? terminator + newLines : newLines);
   }
 
@@ -260,7 +253,7 @@ final class TreeEditor {
       return end;
     }
     int end = value.span().end();
-    while (end > value.span().start() && Character.isWhitespace(text.charAt(end - 1))) {
+    while (end > value.span().start() && text.charAt(end - 1) <= ' ') {
       end--; // A block scalar's span includes its final line break.
     }
     return end;

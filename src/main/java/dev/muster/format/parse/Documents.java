@@ -3,33 +3,27 @@ package dev.muster.format.parse;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
-import dev.muster.format.ParseStrings;
-import dev.muster.format.Problem;
 import dev.muster.format.Property;
 import dev.muster.format.SourceText;
-import dev.muster.format.Span;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The documents of one file. There is at least one: an empty file is an empty mapping. */
 public final class Documents {
-  /** Passed instead of a line number when the caller has not selected a document. */
-  public static final int NO_LINE = 0;
-
-  private static final int LINES_LISTED_MAX = 20;
-
   private static final Pattern ACTIVATION_KEY =
       Pattern.compile("(?i)spring\\.(config\\.activate\\..+|profiles(\\[\\d+])?)");
 
   /** A document and its properties. */
   public record Flattened(Document document, Map<String, Property> properties) {
+    /** Returns its {@link DocumentName}. */
+    public String name() {
+      return DocumentName.of(properties.values());
+    }
+
     /** Returns the values of Spring's activation keys; empty if the document always applies. */
     public List<String> condition() {
       return properties.values().stream()
@@ -60,68 +54,6 @@ public final class Documents {
                 : Document.empty(format, SourceText.decode(content))));
   }
 
-  /**
-   * Returns the only document, or the one that contains the line.
-   *
-   * @throws FormatException if there are several and none contains the line
-   */
-  public Document at(int line) {
-    if (all.size() == 1) {
-      return all.get(0);
-    }
-    SourceText source = new SourceText(all.get(0).text());
-    for (Document document : all) {
-      Span span = document.root().span();
-      if (span.line() <= line && line <= source.lineOf(span.end() - 1)) {
-        return document;
-      }
-    }
-    throw ambiguous(
-        (line == NO_LINE ? "" : "Line " + line + " is not inside a document. ")
-            + "The item has documents starting",
-        all,
-        document -> document.root().span().line());
-  }
-
-  /**
-   * Returns the document in which to look for a key: the one {@link #at} the line or, without a
-   * line, the one that defines the key.
-   *
-   * @return empty if there are several documents and none defines the key
-   * @throws FormatException if the choice is ambiguous
-   */
-  public Optional<Document> forKey(String key, int line) {
-    if (all.size() == 1 || line != NO_LINE) {
-      return Optional.of(at(line));
-    }
-    List<Property> definitions =
-        flatten().stream()
-            .flatMap(document -> Optional.ofNullable(document.properties().get(key)).stream())
-            .toList();
-    if (definitions.size() > 1) {
-      throw ambiguous(
-          "Key '" + ParseStrings.shorten(key) + "' is defined in several documents,",
-          definitions,
-          Property::line);
-    }
-    return definitions.stream().findFirst().map(property -> at(property.line()));
-  }
-
-  private static <T> FormatException ambiguous(
-      String subject, List<T> choices, ToIntFunction<T> line) {
-    String lines =
-        choices.stream()
-            .limit(LINES_LISTED_MAX)
-            .map(choice -> String.valueOf(line.applyAsInt(choice)))
-            .collect(
-                Collectors.joining(", ", "", choices.size() > LINES_LISTED_MAX ? " and more" : ""));
-    return new FormatException(
-        new Problem(
-            line.applyAsInt(choices.get(1)),
-            0,
-            subject + " on lines " + lines + ". Select one with the 'line' parameter."));
-  }
-
   public Format format() {
     return all.get(0).format();
   }
@@ -142,7 +74,7 @@ public final class Documents {
     Map<Condition, Flattened> documents = new LinkedHashMap<>();
     Map<String, Integer> occurrences = new HashMap<>();
     for (Flattened document : flatten()) {
-      String text = hasSeveral ? String.join(",", document.condition()) : "";
+      String text = hasSeveral ? document.name() : "";
       documents.put(new Condition(text, occurrences.merge(text, 1, Integer::sum)), document);
     }
     return documents;

@@ -13,6 +13,7 @@ import dev.muster.error.MusterException;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.Property;
+import dev.muster.format.edit.DocumentChoice;
 import dev.muster.format.edit.SingleProperty;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -302,12 +303,9 @@ public class ConfigService {
         .run(() -> queries.poll(call, options, WatchPoint.node(key.path()), query));
   }
 
-  /**
-   * Returns a property of the published content. In a multi-document file, a nonzero {@code line}
-   * selects the document.
-   */
+  /** Returns a property of the published content. */
   public Uni<Versioned<ItemProperty>> property(
-      Call call, ItemKey key, String name, int line, ReadOptions options) {
+      Call call, ItemKey key, String name, DocumentChoice document, ReadOptions options) {
     return read(
         call,
         key,
@@ -323,7 +321,7 @@ public class ConfigService {
                   key.name(),
                   secrets.decryptIfSecret(call, state, key, Content.of(item)),
                   name,
-                  line);
+                  document);
           long version = item.stat().modifiedRevision();
           String kind = found.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
           return Versioned.at(
@@ -342,7 +340,7 @@ public class ConfigService {
   }
 
   private static Property findProperty(
-      State state, String item, Content content, String name, int line) {
+      State state, String item, Content content, String name, DocumentChoice document) {
     Format format = content.format(item);
     if (!format.isStructured()) {
       throw new MusterException(
@@ -352,10 +350,9 @@ public class ConfigService {
           .at(state.revision());
     }
     try {
-      return content
-          .documents(item)
-          .forKey(name, line)
-          .flatMap(document -> SingleProperty.get(document, name))
+      return document
+          .forKey(content.documents(item), name)
+          .flatMap(found -> SingleProperty.get(found, name))
           .orElseThrow(
               () ->
                   new MusterException(

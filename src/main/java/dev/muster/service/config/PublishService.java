@@ -7,6 +7,7 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.NewItemNames;
+import dev.muster.format.edit.DocumentChoice;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;
@@ -62,9 +63,9 @@ public class PublishService {
         });
   }
 
-  /** Applies a JSON merge patch. A nonzero line selects a document in a multi-document file. */
+  /** Applies a JSON merge patch. */
   public Uni<Versioned<ItemWritten>> patch(
-      Call call, ItemKey key, byte[] patch, int line, Precondition precondition) {
+      Call call, ItemKey key, byte[] patch, DocumentChoice document, Precondition precondition) {
     return write(
         call,
         Action.CONFIG_PUT,
@@ -72,11 +73,22 @@ public class PublishService {
         true,
         writer ->
             revealing(call, key, writer)
-                .patch(key.namespace(), key.name(), patch, line, call.publication(), precondition));
+                .patch(
+                    key.namespace(),
+                    key.name(),
+                    patch,
+                    document,
+                    call.publication(),
+                    precondition));
   }
 
   public Uni<Versioned<ItemWritten>> setProperty(
-      Call call, ItemKey key, String name, String value, int line, Precondition precondition) {
+      Call call,
+      ItemKey key,
+      String name,
+      String value,
+      DocumentChoice document,
+      Precondition precondition) {
     return write(
         call,
         Action.PROPERTY_PUT,
@@ -89,13 +101,13 @@ public class PublishService {
                     key.name(),
                     name,
                     value,
-                    line,
+                    document,
                     call.publication(),
                     precondition));
   }
 
   public Uni<Versioned<ItemWritten>> removeProperty(
-      Call call, ItemKey key, String name, int line, Precondition precondition) {
+      Call call, ItemKey key, String name, DocumentChoice document, Precondition precondition) {
     return write(
         call,
         Action.PROPERTY_DELETE,
@@ -104,7 +116,7 @@ public class PublishService {
         writer ->
             revealing(call, key, writer)
                 .removeProperty(
-                    key.namespace(), key.name(), name, line, call.publication(), precondition));
+                    key.namespace(), key.name(), name, document, call.publication(), precondition));
   }
 
   public Uni<Versioned<ItemWritten>> setMetadata(

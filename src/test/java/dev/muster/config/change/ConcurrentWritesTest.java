@@ -1,6 +1,5 @@
 package dev.muster.config.change;
 
-import static dev.muster.format.parse.Documents.NO_LINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -28,6 +27,7 @@ import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.error.ErrorCode;
+import dev.muster.format.edit.DocumentChoice;
 import dev.muster.format.selector.Selector;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Bytes;
@@ -254,7 +254,9 @@ class ConcurrentWritesTest {
 
   private static WriteResult patch(DirectChanges writer, String item, String patch) {
     byte[] json = patch.getBytes(StandardCharsets.UTF_8);
-    return writer.patch("n", item, json, NO_LINE, Publication.ANONYMOUS, NO_PRECONDITION).join();
+    return writer
+        .patch("n", item, json, DocumentChoice.ANY, Publication.ANONYMOUS, NO_PRECONDITION)
+        .join();
   }
 
   private static void setLabel(DirectChanges writer, String item, String label) {
@@ -296,7 +298,13 @@ class ConcurrentWritesTest {
     WriteResult result =
         writer
             .setProperty(
-                "n", "x.properties", key, value, NO_LINE, Publication.ANONYMOUS, NO_PRECONDITION)
+                "n",
+                "x.properties",
+                key,
+                value,
+                DocumentChoice.ANY,
+                Publication.ANONYMOUS,
+                NO_PRECONDITION)
             .join();
     assertInstanceOf(WriteResult.Written.class, result);
   }

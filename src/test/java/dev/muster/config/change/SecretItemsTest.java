@@ -1,6 +1,5 @@
 package dev.muster.config.change;
 
-import static dev.muster.format.parse.Documents.NO_LINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -31,6 +30,7 @@ import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.error.ErrorCode;
+import dev.muster.format.edit.DocumentChoice;
 import dev.muster.format.selector.Selector;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Bytes;
@@ -212,13 +212,20 @@ class SecretItemsTest {
             () ->
                 configs
                     .setProperty(
-                        "n", "db.yaml", "password", "x", NO_LINE, Publication.ANONYMOUS, ANY)
+                        "n",
+                        "db.yaml",
+                        "password",
+                        "x",
+                        DocumentChoice.ANY,
+                        Publication.ANONYMOUS,
+                        ANY)
                     .join());
     assertEquals(
         ErrorCode.NOT_ALLOWED, assertInstanceOf(SecretException.class, denied.getCause()).code());
     configs
         .withRevealPermission()
-        .setProperty("n", "db.yaml", "password", PASSWORD, NO_LINE, Publication.ANONYMOUS, ANY)
+        .setProperty(
+            "n", "db.yaml", "password", PASSWORD, DocumentChoice.ANY, Publication.ANONYMOUS, ANY)
         .join();
     assertEquals("user: ann\npassword: " + PASSWORD + "\n", decrypt("db.yaml"));
   }

@@ -26,6 +26,7 @@ import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.format.edit.DocumentChoice;
 import dev.muster.store.core.State;
 import java.util.HashSet;
 import java.util.List;
@@ -181,7 +182,7 @@ class RandomChangesTest {
                 fixture
                     .items
                     .withRevealPermission()
-                    .setProperty("n", item, key, value, 0, by, NONE);
+                    .setProperty("n", item, key, value, DocumentChoice.ANY, by, NONE);
         case 3 -> by -> fixture.items.rollback("n", item, release, by, NONE);
         case 4 -> by -> submit(new ChangeSet("n", several, by));
         case 5 -> by -> request(new Proposal(item, text, metadata, null, null), by);

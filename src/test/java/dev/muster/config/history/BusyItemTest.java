@@ -11,6 +11,7 @@ import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
+import dev.muster.format.edit.DocumentChoice;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -87,7 +88,13 @@ class BusyItemTest {
             .mapToObj(
                 i ->
                     writer.setProperty(
-                        "n", "a.properties", "key" + i, "1", 0, Publication.ANONYMOUS, ANY))
+                        "n",
+                        "a.properties",
+                        "key" + i,
+                        "1",
+                        DocumentChoice.ANY,
+                        Publication.ANONYMOUS,
+                        ANY))
             .toList();
     store.resume();
 

@@ -2,6 +2,7 @@ package dev.muster.format.diff;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.muster.format.Format;
@@ -87,6 +88,19 @@ class DiffTest {
     assertEquals("", TextDiff.between(before, before).unified("old", "new", 3));
     assertEquals(
         "--- a\n+++ b\n@@ -0,0 +1 @@\n+x\n", TextDiff.between("", "x\n").unified("a", "b", 3));
+  }
+
+  @Test
+  void saysIfOnlyInvisibleCharactersDiffer() {
+    assertEquals(
+        "--- a\n+++ b\n@@ -1 +1 @@ Only the line endings differ: CRLF before, LF after.\n-x\r\n+x\n",
+        TextDiff.between("x\r\n", "x\n").unified("a", "b", 3));
+    assertEquals("Only the byte order mark differs.", TextDiff.between("\uFEFFx", "x").note());
+    assertEquals(
+        "Only the line endings and the byte order mark differ: LF before, mixed after.",
+        TextDiff.between("x\ny\n", "\uFEFFx\r\ny\n").note());
+    assertNull(TextDiff.between("x\r\n", "y\n").note());
+    assertNull(TextDiff.between("x\r\n", "x\r\n").note());
   }
 
   static LongStream seeds() {

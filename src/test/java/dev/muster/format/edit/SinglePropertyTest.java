@@ -120,6 +120,12 @@ class SinglePropertyTest {
   }
 
   @Test
+  void settingTheWrittenValueChangesNothing() {
+    assertEquals("a: 010\n", set(Format.YAML, "a: 010\n", "a", "010"));
+    assertEquals("a: 10\n", set(Format.YAML, "a: 010\n", "a", "10"));
+  }
+
+  @Test
   void replacesYamlBlockScalar() {
     String updated = set(Format.YAML, YAML, "text", "short");
     assertEquals(YAML.replace("|\n  line one\n  line two", "short"), updated);
@@ -141,7 +147,7 @@ class SinglePropertyTest {
         "server.port | 9090 | 8080 | 9090",
         "server.host | 1 | \"a\\u0062\" | \"1\"",
         "list[0] | é | \"one\" | \"é\"",
-        "list[1].x | null | {\"x\": 1} | {\"x\": null}",
+        "list[1].x | null | {\"x\": 1} | {\"x\": \"null\"}",
         "list[1].y | 2 | {\"x\": 1} | {\"x\": 1, \"y\": 2}",
         "list[2] | z | {\"x\": 1}] | {\"x\": 1}, \"z\"]",
         "none | 1 | {} | 1",
@@ -207,8 +213,7 @@ class SinglePropertyTest {
       Document after = Document.parse(format, text.getBytes(UTF_8));
       Map<String, Property> updated = new LinkedHashMap<>(PropertyView.of(after));
       Property set = updated.remove(key);
-      assertEquals(
-          value.equals("null") && set.kind() == Property.ValueKind.NULL ? "" : value, set.value());
+      assertEquals(value, set.value());
       expected.remove(key);
       assertEquals(values(expected), values(updated));
       assertEquals(comments(before.text()), comments(text));

@@ -15,9 +15,11 @@ import dev.muster.format.FormatException;
 import dev.muster.format.diff.SemanticDiff.KeyChange;
 import dev.muster.format.diff.TextDiff;
 import dev.muster.format.edit.KeyCopy;
+import dev.muster.format.edit.SelectedKey;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -70,7 +72,7 @@ final class ItemMerge {
     return item.withContent(merge(name, original, own, published), metadata);
   }
 
-  private static Content merge(String name, Content base, Content own, Content current) {
+  static Content merge(String name, Content base, Content own, Content current) {
     String baseText = base.text();
     String ownText = own.text();
     String currentText = current.text();
@@ -88,13 +90,15 @@ final class ItemMerge {
       }
       return own.withText(lines);
     }
-    Set<String> keys = ownKeys.stream().map(KeyChange::key).collect(Collectors.toSet());
+    Set<SelectedKey> keys = selection(ownKeys);
     if (lines != null && changesOnly(name, current, own.withText(lines), keys)) {
       return own.withText(lines);
     }
     // Keys that both have removed need no copy.
-    Set<String> differing = changedKeys(name, current, own);
-    keys.removeIf(key -> differing != null && !differing.contains(key));
+    List<KeyChange> differing = ContentDiff.between(name, current, own).keys();
+    if (differing != null) {
+      keys.retainAll(selection(differing));
+    }
     try {
       return own.withText(new KeyCopy().copy(own.documents(name), current.documents(name), keys));
     } catch (FormatException unmergeable) {
@@ -104,11 +108,17 @@ final class ItemMerge {
 
   /** Returns whether a merge of lines is valid, and has changed no keys but the request's own. */
   private static boolean changesOnly(
-      String name, Content current, Content merged, Set<String> keys) {
-    Set<String> changed = changedKeys(name, current, merged);
+      String name, Content current, Content merged, Set<SelectedKey> keys) {
+    List<KeyChange> changed = ContentDiff.between(name, current, merged).keys();
     return changed != null
-        && keys.containsAll(changed)
+        && keys.containsAll(selection(changed))
         && merged.repeatedKeys(name).size() <= current.repeatedKeys(name).size();
+  }
+
+  private static Set<SelectedKey> selection(List<KeyChange> changes) {
+    return changes.stream()
+        .map(change -> new SelectedKey(change.key(), change.document()))
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /** Returns the keys whose values differ, or null if the contents have no keys. */

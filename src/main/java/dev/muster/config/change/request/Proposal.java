@@ -12,8 +12,7 @@ import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.NewItemNames;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.RolloutPlan;
-import java.util.ArrayList;
-import java.util.Comparator;
+import dev.muster.format.edit.ValueEdit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +41,9 @@ public record Proposal(
   /**
    * Sets or removes one property.
    *
-   * @param value null to remove it
-   * @param line a line of the document to edit in a multi-document file; 0 if not given
    * @param mayReveal whether the caller may decrypt the item, which editing a secret requires
    */
-  public record PropertyEdit(String key, @Nullable String value, int line, boolean mayReveal) {}
+  public record PropertyEdit(ValueEdit edit, boolean mayReveal) {}
 
   public Proposal(
       String item,
@@ -125,14 +122,8 @@ public record Proposal(
     return ItemEdits.put(edited(current.plaintext()), metadata, Validation.SCHEMAS).apply(current);
   }
 
-  /** Edits from the last line upwards, so that no edit moves the line of another. */
   private Content edited(Content original) {
-    List<PropertyEdit> edits = new ArrayList<>(properties);
-    edits.sort(Comparator.comparingInt(PropertyEdit::line).reversed());
-    Content edited = original;
-    for (PropertyEdit edit : edits) {
-      edited = ItemEdits.withProperty(item, edited, edit.key, edit.value, edit.line);
-    }
-    return edited;
+    return ItemEdits.withValues(
+        item, original, properties.stream().map(PropertyEdit::edit).toList());
   }
 }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * An item, or one document or profile section of it, as part of a configuration.
  *
  * @param section its position among the item's documents and profile sections, active or not
+ * @param document the name of the document that it is or belongs to
  * @param revision the revision of the item, or of the rollout's content
  * @param reason the reason it applies, such as {@code defaults} or {@code profile prod}
  * @param prefixRank the position of its {@code %profile} prefix among the active profiles, or -1
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record Layer(
     String item,
     int section,
+    String document,
     long revision,
     String contentType,
     String reason,
@@ -39,7 +41,7 @@ public record Layer(
   public static final String INACTIVE = "no document applies";
 
   public static Layer removed(String item, long canaryRevision) {
-    return new Layer(item, 0, canaryRevision, "", REMOVED, false, true, -1, Map.of(), null);
+    return new Layer(item, 0, "", canaryRevision, "", REMOVED, false, true, -1, Map.of(), null);
   }
 
   public boolean isInactive() {
@@ -50,6 +52,7 @@ public record Layer(
     return new Layer(
         item,
         section,
+        document,
         revision,
         contentType,
         reason,
@@ -64,6 +67,7 @@ public record Layer(
     return new Layer(
         item,
         section,
+        document,
         revision,
         contentType,
         reason,

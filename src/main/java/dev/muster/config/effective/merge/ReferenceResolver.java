@@ -95,7 +95,7 @@ public final class ReferenceResolver {
       SortedMap<String, Property> merged,
       Function<String, Optional<String>> environment,
       BiConsumer<String, String> onUnresolved) {
-    List<Layer> layers = List.of(new Layer("", 0, 0, "", "", false, false, -1, merged, null));
+    List<Layer> layers = List.of(new Layer("", 0, "", 0, "", "", false, false, -1, merged, null));
     var resolver = new ReferenceResolver(key -> Definition.find(layers, key), true, environment);
     SortedMap<String, Property> values = new TreeMap<>(merged);
     values.replaceAll(

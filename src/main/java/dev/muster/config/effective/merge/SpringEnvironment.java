@@ -29,7 +29,8 @@ public final class SpringEnvironment {
             properties.put(key, new Property(key, value, Property.ValueKind.STRING, 0, 0)));
     lowestFirst = new ArrayList<>(layers);
     lowestFirst.removeIf(layer -> layer.isInactive() || layer.reason().equals(Layer.REMOVED));
-    lowestFirst.add(new Layer(OVERRIDES, 0, 0, "", OVERRIDES, false, false, -1, properties, null));
+    lowestFirst.add(
+        new Layer(OVERRIDES, 0, "", 0, "", OVERRIDES, false, false, -1, properties, null));
     references = ReferenceResolver.ofConfigServer(key -> Merge.Definition.find(lowestFirst, key));
   }
 

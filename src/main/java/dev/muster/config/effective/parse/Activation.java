@@ -3,12 +3,12 @@ package dev.muster.config.effective.parse;
 import dev.muster.format.FormatException;
 import dev.muster.format.Problem;
 import dev.muster.format.Property;
+import dev.muster.format.parse.DocumentName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,16 +26,6 @@ public record Activation(
   public static final String PLATFORM_LABEL = "cloud-platform";
 
   /**
-   * Also matches Spring's relaxed spellings, and {@code spring.profiles} from before Spring Boot
-   * 2.4.
-   */
-  private static final Pattern PROFILE_KEY =
-      Pattern.compile("(?i)spring\\.(config\\.activate\\.on[-_]?profile|profiles)(\\[\\d+])?");
-
-  private static final Pattern PLATFORM_KEY =
-      Pattern.compile("(?i)spring\\.config\\.activate\\.on[-_]?cloud[-_]?platform");
-
-  /**
    * Removes the activation keys from a document and returns their condition.
    *
    * @throws FormatException if a profile expression is malformed
@@ -47,10 +37,10 @@ public record Activation(
     for (var entries = document.entrySet().iterator(); entries.hasNext(); ) {
       Map.Entry<String, Property> entry = entries.next();
       Property property = entry.getValue();
-      if (PROFILE_KEY.matcher(entry.getKey()).matches()) {
+      if (DocumentName.PROFILE_KEY.matcher(entry.getKey()).matches()) {
         ListProperty.split(property.value())
             .forEach(text -> profiles.put(text, parse(text, property)));
-      } else if (PLATFORM_KEY.matcher(entry.getKey()).matches()) {
+      } else if (DocumentName.PLATFORM_KEY.matcher(entry.getKey()).matches()) {
         platform = property.value().isBlank() ? null : property.value().strip();
       } else {
         continue;
@@ -85,6 +75,11 @@ public record Activation(
   /** Returns the labels that a client needs for the document to apply. */
   public Map<String, String> labels() {
     return platform == null ? Map.of() : Map.of(PLATFORM_LABEL, platform);
+  }
+
+  /** Returns the name by which an edit selects the document. */
+  public String documentName() {
+    return DocumentName.of(profiles.keySet(), platform);
   }
 
   /** Describes the condition; empty if there is none. */

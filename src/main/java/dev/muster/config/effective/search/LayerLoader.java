@@ -48,6 +48,7 @@ final class LayerLoader {
       return new Layer(
           item,
           parsed.indexOf(section),
+          section.activation().documentName(),
           node.stat().modifiedRevision(),
           content.type(),
           reason,

@@ -7,6 +7,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.format.edit.DocumentChoice;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.ClientHeaders;
 import dev.muster.protocol.http.EntityTag;
@@ -235,9 +236,10 @@ public class ConfigItemResource {
     Call call = publication.call();
     ItemKey key = path.key();
     Precondition precondition = precondition();
+    DocumentChoice choice = document.forWrite(precondition);
     MediaTypes.require(ConfigHttp.contentType(), "Accept-Patch", MERGE_PATCH);
     return Bodies.bytes(context(), Limits.NODE_DATA_BYTES_MAX)
-        .flatMap(body -> publisher.patch(call, key, body, document.selectedLine(), precondition));
+        .flatMap(body -> publisher.patch(call, key, body, choice, precondition));
   }
 
   @DELETE

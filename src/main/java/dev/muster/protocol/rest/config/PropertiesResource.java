@@ -9,6 +9,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.format.FormatException;
 import dev.muster.format.TextEncoding;
+import dev.muster.format.edit.DocumentChoice;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.MediaTypes;
 import dev.muster.protocol.rest.binding.Accepts;
@@ -83,7 +84,7 @@ public class PropertiesResource {
       @BeanParam DocumentParam document,
       @BeanParam ReadParams read) {
     return configs.property(
-        call(), path.key(), property.name(), document.selectedLine(), read.options());
+        call(), path.key(), property.name(), document.forRead(), read.options());
   }
 
   @PUT
@@ -108,13 +109,12 @@ public class PropertiesResource {
     ItemKey key = path.key();
     String name = property.name();
     Precondition precondition = precondition();
+    DocumentChoice choice = document.forWrite(precondition);
     String type = MediaTypes.ofContent(ConfigHttp.contentType());
     MediaTypes.requireUnlessDefault(MediaTypes.withoutParameters(type), "text/plain");
     return Bodies.bytes(context(), ConfigLimits.PROPERTY_VALUE_BYTES_MAX)
         .flatMap(
-            body ->
-                publisher.setProperty(
-                    call, key, name, text(type, body), document.selectedLine(), precondition));
+            body -> publisher.setProperty(call, key, name, text(type, body), choice, precondition));
   }
 
   @DELETE
@@ -131,7 +131,11 @@ public class PropertiesResource {
       @BeanParam DocumentParam document,
       @BeanParam DirectWriteParams publication) {
     return publisher.removeProperty(
-        publication.call(), path.key(), property.name(), document.selectedLine(), precondition());
+        publication.call(),
+        path.key(),
+        property.name(),
+        document.forWrite(precondition()),
+        precondition());
   }
 
   private static String text(String type, byte[] body) {

@@ -16,6 +16,7 @@ public record Diff(
     @Nullable ReleaseSummary to,
     boolean same,
     @Nullable String unified,
+    @Nullable String note,
     @Nullable List<DiffRow> rows,
     @Nullable List<PropertyDiff> keys,
     @Nullable List<ValidationError> problems) {

@@ -128,6 +128,7 @@ public class DiffService {
         to.release,
         diff.same(),
         lines == null ? null : lines.unified(from.label, to.label, options.contextLines),
+        lines == null ? null : lines.note(),
         lines == null || !options.rows ? null : lines.rows().stream().map(DiffRow::of).toList(),
         keys == null ? null : keys.stream().map(PropertyDiff::of).toList(),
         to.release != null || to.content == null

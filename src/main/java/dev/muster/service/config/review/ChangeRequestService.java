@@ -311,8 +311,7 @@ public class ChangeRequestService {
     boolean mayReveal = call.isAllowed(Verb.REVEAL, address);
     List<Proposal.PropertyEdit> edits =
         change.properties().stream()
-            .map(
-                edit -> new Proposal.PropertyEdit(edit.key(), edit.value(), edit.line(), mayReveal))
+            .map(each -> new Proposal.PropertyEdit(each.edit(), mayReveal))
             .toList();
     return new Proposal(
         change.item(), null, change.metadata(), change.base(), change.plan(), edits);

@@ -8,6 +8,7 @@ import dev.muster.config.change.request.Submission;
 import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.format.diff.TextDiff;
 import dev.muster.service.Call;
 import dev.muster.service.config.RolloutWarnings;
 import dev.muster.service.config.SecretWarnings;
@@ -91,14 +92,7 @@ final class PlanWarnings {
     }
     String before = Content.of(step.before()).text();
     String after = step.after().content().text();
-    return before != null
-        && after != null
-        && !before.equals(after)
-        && visible(before).equals(visible(after));
-  }
-
-  private static String visible(String text) {
-    return text.substring(text.startsWith("\uFEFF") ? 1 : 0).replace("\r\n", "\n");
+    return before != null && after != null && TextDiff.invisibleChange(before, after) != null;
   }
 
   private static void addEndedRolloutsWarning(Plan plan, List<String> warnings) {

@@ -1,6 +1,5 @@
 package dev.muster.config.change.request;
 
-import static dev.muster.format.parse.Documents.NO_LINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -17,6 +16,7 @@ import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
+import dev.muster.format.edit.DocumentChoice;
 import dev.muster.format.selector.Selector;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -55,11 +55,14 @@ class ReviewPolicyTest extends ChangeRequestFixture {
                 "n",
                 "x.json",
                 "{\"a\":9}".getBytes(java.nio.charset.StandardCharsets.UTF_8),
-                NO_LINE,
+                DocumentChoice.ANY,
                 ANN,
                 NONE));
-    writes.put("property", () -> writer.setProperty("n", "x.json", "a", "3", NO_LINE, ANN, NONE));
-    writes.put("removal", () -> writer.removeProperty("n", "x.json", "a", NO_LINE, ANN, NONE));
+    writes.put(
+        "property",
+        () -> writer.setProperty("n", "x.json", "a", "3", DocumentChoice.ANY, ANN, NONE));
+    writes.put(
+        "removal", () -> writer.removeProperty("n", "x.json", "a", DocumentChoice.ANY, ANN, NONE));
     writes.put("rollback", () -> writer.rollback("n", "x.json", 1, ANN, NONE));
     writes.put(
         "metadata",

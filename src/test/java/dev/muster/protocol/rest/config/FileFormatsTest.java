@@ -119,7 +119,10 @@ class FileFormatsTest {
         .statusCode(422)
         .body("detail", containsString("'nope'"));
     put("/configs/a.properties", LATIN, "a=1").statusCode(201);
-    put("/properties/a.properties?key=a", "成都").body("code", equalTo("inapplicable-change"));
+    put("/properties/a.properties?key=a", "成都").statusCode(200);
+    get("/configs/a.properties").body(equalTo("a=\\u6210\\u90FD"));
+    put("/configs/a.yml", LATIN, "a: 1").statusCode(201);
+    put("/properties/a.yml?key=a", "成都").body("code", equalTo("inapplicable-change"));
   }
 
   @Test
@@ -152,14 +155,16 @@ class FileFormatsTest {
   }
 
   @Test
-  void editsTheDocumentThatContainsTheLine() {
+  void editsTheDocumentOfAProfile() {
     put("/configs/a.yml", PROFILES).statusCode(201);
+    get("/properties/a.yml?key=pool&document=*").body("value", equalTo("1"));
+    get("/effective/a?profile=dev").body("properties.document", contains("*", "dev"));
     get("/properties/a.yml?key=pool&line=8").body("value", equalTo("3"));
     put("/properties/a.yml?key=host", "db2").statusCode(200);
-    given().delete(api + "/properties/a.yml?key=pool&line=8").then().statusCode(200);
-    put("/properties/a.yml?key=debug&line=4", "true").statusCode(200);
+    given().delete(api + "/properties/a.yml?key=pool&document=prod").then().statusCode(200);
+    put("/properties/a.yml?key=debug&document=dev", "true").statusCode(200);
     send(ConfigItemResource.MERGE_PATCH, "{\"pool\": 9}".getBytes(UTF_8))
-        .patch(api + "/configs/a.yml?line=5")
+        .patch(api + "/configs/a.yml?document=dev")
         .then()
         .statusCode(200);
     assertEquals(
@@ -181,17 +186,30 @@ class FileFormatsTest {
     put("/configs/a.yml", PROFILES).statusCode(201);
     put("/properties/a.yml?key=pool", "5")
         .statusCode(422)
-        .body("detail", containsString("lines 2, 5, 8"));
+        .body("detail", containsString("'*' (line 1), 'dev' (line 4), 'prod' (line 7)"));
     put("/properties/a.yml?key=new", "5")
         .statusCode(422)
-        .body("detail", containsString("lines 1, 4, 7"));
-    put("/properties/a.yml?key=pool&line=3", "5").statusCode(422);
-    put("/properties/a.yml?key=pool&line=99", "5").statusCode(422);
+        .body("detail", containsString("Name one with 'document'"));
+    put("/properties/a.yml?key=pool&document=qa", "5").statusCode(422);
+    get("/properties/a.yml?key=pool&line=3").statusCode(422);
+    get("/properties/a.yml?key=pool&line=99").statusCode(422);
     get("/properties/a.yml?key=new").statusCode(404);
     send(ConfigItemResource.MERGE_PATCH, "[]".getBytes(UTF_8))
-        .patch(api + "/configs/a.yml?line=1")
+        .patch(api + "/configs/a.yml?document=*")
         .then()
         .statusCode(422);
+  }
+
+  @Test
+  void aLineSelectsADocumentOnlyInTheRevisionThatTheCallerHasSeen() {
+    String etag = put("/configs/a.yml", PROFILES).extract().header("ETag");
+    String path = api + "/properties/a.yml?key=pool&line=5";
+    given().delete(path).then().statusCode(400).body("parameter", equalTo("line"));
+    given().header("If-Match", "*").delete(path).then().statusCode(400);
+    given().header("If-Match", etag).delete(path + "&document=dev").then().statusCode(400);
+    given().header("If-Match", etag).delete(path).then().statusCode(200);
+    given().header("If-Match", etag).delete(path).then().statusCode(412);
+    assertEquals(PROFILES.replace("pool: 2\n", ""), get("/configs/a.yml").extract().asString());
   }
 
   @Test

@@ -9,6 +9,8 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.RevisionDeserializer;
+import dev.muster.format.edit.DocumentChoice;
+import dev.muster.format.edit.ValueEdit;
 import dev.muster.protocol.rest.config.ItemChanges;
 import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.store.core.Bytes;
@@ -50,7 +52,13 @@ public record ChangeRequestBody(
       @Nullable PlannedRollout rollout,
       @Nullable PropertyChange property,
       @Schema(minItems = 1, maxItems = PROPERTIES_MAX)
-          @Nullable List<@Nullable PropertyChange> properties) {}
+          @Nullable List<@Nullable PropertyChange> properties) {
+
+    /** Returns whether the edits can only apply to the text that their author has seen. */
+    private boolean identifiesText() {
+      return base != null || content != null || contentBase64 != null;
+    }
+  }
 
   /** Sets or deletes one property of an existing item, preserving the rest of its text. */
   @Schema(requiredProperties = "key")
@@ -58,9 +66,10 @@ public record ChangeRequestBody(
       @Nullable String key,
       @Nullable String value,
       @Nullable Boolean delete,
+      @Nullable String document,
       @Nullable Integer line) {
 
-    private Proposal.PropertyEdit edit(String field) {
+    private Proposal.PropertyEdit edit(ProposedChange change, String field) {
       if (key == null || key.isEmpty() || key.length() > ConfigLimits.PROPERTY_KEY_CHARS_MAX) {
         throw MusterException.invalidField(
             field + ".key",
@@ -72,6 +81,14 @@ public record ChangeRequestBody(
       if (line != null && line < 1) {
         throw MusterException.invalidField(field + ".line", "must be at least 1");
       }
+      if (line != null && document != null) {
+        throw MusterException.invalidField(field + ".line", "cannot be combined with 'document'");
+      }
+      if (line != null && !change.identifiesText()) {
+        throw MusterException.invalidField(
+            field + ".line",
+            "needs the change's 'base', because lines move. Or name the profiles in 'document'");
+      }
       if (value != null) {
         Limits.requireAtMost(
             "property.value",
@@ -79,7 +96,8 @@ public record ChangeRequestBody(
             ConfigLimits.PROPERTY_VALUE_BYTES_MAX,
             "bytes");
       }
-      return new Proposal.PropertyEdit(key, value, line == null ? 0 : line, false);
+      return new Proposal.PropertyEdit(
+          new ValueEdit(key, value, new DocumentChoice(document, line)), false);
     }
   }
 
@@ -121,7 +139,7 @@ public record ChangeRequestBody(
     if (change.properties == null) {
       return change.property == null
           ? List.of()
-          : List.of(change.property.edit(field + ".property"));
+          : List.of(change.property.edit(change, field + ".property"));
     }
     if (change.property != null || Boolean.TRUE.equals(change.delete)) {
       throw MusterException.invalidField(
@@ -137,7 +155,7 @@ public record ChangeRequestBody(
       if (property == null) {
         throw MusterException.invalidField(path, "must be an object");
       }
-      edits.add(property.edit(path));
+      edits.add(property.edit(change, path));
     }
     return edits;
   }

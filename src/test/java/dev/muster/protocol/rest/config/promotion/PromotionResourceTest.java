@@ -69,6 +69,20 @@ class PromotionResourceTest {
   }
 
   @Test
+  void promotesEachKeyInItsOwnDocument() {
+    String qa = "#---\nspring.config.activate.on-profile=qa\n";
+    Http.put(
+        staging, "a.properties", "a=1\n# Head office\ncity=K\\u00f6ln\n" + qa + "a=2\ncity=x\n");
+    Http.put(prod, "a.properties", "a=0\n" + qa + "a=0\n");
+    promote(
+            "",
+            "[{'name': 'a.properties', 'keys': ['city'], 'document': '*'},"
+                + " {'name': 'a.properties', 'keys': ['a'], 'document': 'qa'}]")
+        .statusCode(200);
+    assertEquals("a=0\n# Head office\ncity=K\\u00F6ln\n" + qa + "a=2\n", content("a.properties"));
+  }
+
+  @Test
   void createsReplacesAndDeletesWholeItems() {
     Http.put(staging, "web+a.yaml?labels=for.zone=a", "a: 1");
     Http.put(staging, "part.properties", "a=1\nb=2\n");
@@ -147,6 +161,8 @@ class PromotionResourceTest {
           {'name': 'a.yaml', 'keys': ['a', null]}  | invalid-field       | items[1].keys
           {'name': 'a.yaml', 'key': 'a'}           | unknown-field       | key
           {'name': 'web.yaml'}                     | invalid-field       | not yet listed
+          {'name': 'a.yaml', 'document': 'qa'}     | invalid-field       | at least one key
+          {'name': 'web.yaml', 'keys': ['url'], 'document': '*'} | invalid-field | not yet listed
           {'keys': ['a']}                          | missing-field       | name
           """)
   void rejectsAnInvalidPickAndWritesNothing(String pick, String code, String detail) {

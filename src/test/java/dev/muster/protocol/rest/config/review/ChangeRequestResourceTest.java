@@ -206,7 +206,10 @@ class ChangeRequestResourceTest extends ReviewFixture {
     String change =
         "'item': 'web/limits.yaml', 'properties': [{'key': 'x.z', 'value': '1', 'line': 1},"
             + " {'key': 'b', 'value': '3', 'line': 5}]";
-    int base = request("?dryRun=true", change).statusCode(200).extract().path("steps[0].base");
+    request("", change).body("field", equalTo("changes[0].properties[0].line"));
+    String named =
+        "'item': 'web/limits.yaml', 'property': {'key': 'a', 'value': '2', 'document': '*'}";
+    int base = request("?dryRun=true", named).statusCode(200).extract().path("steps[0].base");
     request("", change + ", 'base': " + base).statusCode(201);
     as(ann)
         .get(requests + "/1")
@@ -219,7 +222,7 @@ class ChangeRequestResourceTest extends ReviewFixture {
     request("", "'item': 'web/limits.yaml', 'properties': [{'key': 'a'}]")
         .body("field", equalTo("changes[0].properties[0]"));
     publishDirectly("web/limits.yaml?secret=true", "a: 7");
-    request("", change).statusCode(403);
+    request("", named).statusCode(403);
   }
 
   @Test
