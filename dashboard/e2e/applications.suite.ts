@@ -212,6 +212,37 @@ test("a change respects a concurrent release, a failed publication and a freeze"
   browser.expectNoErrors();
 });
 
+test("a kept edit stays in its profile's document after a colleague has moved the lines", async () => {
+  const file = (head: string, qa: string) =>
+    `${head}db: live\nlimit: null\n---\nspring.config.activate.on-profile: qa\ndb: ${qa}\n`;
+  const path = "moved/configs/orders/application.yaml";
+  const head = "a: 1\nb: 2\nc: 3\n";
+  await api("PUT", "moved");
+  await api("PUT", path, file("", "qa1"));
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const dialog = page.getByRole("dialog");
+  await browser.go("/ns/moved/applications/orders");
+  await editValue(page, "limit for qa", "");
+  await dialog.getByRole("radio").first().waitFor();
+  expect(await dialog.getByRole("button", { name: ADD }).isDisabled()).toBe(true);
+  await confirmDialog(page, "Cancel");
+
+  await editValue(page, "db for qa", "qa2");
+  await dialog.getByRole("radio", { name: "Edit orders/application.yaml" }).check();
+  await confirmDialog(page, ADD);
+  await api("PUT", path, file(head, "qa1"));
+  await page.getByRole("button", { name: "Review change" }).click();
+  await dialog.getByRole("button", { name: "Keep my edits" }).click();
+  await confirmDialog(page, "Publish");
+  expect(await api("GET", path)).toBe(file(head, "qa2"));
+
+  await api("PUT", path, file(head, "qa2").replaceAll("\n", "\r\n"));
+  await browser.go("/ns/moved/configs/orders/application.yaml?tab=history");
+  await page.getByText("Only the line endings differ: LF before, CRLF after.").waitFor();
+  browser.expectNoErrors();
+});
+
 test("processes show their software version and configuration status", async () => {
   const item = "cart/application.yaml";
   const report = async (client: string, name: string, which = "current", failed = "") => {

@@ -94,6 +94,26 @@ test("picked keys are promoted, directly or through the reviewer's inbox", async
   bob.expectNoErrors();
 });
 
+test("a promotion names the file that overrides a key, and a reference that is missing", async () => {
+  for (const namespace of ["trial", "retail"]) await api("PUT", namespace);
+  await api("PUT", "trial/configs/till/db.yaml?secret=true", "password: hunter2\n");
+  const file = "muster.include: till/db.yaml\npool: 16\nurl: db://${password}\n";
+  await api("PUT", "trial/configs/till/application.yaml", file);
+  await api("PUT", "trial/configs/till/application-prod.yaml", "zone: a\n");
+  await api("PUT", "retail/configs/till/application.yaml", "pool: 16\n");
+  await api("PUT", "retail/configs/till/application-prod.yaml", "pool: 4\n");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/trial/applications/till?compare=retail&column=app%3Dtill%26profile%3Dprod");
+  await page.getByLabel("Pick pool").check();
+  await page.getByLabel("Pick url").check();
+  await page.getByRole("button", { name: "Promote 2 keys" }).click();
+  const obstacles = page.getByRole("list", { name: "Obstacles" });
+  await obstacles.getByText("till/application-prod.yaml overrides pool").waitFor();
+  await obstacles.getByText("url refers to ${password}, which retail lacks").waitFor();
+  browser.expectNoErrors();
+});
+
 test("a rollback during a freeze becomes a change request", async () => {
   await api("PUT", "staging/configs/banner.txt", "Hello\n");
   await api("PUT", "staging/configs/banner.txt", "Sale\n");

@@ -4380,6 +4380,8 @@ export interface components {
             name: string;
             /** @description The namespace's name */
             namespace: string;
+            /** @description Says so if the texts differ only in their line endings or byte order marks; otherwise absent */
+            note?: string;
             /** @description The syntax and schema errors in the request body; absent when releases are compared */
             problems?: components["schemas"]["ValidationError"][];
             /** @description The rows of a side-by-side diff; only with `rows=true` and text content */
@@ -4532,6 +4534,8 @@ export interface components {
             why: string;
         };
         EffectiveProperty: {
+            /** @description The profiles of the document that defines it, such as `qa`, or `*` if it has none. An edit selects the document by this name */
+            document: string;
             /** @description The item whose definition takes effect */
             item: string;
             /** @description The property's dotted key, such as `db.url` or `hosts[0]` */
@@ -6842,6 +6846,8 @@ export interface components {
             targets: string[];
         };
         PromotedItem: {
+            /** @description Limits `keys` to the document with these profiles, such as `qa`, or `*` for the one without any */
+            document?: string;
             /** @description The dotted keys to promote, such as `pool.size`; absent for the whole content. A key without a value of its own selects all keys below it */
             keys?: string[];
             /** @description The item's name in both namespaces */
@@ -6858,6 +6864,8 @@ export interface components {
         PropertyChange: {
             /** @description Deletes the property */
             delete?: boolean;
+            /** @description The profiles of the document to edit, such as `qa`, or `*` for the one without any */
+            document?: string;
             /** @description The property's dotted key */
             key: string;
             /**

@@ -4,7 +4,7 @@ import { formatList } from "../../ui/numbers";
 import type { PlanRequest, Transfer } from "../../ui/plan/api";
 import { PlanDialog } from "../../ui/plan/PlanDialog";
 import type { ValueColumn } from "./api";
-import { keysByItem } from "./promotion";
+import { keysByItem, obstaclesOf, type Obstacle } from "./promotion";
 
 /** Promotes picked keys or whole items from one of two compared namespaces to the other. */
 export function PromoteDialog({
@@ -23,14 +23,17 @@ export function PromoteDialog({
   const [target, setTarget] = useState(targets.at(-1) ?? "");
   const [choices, setChoices] = useState<ReadonlyMap<string, string>>(new Map());
   const source = sourceOf(target);
-  const candidates = [...keysByItem(columns, source, picked)].map(([name, keys]) => ({
+  const candidates = [...keysByItem(columns, source, picked)].map(([name, documents]) => ({
     name,
-    keys: [...keys],
-    choice: choices.get(name) ?? (keys.size > 0 ? "keys" : ""),
+    documents: [...documents].map(([document, keys]) => ({ name, document, keys: [...keys] })),
+    keys: [...new Set([...documents.values()].flatMap((keys) => [...keys]))],
+    choice: choices.get(name) ?? (documents.size > 0 ? "keys" : ""),
   }));
   const items = candidates
     .filter(({ choice }) => choice !== "")
-    .map(({ name, keys, choice }) => (choice === "keys" ? { name, keys } : { name }));
+    .flatMap(({ name, documents, choice }) => (choice === "keys" ? documents : [{ name }]));
+  const obstacles = obstaclesOf(columns, source, picked, items);
+  const unexplained = [...picked].filter((key) => !obstacles.some((each) => each.key === key));
   const request: PlanRequest = {
     route: "namespaces/{namespace}/promote",
     path: { namespace: target },
@@ -43,7 +46,10 @@ export function PromoteDialog({
       action="Promote"
       request={items.length > 0 ? request : undefined}
       notes={(transfer) => (
-        <UnchangedKeys transfer={transfer} app={columns[0]?.app ?? ""} picked={picked} />
+        <>
+          <Obstacles obstacles={obstacles} source={source} />
+          <UnchangedKeys transfer={transfer} app={columns[0]?.app ?? ""} picked={unexplained} />
+        </>
       )}
       onClose={onClose}
     >
@@ -83,6 +89,24 @@ export function PromoteDialog({
   );
 }
 
+function Obstacles({ obstacles, source }: { obstacles: readonly Obstacle[]; source: string }) {
+  if (obstacles.length === 0) return null;
+  return (
+    <Alert
+      isInline
+      component="p"
+      variant="warning"
+      title={`Not every value will be as in ${source}`}
+    >
+      <ul className="plan-messages" aria-label="Obstacles" tabIndex={0}>
+        {obstacles.map(({ text }) => (
+          <li key={text}>{text}</li>
+        ))}
+      </ul>
+    </Alert>
+  );
+}
+
 /** Warns about picked keys whose effective value the plan does not change. */
 function UnchangedKeys({
   transfer: { namespace, applications, applicationsTruncated },
@@ -91,7 +115,7 @@ function UnchangedKeys({
 }: {
   transfer: Transfer;
   app: string;
-  picked: ReadonlySet<string>;
+  picked: readonly string[];
 }) {
   const changes = applications.filter(({ name }) => name === app);
   const isComplete =
@@ -100,7 +124,7 @@ function UnchangedKeys({
       ({ keys, keyCount, secrets }) => keys.length === keyCount && secrets.length === 0,
     );
   const changed = new Set(changes.flatMap(({ keys }) => keys.map(({ key }) => key)));
-  const unchanged = [...picked].filter((key) => !changed.has(key));
+  const unchanged = picked.filter((key) => !changed.has(key));
   if (!isComplete || unchanged.length === 0) return null;
   return (
     <Alert

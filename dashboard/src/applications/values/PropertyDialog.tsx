@@ -59,15 +59,18 @@ export function PropertyDialog({
     ?.filter(({ item }) => mayPublish(item))
     .find(({ item, isShared }) => (chosenItem ? item === chosenItem : !isShared));
   const isRemoval = remove && target?.kind === "origin";
+  // An untouched field must not replace a secret or a null by an empty value.
+  const isNull = property?.kind === "null";
+  const needsValue = (isSecret || isNull) && !isRemoval;
 
   const add = () => {
     if (target === undefined) return;
-    const { kind, item, key, line, revision } = target;
+    const { kind, item, key, document, revision } = target;
     const id = { namespace, name: item };
     const edit = {
       cell: { app, profile, key: name },
       key,
-      line,
+      document,
       value: isRemoval ? undefined : value,
     };
     // The file's pending text may have another value, so the published one is an edit of that.
@@ -82,6 +85,7 @@ export function PropertyDialog({
     id: "property-value",
     className: "muster-mono",
     value,
+    placeholder: isNull && !isSecret ? "null" : undefined,
     isDisabled: isRemoval,
     onChange: (_: unknown, text: string) => setValue(text),
   };
@@ -98,7 +102,7 @@ export function PropertyDialog({
           PENDING.review(namespace);
         },
       }}
-      isReady={target !== undefined && (!isSecret || isRemoval || value !== "")}
+      isReady={target !== undefined && (!needsValue || value !== "")}
       onSubmit={add}
       onClose={onClose}
     >

@@ -4,7 +4,7 @@ import type { Target } from "./targets";
 
 const NAMES_MAX = 8;
 
-function labelOf({ kind, item, line, revision }: Target): string {
+function labelOf({ kind, item, line = 0, revision }: Target): string {
   if (kind === "origin") return `Edit ${item}, line ${line}`;
   return revision === 0 ? `Create ${item}` : `Add to ${item}`;
 }

@@ -8,7 +8,17 @@ const overrideOf = (cell: Cell) => overrideWith(cell, () => true);
 function cell(item: string, { key = "port", why = "application", secret = false } = {}): Cell {
   const layers = [{ item, revision: 7, contentType: "application/yaml", why, secret }];
   const properties = [
-    { key, item, line: 3, revision: 7, value: "1", kind: "number", overrides: [], references: [] },
+    {
+      key,
+      item,
+      line: 3,
+      document: "*",
+      revision: 7,
+      value: "1",
+      kind: "number",
+      overrides: [],
+      references: [],
+    },
   ];
   return { key, profile: "prod", configuration: { app: "cart", layers, properties, ignored: [] } };
 }
@@ -41,11 +51,18 @@ test("the base file counts as shared if the key search is incomplete", () => {
 test("an override goes to the profile's own item, which is created if necessary", () => {
   expect(
     overrideOf({ ...cell("cart-prod.yml", { why: "profile prod" }), key: "new" }),
-  ).toMatchObject({ item: "cart-prod.yml", line: 3, revision: 7 });
+  ).toMatchObject({ item: "cart-prod.yml", document: "*", revision: 7 });
   expect(overrideOf(cell("cart.yml"))).toMatchObject({
     item: "cart-prod.yml",
     revision: 0,
   });
+});
+
+test("an edit names the document of its definition, or of its profile", () => {
+  const own = cell("cart-prod.yml", { why: "profile prod" });
+  for (const property of own.configuration.properties) property.document = "prod";
+  expect(originOf(own, undefined)).toMatchObject({ document: "prod" });
+  expect(overrideOf({ ...own, key: "new" })).toMatchObject({ document: "prod" });
 });
 
 test("a new default does not go into a conditional document", () => {

@@ -7,8 +7,10 @@ export interface Target {
   readonly item: string;
   /** The key as written in the item, such as `%prod.port`. */
   readonly key: string;
-  /** Selects the document in a multi-document file. */
-  readonly line: number;
+  /** The profiles of the item's document, or `*` for the one without any. */
+  readonly document: string;
+  /** The line of an origin, for display only. */
+  readonly line?: number;
   /** The revision that the edit is based on; 0 creates the item. */
   readonly revision: number;
   /** Whether the edit may affect other applications or profiles. If so, it is never preselected. */
@@ -25,6 +27,7 @@ export interface Cell {
 }
 
 const EDITABLE = /\.(properties|ya?ml|json)$/i;
+const UNCONDITIONAL = "*";
 const LIST_ELEMENT = /\[\d+]/;
 
 /** Whether the item is the application's own file for exactly this profile. */
@@ -63,7 +66,7 @@ export function originOf(
   const { app, properties } = configuration;
   const property = properties.find((each) => each.key === key);
   if (property === undefined) return undefined;
-  const { item, line, revision, writtenKey = key } = property;
+  const { item, line, document, revision, writtenKey = key } = property;
   const users = usage?.affected?.filter((each) => each.item === item && each.line === line) ?? [];
   // A value without a profile is meant for every profile that does not override it.
   const alsoChanges = users.filter(
@@ -78,6 +81,7 @@ export function originOf(
     item,
     key: writtenKey,
     line,
+    document,
     revision,
     isShared: !isOwn || alsoChanges.length > 0,
     alsoChanges,
@@ -85,21 +89,19 @@ export function originOf(
 }
 
 /**
- * Returns a line that selects the item's document for this profile, skipping documents with a
- * further activation condition. Returns 0 if none is known.
+ * Returns the name of the item's document for this profile, skipping documents with a further
+ * activation condition. Returns undefined if none is known.
  */
-function lineIn(
+function documentIn(
   item: string,
   { configuration: { layers, ignored, properties }, profile }: Cell,
-): number {
+): string | undefined {
   const why = layers.find((layer) => layer.item === item)?.why;
-  if (why !== (profile ? `profile ${profile}` : "application")) return 0;
-  const lines = properties
-    .flatMap((property) => [property, ...property.overrides])
-    .filter((definition) => definition.item === item)
-    .map(({ line }) => line);
-  if (lines.length > 0) return lines.reduce((first, line) => Math.min(first, line));
-  return ignored.some((each) => each.item === item) ? 0 : 1;
+  if (why !== (profile ? `profile ${profile}` : "application")) return undefined;
+  const known = properties.filter((each) => each.item === item).map(({ document }) => document);
+  const isUsed = properties.some(({ overrides }) => overrides.some((each) => each.item === item));
+  if (known.length === 0 && !isUsed && ignored.some((each) => each.item === item)) return undefined;
+  return known.includes(profile) ? profile : UNCONDITIONAL;
 }
 
 /** Where to define the key for this application and profile alone, or why that is not possible. */
@@ -116,7 +118,7 @@ export function overrideOf(cell: Cell, mayPublish: (item: string) => boolean): T
   }
   const own = layers.findLast(
     ({ item, secret }) =>
-      isNamedFor(item, app, profile) && EDITABLE.test(item) && !secret && lineIn(item, cell) > 0,
+      isNamedFor(item, app, profile) && EDITABLE.test(item) && !secret && documentIn(item, cell),
   );
   const item = own?.item ?? newFileOf(cell, mayPublish);
   if (own === undefined && [...layers, ...ignored].some((each) => each.item === item)) {
@@ -126,7 +128,7 @@ export function overrideOf(cell: Cell, mayPublish: (item: string) => boolean): T
     kind: "override",
     item,
     key,
-    line: own ? lineIn(item, cell) : 1,
+    document: (own && documentIn(item, cell)) ?? UNCONDITIONAL,
     revision: own?.revision ?? 0,
     isShared: false,
     alsoChanges: [],

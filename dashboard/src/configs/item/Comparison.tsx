@@ -38,6 +38,7 @@ function ReleaseDiff({ id, from, to }: { id: ItemId; from: Release | undefined; 
   const contentType = hasContent(to) ? to.contentType : (from?.contentType ?? "");
   const metadata = metadataKeys(from, to);
   const keys = difference.data?.keys ?? [];
+  const note = difference.isPlaceholderData ? undefined : difference.data?.note;
   return (
     <>
       <ChangedKeys
@@ -51,8 +52,8 @@ function ReleaseDiff({ id, from, to }: { id: ItemId; from: Release | undefined; 
                 <p>
                   {describeContent(old)} → {describeContent(now)}
                 </p>
-              ) : old.text === now.text ? (
-                <p className="muster-subtle">No content changes.</p>
+              ) : note !== undefined || old.text === now.text ? (
+                <p className="muster-subtle">{note ?? "No content changes."}</p>
               ) : (
                 <CodeDiff
                   before={{ title: titleOf(from), text: old.text }}

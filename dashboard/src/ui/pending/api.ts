@@ -1,49 +1,18 @@
 import { skipToken, useQuery } from "@tanstack/react-query";
 import { checkedDryRun, transferIn } from "../../api/harms";
-import { ApiProblem, call, formWith, getBytes, type Schemas } from "../../api/http";
+import { ApiProblem, call, formWith, type Schemas } from "../../api/http";
 import { getRequest, type ProposedChange, type RequestedItem } from "../changeRequests";
 import type { Choices, Operation, Outcome, Preview } from "../plan/api";
 import { checksQueryOf, NO_CANARY, planOf, type CanaryTarget } from "../plan/canary";
 import { AUTHOR } from "../stored";
 import { showWarnings } from "../warnings";
 import { decode, encode, NO_CONTENT } from "./content";
-import { lineAfterEdit } from "./documents";
 import { hasText, PENDING, type Draft, type PendingChange, type TextDraft } from "./store";
 
 const REQUESTS = "namespaces/{namespace}/change-requests";
 
-/** Returns the edited values with lines of the draft's text, to which the server applies them. */
-async function valuesInText(
-  namespace: string,
-  { item, base, text, values }: Draft,
-): Promise<Draft["values"]> {
-  if (text === undefined || values.length === 0 || base.revision === 0) return values;
-  const read = async () => {
-    const { data } = await getBytes("namespaces/{namespace}/configs/{item}", {
-      path: { namespace, item },
-    });
-    return new TextDecoder().decode(data);
-  };
-  const published = base.text ?? (await read());
-  return values.map((edit) => {
-    const line = lineAfterEdit(item, published, text, edit.line);
-    if (line !== undefined) return { ...edit, line };
-    throw new ApiProblem(
-      400,
-      "",
-      `Documents were added to or removed from ${item}, so it is unclear where its edited values belong. ` +
-        "Undo those edits, and make them in the text.",
-    );
-  });
-}
-
-async function proposalOf(
-  namespace: string,
-  draft: Draft,
-  rollout: Schemas["PlannedRollout"],
-): Promise<ProposedChange> {
-  const { item, base, text, contentType, fields } = draft;
-  const values = await valuesInText(namespace, draft);
+function proposalOf(draft: Draft, rollout: Schemas["PlannedRollout"]): ProposedChange {
+  const { item, base, text, contentType, values, fields } = draft;
   const change = { ...fields, item, rollout };
   if (text !== undefined) {
     Object.assign(change, { contentType, content: encode(text, base.lineBreak) });
@@ -51,9 +20,9 @@ async function proposalOf(
     change.content = item.endsWith(".json") ? "{}\n" : "";
   }
   if (values.length > 0) {
-    change.properties = values.map(({ key, line, value }) => ({
+    change.properties = values.map(({ key, document, value }) => ({
       key,
-      line,
+      document,
       ...(value === undefined ? { delete: true } : { value }),
     }));
   }
@@ -65,7 +34,7 @@ async function dryRun(
   { namespace, drafts }: PendingChange,
   rollout: Schemas["PlannedRollout"],
 ): Promise<Omit<Preview, "apply">> {
-  const changes = await Promise.all(drafts.map((draft) => proposalOf(namespace, draft, rollout)));
+  const changes = drafts.map((draft) => proposalOf(draft, rollout));
   const { result, verdict } = await checkedDryRun(async (allow) => {
     const { data } = await call("POST", REQUESTS, {
       path: { namespace },
@@ -142,12 +111,10 @@ async function writeRequest(
   options: WriteOptions,
 ): Promise<Outcome> {
   const query = { author: AUTHOR.get(), ...options };
-  const changes = await Promise.all(
-    drafts.map(async (draft) => ({
-      ...(await proposalOf(namespace, draft, rollout)),
-      base: draft.base.revision,
-    })),
-  );
+  const changes = drafts.map((draft) => ({
+    ...proposalOf(draft, rollout),
+    base: draft.base.revision,
+  }));
   if (corrects === undefined) {
     const { data } = await call("POST", REQUESTS, {
       path: { namespace },

@@ -17,8 +17,8 @@ const PUBLISHED: Content = {
 const pending = new PendingChanges();
 afterEach(() => pending.clear(sessionStorage));
 
-function edit(profile: string, value: string, line = 1): ValueEdit {
-  return { cell: { app: "cart", profile, key: "a" }, key: "a", line, value };
+function edit(profile: string, value: string, document = "*"): ValueEdit {
+  return { cell: { app: "cart", profile, key: "a" }, key: "a", document, value };
 }
 
 function warnsOnUnload(): boolean {
@@ -45,7 +45,7 @@ test("a value replaces the earlier edit of its cell or its definition", () => {
   pending.writeValue(A, 7, edit("prod", "3"), false);
   expect(pending.draft(DB)).toBeUndefined();
   pending.writeValue(A, 7, edit("dev", "4"), false);
-  pending.writeValue(A, 7, edit("eu", "5", 9), false);
+  pending.writeValue(A, 7, edit("eu", "5", "eu"), false);
   expect(pending.draft(A)?.values.map(({ value }) => value)).toEqual(["4", "5"]);
 });
 

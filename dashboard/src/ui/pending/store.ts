@@ -15,8 +15,8 @@ export interface ValueEdit {
   readonly cell: CellId;
   /** The key as written in the item, such as `%prod.port`. */
   readonly key: string;
-  /** Selects the document in a multi-document file. */
-  readonly line: number;
+  /** The profiles of the item's document, or `*` for the one without any. */
+  readonly document: string;
   readonly value: string | undefined;
 }
 
@@ -153,7 +153,9 @@ export class PendingChanges {
   writeValue(id: ItemId, revision: number, edit: ValueEdit, isSecret: boolean): void {
     this.undoValue(id.namespace, edit.cell);
     const before = this.draft(id);
-    const others = before?.values.filter(({ key, line }) => key !== edit.key || line !== edit.line);
+    const others = before?.values.filter(
+      ({ key, document }) => key !== edit.key || document !== edit.document,
+    );
     this.put(id, {
       item: id.name,
       base: { ...NO_CONTENT, text: undefined, revision },
