@@ -87,7 +87,8 @@ components:
           description: "The keys whose values depend on the key, directly or indirectly"
         problem:
           type: string
-          description: Why the configuration cannot be computed; absent if it can
+          description: "Why the value is unknown, as when the configuration fails\
+            \ to load or has a secret; absent otherwise"
       required:
       - app
       - through
@@ -258,6 +259,13 @@ components:
           description: "The changed secret items that the application reads. Their\
             \ values are never listed, and their keys only if they are env files that\
             \ the caller may reveal"
+        withheld:
+          type: array
+          items:
+            type: string
+          description: "The unchanged secrets that the application reads. The comparison\
+            \ leaves them out, so they may override any of the `keys`; absent if there\
+            \ are none"
         problem:
           type: string
           description: Why the application's configuration would fail to load; absent
@@ -718,7 +726,7 @@ components:
           - failed
           - unknown
           description: "The result: `refused` means not authenticated or not permitted,\
-            \ and `unknown` that the request timed out and may have committed"
+            \ and `unknown` that the request may have committed, wholly or in part"
         code:
           type: string
           description: The error code
@@ -729,6 +737,13 @@ components:
         message:
           type: string
           description: The reason given by the caller
+        items:
+          type: array
+          items:
+            type: string
+          description: "The items that the action has changed or revealed, relative\
+            \ to `/api/v1/`. A long list continues in further records, which the fact\
+            \ `part` numbers"
         facts:
           type: object
           additionalProperties:
@@ -1822,15 +1837,23 @@ components:
           description: The number of the newest record
         intact:
           type: boolean
-          description: Whether the node's audit log passed verification
+          description: Whether the node's audit log has neither a fault nor gaps
         fault:
           type: string
-          description: What is wrong with the log; absent if it is intact
+          description: How the log was modified or damaged; absent if its hash chain
+            is unbroken
+        gaps:
+          type: array
+          items:
+            $ref: "#/components/schemas/AuditRecord"
+          description: "The newest 100 records that say that others are or may be\
+            \ missing: `audit.gap` after an unclean stop, and `audit.lose`"
       required:
       - node
       - first
       - last
       - intact
+      - gaps
     CheckedJournals:
       type: object
       properties:
@@ -2222,8 +2245,14 @@ components:
           type: array
           items:
             type: string
-          description: The ids of master keys that secrets need and the node cannot
-            use; checked only with `digest=true`
+          description: "The ids of master keys that the node cannot use, although\
+            \ secrets need them or it lists them; checked only with `digest=true`"
+        masterKeys:
+          type: array
+          items:
+            $ref: "#/components/schemas/NodeMasterKey"
+          description: "The node's master keys in their order, and then those that\
+            \ it lacks; only with `digest=true`"
         productionGaps:
           type: array
           items:
@@ -2794,6 +2823,10 @@ components:
         unified:
           type: string
           description: The differences as a unified diff; absent for binary content
+        note:
+          type: string
+          description: Says so if the texts differ only in their line endings or byte
+            order marks; otherwise absent
         rows:
           type: array
           items:
@@ -3069,6 +3102,10 @@ components:
           type: integer
           format: int32
           description: "The line that defines the property, starting at 1; 0 if unknown"
+        document:
+          type: string
+          description: "The profiles of the document that defines it, such as `qa`,\
+            \ or `*` if it has none. An edit selects the document by this name"
         raw:
           type: string
           description: The value as written; absent if it equals `value`
@@ -3104,6 +3141,7 @@ components:
       - item
       - revision
       - line
+      - document
       - references
       - overrides
     Election:
@@ -3490,6 +3528,13 @@ components:
             type: string
           description: "The files to leave out, as patterns of `.gitignore`; a sync\
             \ leaves their items alone"
+        charset:
+          type: array
+          items:
+            type: string
+          description: "The charsets of text files that are not valid UTF-8, each\
+            \ as a pattern of `.gitignore` and a name, such as `*.properties ISO-8859-1`;\
+            \ the last match decides, and it is kept if omitted"
         repositories:
           type: array
           items:
@@ -3582,6 +3627,7 @@ components:
       - hasWebhookSecret
       - pin
       - exclude
+      - charset
       - repositories
       - labels
       - labelsMax
@@ -3915,6 +3961,10 @@ components:
           format: int64
           description: "The latest release that has content, to pass as `rollback`;\
             \ absent if there is none"
+        renamedTo:
+          type: string
+          description: "The item's next name, which has the later releases; absent\
+            \ unless this release is the deletion of a rename"
       required:
       - name
       - deleted
@@ -4074,8 +4124,8 @@ components:
           description: Why the item or document does not apply
         withheld:
           type: boolean
-          description: True for a secret that the caller may not reveal; otherwise
-            absent
+          description: "True for a secret that the caller may not reveal, with `partial=true`;\
+            \ otherwise absent"
         optIn:
           type: boolean
           description: True if it would apply with the namespace setting `appNamedLayers`;
@@ -4387,8 +4437,8 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Check"
-          description: The instance's health checks; header values and bodies are
-            `<redacted>` without the `register` permission
+          description: "The instance's health checks; header values, queries and bodies\
+            \ are `<redacted>` without the `register` permission"
     InstanceList:
       oneOf:
       - $ref: "#/components/schemas/InstancePage"
@@ -6114,6 +6164,32 @@ components:
       required:
       - applied
       - sha256
+    NodeMasterKey:
+      type: object
+      properties:
+        id:
+          type: string
+          description: The key's id
+        fingerprint:
+          type: string
+          description: "The same on all nodes that have this key, whatever its id;\
+            \ absent if the node lacks the key"
+        wraps:
+          type: boolean
+          description: "Whether it is the node's first key, which wraps new data keys"
+        dataKeys:
+          type: integer
+          format: int32
+          description: The number of data keys that need it
+        usable:
+          type: boolean
+          description: "Whether the node has the key, and its key command works for\
+            \ it"
+      required:
+      - id
+      - wraps
+      - dataKeys
+      - usable
     NodeStat:
       type: object
       properties:
@@ -6620,8 +6696,8 @@ components:
         etag:
           type: integer
           format: int64
-          description: "The `ETag` that the client has, without the quotes; omit it\
-            \ to get the resource at once"
+          description: The `ETag` that the client has; omit it to get the resource
+            at once
     Pong:
       type: object
       properties:
@@ -6908,6 +6984,10 @@ components:
           description: "The dotted keys to promote, such as `pool.size`; absent for\
             \ the whole content. A key without a value of its own selects all keys\
             \ below it"
+        document:
+          type: string
+          description: "Limits `keys` to the document with these profiles, such as\
+            \ `qa`, or `*` for the one without any"
       required:
       - name
     PromotionBody:
@@ -6919,7 +6999,7 @@ components:
             $ref: "#/components/schemas/PromotedItem"
           maxItems: 10000
           minItems: 1
-          description: "The items to promote, each listed once"
+          description: "The items to promote, each listed once, or once for each `document`"
       required:
       - items
     PromotionNotice:
@@ -6944,10 +7024,15 @@ components:
         delete:
           type: boolean
           description: Deletes the property
+        document:
+          type: string
+          description: "The profiles of the document to edit, such as `qa`, or `*`\
+            \ for the one without any"
         line:
           type: integer
           format: int32
-          description: "A line of the document to edit, in a multi-document file"
+          description: "A line of the document to edit. It needs `base` or a content,\
+            \ and excludes `document`"
     PropertyDiff:
       type: object
       properties:
@@ -6981,7 +7066,12 @@ components:
             \ `property` and `delete`, or `properties`"
         contentBase64:
           type: string
-          description: "The new content in base64, for binary items"
+          description: "The new content in base64, for binary items and text that\
+            \ is not UTF-8"
+        charset:
+          type: string
+          description: "The charset of `contentBase64`, such as `ISO-8859-1` or `GBK`,\
+            \ which is added to its content type"
         delete:
           type: boolean
           description: Deletes the item
@@ -7019,7 +7109,8 @@ components:
           maxItems: 100
           minItems: 1
           description: "Edits several properties of `content` or, without it, of the\
-            \ existing item. Their lines refer to the text before any of these edits"
+            \ existing item. Their documents and lines refer to the text before any\
+            \ of these edits"
       required:
       - item
     Protection:
@@ -7565,6 +7656,14 @@ components:
         secret:
           type: boolean
           description: True if the release is a secret; otherwise absent
+        renamedFrom:
+          type: string
+          description: "The item's previous name, which has the earlier releases;\
+            \ absent unless a rename created this release"
+        renamedTo:
+          type: string
+          description: "The item's next name, which has the later releases; absent\
+            \ unless this release is the deletion of a rename"
       required:
       - release
       - revision
@@ -9686,10 +9785,14 @@ components:
         content:
           type: string
           description: The Base64 of the JSON Schema
+        enforcesFormats:
+          type: boolean
+          description: Whether the keyword `format` is enforced
       required:
       - target
       - coversFolder
       - content
+      - enforcesFormats
     SourceBody:
       required:
       - url
@@ -9775,6 +9878,13 @@ components:
           description: "Whether a commit may be published before an earlier one, once\
             \ their common applications have tried it; true for a new source, and\
             \ kept if omitted"
+        charset:
+          type: array
+          items:
+            type: string
+          description: "The charsets of text files that are not valid UTF-8, each\
+            \ as a pattern of `.gitignore` and a name, such as `*.properties ISO-8859-1`;\
+            \ the last match decides, and it is kept if omitted"
     SourceCommit:
       type: object
       properties:
@@ -11075,7 +11185,8 @@ components:
           description: The webhook's name
         url:
           type: string
-          description: "The URL; absent for the `slack` format, whose URL is a credential"
+          description: "The URL; absent for the `slack` format, whose URL is a credential,\
+            \ and on a node that cannot decrypt it"
         origin:
           type: string
           description: "The URL's scheme, host and port"
@@ -12541,12 +12652,13 @@ paths:
       tags:
       - Cluster
       parameters:
-      - description: "An action such as `config.put`, or a category such as `config`"
+      - description: "Part of an action, such as `config.put` or `reveal`, in any\
+          \ case"
         name: action
         in: query
         schema:
           type: string
-      - description: The author given by the caller
+      - description: "Part of the author given by the caller, in any case"
         name: author
         in: query
         schema:
@@ -12592,23 +12704,25 @@ paths:
           - unknown
         name: outcome
         in: query
-      - description: "The start of the time range, for example `2027-01-31T08:00:00Z`"
+      - description: "The start of the time range, such as `2027-01-31T08:00:00Z`,\
+          \ or its first day in UTC, such as `2027-01-31`"
         name: since
         in: query
         schema:
           type: string
-      - description: "A resource such as `namespaces/shop`, including everything under\
-          \ it"
+      - description: "Part of a subject or an item, such as `cart.yml`, in any case.\
+          \ A path such as `namespaces/shop` selects that resource and everything\
+          \ under it"
         name: subject
         in: query
         schema:
           type: string
-      - description: The end of the time range
+      - description: "The end of the time range, or its last day in UTC"
         name: until
         in: query
         schema:
           type: string
-      - description: "The name of a token, user, certificate or single sign-on identity"
+      - description: "Part of the caller's name, in any case"
         name: who
         in: query
         schema:
@@ -12742,12 +12856,13 @@ paths:
       tags:
       - Cluster
       parameters:
-      - description: "An action such as `config.put`, or a category such as `config`"
+      - description: "Part of an action, such as `config.put` or `reveal`, in any\
+          \ case"
         name: action
         in: query
         schema:
           type: string
-      - description: The author given by the caller
+      - description: "Part of the author given by the caller, in any case"
         name: author
         in: query
         schema:
@@ -12784,23 +12899,25 @@ paths:
           - unknown
         name: outcome
         in: query
-      - description: "The start of the time range, for example `2027-01-31T08:00:00Z`"
+      - description: "The start of the time range, such as `2027-01-31T08:00:00Z`,\
+          \ or its first day in UTC, such as `2027-01-31`"
         name: since
         in: query
         schema:
           type: string
-      - description: "A resource such as `namespaces/shop`, including everything under\
-          \ it"
+      - description: "Part of a subject or an item, such as `cart.yml`, in any case.\
+          \ A path such as `namespaces/shop` selects that resource and everything\
+          \ under it"
         name: subject
         in: query
         schema:
           type: string
-      - description: The end of the time range
+      - description: "The end of the time range, or its last day in UTC"
         name: until
         in: query
         schema:
           type: string
-      - description: "The name of a token, user, certificate or single sign-on identity"
+      - description: "Part of the caller's name, in any case"
         name: who
         in: query
         schema:
@@ -15755,6 +15872,13 @@ paths:
           type: string
           enum:
           - 0s
+      - description: "The body's charset, such as `ISO-8859-1` or `GBK`, which is\
+          \ added to its content type. Default: the one in `Content-Type`, or the\
+          \ byte order mark's, or UTF-8"
+        name: charset
+        in: query
+        schema:
+          type: string
       - description: A description of the item. Unchanged if omitted
         name: description
         in: query
@@ -15918,8 +16042,14 @@ paths:
           type: string
           enum:
           - 0s
-      - description: "In an item with several documents, selects the document that\
-          \ contains this line"
+      - description: "Selects a document by its profiles, such as `qa`, or `*` for\
+          \ the one without any"
+        name: document
+        in: query
+        schema:
+          type: string
+      - description: Selects the document that contains this line. A write then needs
+          `If-Match` with the item's revision
         name: line
         in: query
         schema:
@@ -16758,6 +16888,185 @@ paths:
           $ref: "#/components/responses/Status503"
         "507":
           $ref: "#/components/responses/Status507"
+  /api/v1/namespaces/{namespace}/delete-folder/{item}:
+    post:
+      summary: "Delete the items of a folder, or preview that"
+      description: "Deletes everything below the name in one transaction. To restore\
+        \ the folder, roll that revision back."
+      operationId: deleteFolder
+      tags:
+      - Configuration
+      parameters:
+      - name: namespace
+        in: path
+        required: true
+        schema:
+          type: string
+      - description: A hierarchical name. Slashes may be encoded as %2F
+        name: item
+        in: path
+        required: true
+        schema:
+          type: string
+          pattern: .+
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
+      - description: "The author of the change, recorded in the history"
+        name: author
+        in: query
+        schema:
+          type: string
+      - description: "How long after its publication the change is rolled back if\
+          \ it fails, such as `10m`. `0s` declines the namespace's bake time"
+        name: bake
+        in: query
+        schema:
+          type: string
+      - description: Includes a diff of each text item in `unified`
+        name: diff
+        in: query
+        schema:
+          type: boolean
+      - description: Reports the changes and their `blockers` without applying them
+        name: dryRun
+        in: query
+        schema:
+          type: boolean
+      - description: "How many processes may fail. With 0 (default), one rejection\
+          \ or half of the canaries count as a failure"
+        name: failures
+        in: query
+        schema:
+          type: integer
+          format: int32
+          maximum: 10000
+          minimum: 0
+      - description: "The reason for the change, recorded in the history"
+        name: message
+        in: query
+        schema:
+          type: string
+      - description: "The highest result of the query that passes, such as `0.01`"
+        name: metricMax
+        in: query
+        schema:
+          type: string
+      - description: "The metric check's query, with placeholders such as `{{instances}}`"
+        name: metricQuery
+        in: query
+        schema:
+          type: string
+      - description: The URL of a Prometheus server for the metric check; empty to
+          remove the check
+        name: metricUrl
+        in: query
+        schema:
+          type: string
+      - description: '`ignore` accepts a change that fails requests on purpose; `judge`
+          (default) halts it'
+        name: requests
+        in: query
+        schema:
+          type: string
+          enum:
+          - judge
+          - ignore
+      - description: "`false` halts or rolls back at the first failure, without reproducing\
+          \ it"
+        name: retest
+        in: query
+        schema:
+          type: boolean
+      - description: '`always` opens a change request instead of publishing; `auto`
+          does so if the namespace requires approvals; `never` (default) fails in
+          that case'
+        name: review
+        in: query
+        schema:
+          type: string
+          enum:
+          - never
+          - auto
+          - always
+      - description: The service of the clients that do not reveal their application
+        name: service
+        in: query
+        schema:
+          type: string
+      - description: "Opens a change request whose changes start as one canary, with\
+          \ steps such as `5:10m,25:1h,100`. `none` declines the namespace's default\
+          \ rollout, and aborts the rollouts of the items"
+        name: steps
+        in: query
+        schema:
+          type: string
+      - description: '`publish` goes on without the applications that do not use the
+          canary yet; `wait` (default) waits for them'
+        name: untried
+        in: query
+        schema:
+          type: string
+          enum:
+          - wait
+          - publish
+      - description: "Limits the canary to clients with these labels, such as `zone\
+          \ = a`"
+        name: where
+        in: query
+        schema:
+          type: string
+      - $ref: "#/components/parameters/IF_MATCH"
+      - $ref: "#/components/parameters/FENCE"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Transfer"
+          headers:
+            Muster-Revision:
+              $ref: "#/components/headers/Muster-Revision"
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "202":
+          description: "Accepted, but still waiting"
+          headers:
+            Muster-Revision:
+              $ref: "#/components/headers/Muster-Revision"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Transfer"
+        "400":
+          $ref: "#/components/responses/Status400"
+        "401":
+          $ref: "#/components/responses/Status401"
+        "403":
+          $ref: "#/components/responses/Status403"
+        "404":
+          $ref: "#/components/responses/Status404"
+        "409":
+          $ref: "#/components/responses/Status409"
+        "412":
+          $ref: "#/components/responses/Status412"
+        "422":
+          $ref: "#/components/responses/Status422"
+        "429":
+          $ref: "#/components/responses/Status429"
+        "500":
+          $ref: "#/components/responses/Status500"
+        "503":
+          $ref: "#/components/responses/Status503"
+        "507":
+          $ref: "#/components/responses/Status507"
   /api/v1/namespaces/{namespace}/diff/{item}:
     post:
       summary: Preview and validate new content
@@ -16779,6 +17088,13 @@ paths:
         schema:
           type: string
           pattern: .+
+      - description: "The body's charset, such as `ISO-8859-1` or `GBK`, which is\
+          \ added to its content type. Default: the one in `Content-Type`, or the\
+          \ byte order mark's, or UTF-8"
+        name: charset
+        in: query
+        schema:
+          type: string
       - description: '`local` (default) reads this node''s state; `linearizable` includes
           every acknowledged write'
         name: consistency
@@ -17283,6 +17599,12 @@ paths:
         in: query
         schema:
           type: string
+      - description: "`true` leaves out the secrets that the caller may not reveal,\
+          \ and lists them in `ignored`. They may override any value. Requires `as=json`"
+        name: partial
+        in: query
+        schema:
+          type: boolean
       - description: Comma-separated profiles. Later profiles override earlier ones
         name: profile
         in: query
@@ -17424,6 +17746,12 @@ paths:
         in: query
         schema:
           type: string
+      - description: "`true` leaves out the secrets that the caller may not reveal,\
+          \ and lists them in `ignored`. They may override any value. Requires `as=json`"
+        name: partial
+        in: query
+        schema:
+          type: boolean
       - description: Comma-separated profiles. Later profiles override earlier ones
         name: profile
         in: query
@@ -17506,6 +17834,7 @@ paths:
                   item: checkout-prod.yaml
                   revision: 6
                   line: 1
+                  document: '*'
                   references: []
                   overrides:
                   - item: application.yaml
@@ -18834,7 +19163,7 @@ paths:
         in: query
         schema:
           type: string
-      - description: The charset of text files that are not valid UTF-8
+      - description: The charset of text files and file names that are not valid UTF-8
         name: charset
         in: query
         schema:
@@ -20391,14 +20720,20 @@ paths:
           type: string
           enum:
           - 0s
+      - description: "Selects a document by its profiles, such as `qa`, or `*` for\
+          \ the one without any"
+        name: document
+        in: query
+        schema:
+          type: string
       - description: "The property key, for example `db.url` or `hosts[0]`"
         required: true
         name: key
         in: query
         schema:
           type: string
-      - description: "In an item with several documents, selects the document that\
-          \ contains this line"
+      - description: Selects the document that contains this line. A write then needs
+          `If-Match` with the item's revision
         name: line
         in: query
         schema:
@@ -20494,14 +20829,20 @@ paths:
           enum:
           - local
           - linearizable
+      - description: "Selects a document by its profiles, such as `qa`, or `*` for\
+          \ the one without any"
+        name: document
+        in: query
+        schema:
+          type: string
       - description: "The property key, for example `db.url` or `hosts[0]`"
         required: true
         name: key
         in: query
         schema:
           type: string
-      - description: "In an item with several documents, selects the document that\
-          \ contains this line"
+      - description: Selects the document that contains this line. A write then needs
+          `If-Match` with the item's revision
         name: line
         in: query
         schema:
@@ -20576,14 +20917,20 @@ paths:
           type: string
           enum:
           - 0s
+      - description: "Selects a document by its profiles, such as `qa`, or `*` for\
+          \ the one without any"
+        name: document
+        in: query
+        schema:
+          type: string
       - description: "The property key, for example `db.url` or `hosts[0]`"
         required: true
         name: key
         in: query
         schema:
           type: string
-      - description: "In an item with several documents, selects the document that\
-          \ contains this line"
+      - description: Selects the document that contains this line. A write then needs
+          `If-Match` with the item's revision
         name: line
         in: query
         schema:
@@ -21235,6 +21582,192 @@ paths:
           $ref: "#/components/responses/Status503"
         "507":
           $ref: "#/components/responses/Status507"
+  /api/v1/namespaces/{namespace}/rename/{item}:
+    post:
+      summary: "Rename an item or a folder, or preview that"
+      description: "Moves the item and everything below its name in one transaction,\
+        \ with types, metadata and secrecy. It overwrites nothing. Each secret also\
+        \ requires `reveal` permission on its old name."
+      operationId: renameConfigs
+      tags:
+      - Configuration
+      parameters:
+      - name: namespace
+        in: path
+        required: true
+        schema:
+          type: string
+      - description: A hierarchical name. Slashes may be encoded as %2F
+        name: item
+        in: path
+        required: true
+        schema:
+          type: string
+          pattern: .+
+      - description: "The harms that the change may do, separated by commas: `break`,\
+          \ `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the\
+          \ audit log record them"
+        name: allow
+        in: query
+        schema:
+          type: string
+      - description: "The author of the change, recorded in the history"
+        name: author
+        in: query
+        schema:
+          type: string
+      - description: "How long after its publication the change is rolled back if\
+          \ it fails, such as `10m`. `0s` declines the namespace's bake time"
+        name: bake
+        in: query
+        schema:
+          type: string
+      - description: Includes a diff of each text item in `unified`
+        name: diff
+        in: query
+        schema:
+          type: boolean
+      - description: Reports the changes and their `blockers` without applying them
+        name: dryRun
+        in: query
+        schema:
+          type: boolean
+      - description: "How many processes may fail. With 0 (default), one rejection\
+          \ or half of the canaries count as a failure"
+        name: failures
+        in: query
+        schema:
+          type: integer
+          format: int32
+          maximum: 10000
+          minimum: 0
+      - description: "The reason for the change, recorded in the history"
+        name: message
+        in: query
+        schema:
+          type: string
+      - description: "The highest result of the query that passes, such as `0.01`"
+        name: metricMax
+        in: query
+        schema:
+          type: string
+      - description: "The metric check's query, with placeholders such as `{{instances}}`"
+        name: metricQuery
+        in: query
+        schema:
+          type: string
+      - description: The URL of a Prometheus server for the metric check; empty to
+          remove the check
+        name: metricUrl
+        in: query
+        schema:
+          type: string
+      - description: '`ignore` accepts a change that fails requests on purpose; `judge`
+          (default) halts it'
+        name: requests
+        in: query
+        schema:
+          type: string
+          enum:
+          - judge
+          - ignore
+      - description: "`false` halts or rolls back at the first failure, without reproducing\
+          \ it"
+        name: retest
+        in: query
+        schema:
+          type: boolean
+      - description: '`always` opens a change request instead of publishing; `auto`
+          does so if the namespace requires approvals; `never` (default) fails in
+          that case'
+        name: review
+        in: query
+        schema:
+          type: string
+          enum:
+          - never
+          - auto
+          - always
+      - description: The service of the clients that do not reveal their application
+        name: service
+        in: query
+        schema:
+          type: string
+      - description: "Opens a change request whose changes start as one canary, with\
+          \ steps such as `5:10m,25:1h,100`. `none` declines the namespace's default\
+          \ rollout, and aborts the rollouts of the items"
+        name: steps
+        in: query
+        schema:
+          type: string
+      - description: The whole new name
+        required: true
+        name: to
+        in: query
+        schema:
+          type: string
+      - description: '`publish` goes on without the applications that do not use the
+          canary yet; `wait` (default) waits for them'
+        name: untried
+        in: query
+        schema:
+          type: string
+          enum:
+          - wait
+          - publish
+      - description: "Limits the canary to clients with these labels, such as `zone\
+          \ = a`"
+        name: where
+        in: query
+        schema:
+          type: string
+      - $ref: "#/components/parameters/IF_MATCH"
+      - $ref: "#/components/parameters/FENCE"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Transfer"
+          headers:
+            Muster-Revision:
+              $ref: "#/components/headers/Muster-Revision"
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "202":
+          description: "Accepted, but still waiting"
+          headers:
+            Muster-Revision:
+              $ref: "#/components/headers/Muster-Revision"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Transfer"
+        "400":
+          $ref: "#/components/responses/Status400"
+        "401":
+          $ref: "#/components/responses/Status401"
+        "403":
+          $ref: "#/components/responses/Status403"
+        "404":
+          $ref: "#/components/responses/Status404"
+        "409":
+          $ref: "#/components/responses/Status409"
+        "412":
+          $ref: "#/components/responses/Status412"
+        "422":
+          $ref: "#/components/responses/Status422"
+        "429":
+          $ref: "#/components/responses/Status429"
+        "500":
+          $ref: "#/components/responses/Status500"
+        "503":
+          $ref: "#/components/responses/Status503"
+        "507":
+          $ref: "#/components/responses/Status507"
   /api/v1/namespaces/{namespace}/reports:
     post:
       summary: Reports whether a client applied several items
@@ -21325,8 +21858,8 @@ paths:
         in: query
         schema:
           type: boolean
-      - description: "The item's `ETag` without the quotes, or its `revision` in the\
-          \ `layers` of an effective configuration"
+      - description: "The item's `ETag`, or its `revision` in the `layers` of an effective\
+          \ configuration"
         required: true
         name: revision
         in: query
@@ -22448,6 +22981,13 @@ paths:
           type: integer
           format: int64
           minimum: 1
+      - description: "The body's charset, such as `ISO-8859-1` or `GBK`, which is\
+          \ added to its content type. Default: the one in `Content-Type`, or the\
+          \ byte order mark's, or UTF-8"
+        name: charset
+        in: query
+        schema:
+          type: string
       - description: Comma-separated client names
         name: clients
         in: query

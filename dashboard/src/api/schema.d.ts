@@ -1024,7 +1024,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Delete the items of a folder, or preview that */
+        /**
+         * Delete the items of a folder, or preview that
+         * @description Deletes everything below the name in one transaction. To restore the folder, roll that revision back.
+         */
         post: operations["deleteFolder"];
         delete?: never;
         options?: never;
@@ -1712,7 +1715,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Rename an item or a folder, or preview that */
+        /**
+         * Rename an item or a folder, or preview that
+         * @description Moves the item and everything below its name in one transaction, with types, metadata and secrecy. It overwrites nothing. Each secret also requires `reveal` permission on its old name.
+         */
         post: operations["renameConfigs"];
         delete?: never;
         options?: never;
@@ -2831,7 +2837,7 @@ export interface components {
              * @description The line of that definition; absent if there is none
              */
             line?: number;
-            /** @description Why the configuration cannot be computed; absent if it can */
+            /** @description Why the value is unknown, as when the configuration fails to load or has a secret; absent otherwise */
             problem?: string;
             /** @description The profile; absent for clients that request none */
             profile?: string;
@@ -3160,7 +3166,7 @@ export interface components {
              */
             number: number;
             /**
-             * @description The result: `refused` means not authenticated or not permitted, and `unknown` that the request timed out and may have committed
+             * @description The result: `refused` means not authenticated or not permitted, and `unknown` that the request may have committed, wholly or in part
              * @enum {string}
              */
             outcome: "done" | "refused" | "failed" | "unknown";
@@ -3787,7 +3793,7 @@ export interface components {
         /** @description See docs/guides/service-discovery.md */
         Check: components["schemas"]["HttpCheck"] | components["schemas"]["TcpCheck"] | components["schemas"]["GrpcCheck"];
         CheckedJournal: {
-            /** @description What is wrong with the log; absent if it is intact */
+            /** @description How the log was modified or damaged; absent if its hash chain is unbroken */
             fault?: string;
             /**
              * Format: int64
@@ -3796,7 +3802,7 @@ export interface components {
             first: number;
             /** @description The newest 100 records that say that others are or may be missing: `audit.gap` after an unclean stop, and `audit.lose` */
             gaps: components["schemas"]["AuditRecord"][];
-            /** @description Whether the node's audit log passed verification */
+            /** @description Whether the node's audit log has neither a fault nor gaps */
             intact: boolean;
             /**
              * Format: int64
@@ -4026,7 +4032,9 @@ export interface components {
              * @description The size of the node's Raft log in bytes
              */
             logBytes: number;
-            /** @description The ids of master keys that secrets need and the node cannot use; checked only with `digest=true` */
+            /** @description The node's master keys in their order, and then those that it lacks; only with `digest=true` */
+            masterKeys?: components["schemas"]["NodeMasterKey"][];
+            /** @description The ids of master keys that the node cannot use, although secrets need them or it lists them; checked only with `digest=true` */
             missingMasterKeys?: string[];
             /** @description The node's name */
             name: string;
@@ -4746,10 +4754,10 @@ export interface components {
         GitSource: {
             /** @description The PEM certificates to trust for HTTPS, instead of the JVM's */
             caCertificate: string;
-            /** @description The charsets of text files that are not valid UTF-8, each as a pattern of `.gitignore` and a name, such as `*.properties ISO-8859-1`; the last match decides, and it is kept if omitted */
-            charset: string[];
             /** @description The first 200 changes that clients do not get, because they are under way, waiting or halted */
             changes: components["schemas"]["UnpublishedChange"][];
+            /** @description The charsets of text files that are not valid UTF-8, each as a pattern of `.gitignore` and a name, such as `*.properties ISO-8859-1`; the last match decides, and it is kept if omitted */
+            charset: string[];
             /** @description The last commit that reached all clients, from any of the repositories; absent before the first one */
             commit?: components["schemas"]["SourceCommit"];
             /** @description The first 200 of those items, by name */
@@ -4998,8 +5006,6 @@ export interface components {
             releasesMax: number;
         };
         HistorySummary: {
-            /** @description The item's next name, which has the later releases; absent unless this release is the deletion of a rename */
-            renamedTo?: string;
             /** @description The kind of change: `published`, `described` (metadata only), `rolled-back` or `deleted` */
             action: string;
             /** @description When the release was created (RFC 3339) */
@@ -5017,6 +5023,8 @@ export interface components {
              * @description The release's number in the item's history, starting at 1
              */
             release: number;
+            /** @description The item's next name, which has the later releases; absent unless this release is the deletion of a rename */
+            renamedTo?: string;
             /**
              * Format: int64
              * @description The latest release that has content, to pass as `rollback`; absent if there is none
@@ -5112,7 +5120,7 @@ export interface components {
             optIn?: boolean;
             /** @description Why the item or document does not apply */
             reason: string;
-            /** @description True for a secret that the caller may not reveal; otherwise absent */
+            /** @description True for a secret that the caller may not reveal, with `partial=true`; otherwise absent */
             withheld?: boolean;
         };
         Inbox: {
@@ -5206,7 +5214,7 @@ export interface components {
         InstanceDetail: {
             /** @description The IP address or host name at which consumers reach the instance */
             address: string;
-            /** @description The instance's health checks; header values and bodies are `<redacted>` without the `register` permission */
+            /** @description The instance's health checks; header values, queries and bodies are `<redacted>` without the `register` permission */
             checks?: components["schemas"]["Check"][];
             /** @description The health of each source (the lease, the heartbeat status and each check); one that has always passed may be missing */
             components: {
@@ -6319,6 +6327,21 @@ export interface components {
             /** @description The SHA-256 hash of the node's state, which is equal on nodes at the same `applied` position */
             sha256: string;
         };
+        NodeMasterKey: {
+            /**
+             * Format: int32
+             * @description The number of data keys that need it
+             */
+            dataKeys: number;
+            /** @description The same on all nodes that have this key, whatever its id; absent if the node lacks the key */
+            fingerprint?: string;
+            /** @description The key's id */
+            id: string;
+            /** @description Whether the node has the key, and its key command works for it */
+            usable: boolean;
+            /** @description Whether it is the node's first key, which wraps new data keys */
+            wraps: boolean;
+        };
         NodeStat: {
             /** @description The node's attributes, such as `content-type` */
             attributes: {
@@ -6636,7 +6659,7 @@ export interface components {
         PolledWatch: {
             /**
              * Format: int64
-             * @description The `ETag` that the client has, without the quotes; omit it to get the resource at once
+             * @description The `ETag` that the client has; omit it to get the resource at once
              */
             etag?: number;
             /** @description The percent-encoded path below `/api/v1/`, with its query, of an effective configuration, a namespace's services, a service's instances, an election or a group */
@@ -6854,7 +6877,7 @@ export interface components {
             name: string;
         };
         PromotionBody: {
-            /** @description The items to promote, each listed once */
+            /** @description The items to promote, each listed once, or once for each `document` */
             items: components["schemas"]["PromotedItem"][];
         };
         PromotionNotice: {
@@ -6870,7 +6893,7 @@ export interface components {
             key: string;
             /**
              * Format: int32
-             * @description A line of the document to edit, in a multi-document file
+             * @description A line of the document to edit. It needs `base` or a content, and excludes `document`
              */
             line?: number;
             /** @description The new value; omit it when deleting */
@@ -6892,9 +6915,11 @@ export interface components {
              * @description The item's revision that the change is based on; the current one if omitted
              */
             base?: number;
+            /** @description The charset of `contentBase64`, such as `ISO-8859-1` or `GBK`, which is added to its content type */
+            charset?: string;
             /** @description The new text; send exactly one of `content`, `contentBase64`, `property` and `delete`, or `properties` */
             content?: string;
-            /** @description The new content in base64, for binary items */
+            /** @description The new content in base64, for binary items and text that is not UTF-8 */
             contentBase64?: string;
             /** @description The content's media type; inferred from the name if omitted */
             contentType?: string;
@@ -6910,7 +6935,7 @@ export interface components {
             };
             /** @description The item's new owner; keeps its value if omitted */
             owner?: string;
-            /** @description Edits several properties of `content` or, without it, of the existing item. Their lines refer to the text before any of these edits */
+            /** @description Edits several properties of `content` or, without it, of the existing item. Their documents and lines refer to the text before any of these edits */
             properties?: components["schemas"]["PropertyChange"][];
             /** @description Edits one property of an existing item and preserves the rest of its text */
             property?: components["schemas"]["PropertyChange"];
@@ -7216,10 +7241,6 @@ export interface components {
             revision: number;
         };
         ReleaseSummary: {
-            /** @description The item's previous name, which has the earlier releases; absent unless a rename created this release */
-            renamedFrom?: string;
-            /** @description The item's next name, which has the later releases; absent unless this release is the deletion of a rename */
-            renamedTo?: string;
             /** @description The kind of change: `published`, `described` (metadata only), `rolled-back` or `deleted` */
             action: string;
             /** @description When the release was created (RFC 3339) */
@@ -7248,6 +7269,10 @@ export interface components {
              * @description The release's number in the item's history, starting at 1
              */
             release: number;
+            /** @description The item's previous name, which has the earlier releases; absent unless a rename created this release */
+            renamedFrom?: string;
+            /** @description The item's next name, which has the later releases; absent unless this release is the deletion of a rename */
+            renamedTo?: string;
             /**
              * Format: int64
              * @description The revision that created the release
@@ -8493,6 +8518,8 @@ export interface components {
             content: string;
             /** @description Whether the target is a folder */
             coversFolder: boolean;
+            /** @description Whether the keyword `format` is enforced */
+            enforcesFormats: boolean;
             /** @description The item or folder that the schema applies to */
             target: string;
         };
@@ -9318,7 +9345,7 @@ export interface components {
             revision: number;
             /** @description Whether the webhook has a signing secret */
             signed: boolean;
-            /** @description The URL; absent for the `slack` format, whose URL is a credential */
+            /** @description The URL; absent for the `slack` format, whose URL is a credential, and on a node that cannot decrypt it */
             url?: string;
         };
         WebhookList: {
@@ -10282,9 +10309,9 @@ export interface operations {
     listAudit: {
         parameters: {
             query?: {
-                /** @description An action such as `config.put`, or a category such as `config` */
+                /** @description Part of an action, such as `config.put` or `reveal`, in any case */
                 action?: string;
-                /** @description The author given by the caller */
+                /** @description Part of the author given by the caller, in any case */
                 author?: string;
                 /** @description The `next` value of the previous page */
                 cursor?: string;
@@ -10296,13 +10323,13 @@ export interface operations {
                 limit?: number;
                 /** @description The result of the action */
                 outcome?: "done" | "refused" | "failed" | "unknown";
-                /** @description The start of the time range, for example `2027-01-31T08:00:00Z` */
+                /** @description The start of the time range, such as `2027-01-31T08:00:00Z`, or its first day in UTC, such as `2027-01-31` */
                 since?: string;
-                /** @description A resource such as `namespaces/shop`, including everything under it */
+                /** @description Part of a subject or an item, such as `cart.yml`, in any case. A path such as `namespaces/shop` selects that resource and everything under it */
                 subject?: string;
-                /** @description The end of the time range */
+                /** @description The end of the time range, or its last day in UTC */
                 until?: string;
-                /** @description The name of a token, user, certificate or single sign-on identity */
+                /** @description Part of the caller's name, in any case */
                 who?: string;
             };
             header?: never;
@@ -10402,9 +10429,9 @@ export interface operations {
     exportAudit: {
         parameters: {
             query?: {
-                /** @description An action such as `config.put`, or a category such as `config` */
+                /** @description Part of an action, such as `config.put` or `reveal`, in any case */
                 action?: string;
-                /** @description The author given by the caller */
+                /** @description Part of the author given by the caller, in any case */
                 author?: string;
                 /** @description The caller's address */
                 from?: string;
@@ -10414,13 +10441,13 @@ export interface operations {
                 node?: string;
                 /** @description The result of the action */
                 outcome?: "done" | "refused" | "failed" | "unknown";
-                /** @description The start of the time range, for example `2027-01-31T08:00:00Z` */
+                /** @description The start of the time range, such as `2027-01-31T08:00:00Z`, or its first day in UTC, such as `2027-01-31` */
                 since?: string;
-                /** @description A resource such as `namespaces/shop`, including everything under it */
+                /** @description Part of a subject or an item, such as `cart.yml`, in any case. A path such as `namespaces/shop` selects that resource and everything under it */
                 subject?: string;
-                /** @description The end of the time range */
+                /** @description The end of the time range, or its last day in UTC */
                 until?: string;
-                /** @description The name of a token, user, certificate or single sign-on identity */
+                /** @description Part of the caller's name, in any case */
                 who?: string;
             };
             header?: never;
@@ -12585,6 +12612,8 @@ export interface operations {
                 author?: string;
                 /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
                 bake?: "0s";
+                /** @description The body's charset, such as `ISO-8859-1` or `GBK`, which is added to its content type. Default: the one in `Content-Type`, or the byte order mark's, or UTF-8 */
+                charset?: string;
                 /** @description A description of the item. Unchanged if omitted */
                 description?: string;
                 /** @description Replaces all labels, such as `team=pay,zone=eu`. Unchanged if omitted */
@@ -12795,7 +12824,9 @@ export interface operations {
                 author?: string;
                 /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
                 bake?: "0s";
-                /** @description In an item with several documents, selects the document that contains this line */
+                /** @description Selects a document by its profiles, such as `qa`, or `*` for the one without any */
+                document?: string;
+                /** @description Selects the document that contains this line. A write then needs `If-Match` with the item's revision */
                 line?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
@@ -13174,6 +13205,94 @@ export interface operations {
             507: components["responses"]["Status507"];
         };
     };
+    deleteFolder: {
+        parameters: {
+            query?: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
+                bake?: string;
+                /** @description Includes a diff of each text item in `unified` */
+                diff?: boolean;
+                /** @description Reports the changes and their `blockers` without applying them */
+                dryRun?: boolean;
+                /** @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure */
+                failures?: number;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+                /** @description The highest result of the query that passes, such as `0.01` */
+                metricMax?: string;
+                /** @description The metric check's query, with placeholders such as `{{instances}}` */
+                metricQuery?: string;
+                /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
+                metricUrl?: string;
+                /** @description `ignore` accepts a change that fails requests on purpose; `judge` (default) halts it */
+                requests?: "judge" | "ignore";
+                /** @description `false` halts or rolls back at the first failure, without reproducing it */
+                retest?: boolean;
+                /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
+                review?: "never" | "auto" | "always";
+                /** @description The service of the clients that do not reveal their application */
+                service?: string;
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout, and aborts the rollouts of the items */
+                steps?: string;
+                /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
+                untried?: "wait" | "publish";
+                /** @description Limits the canary to clients with these labels, such as `zone = a` */
+                where?: string;
+            };
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
+                "Muster-Fence"?: components["parameters"]["FENCE"];
+            };
+            path: {
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
     diffReleases: {
         parameters: {
             query?: {
@@ -13224,6 +13343,8 @@ export interface operations {
     diffConfig: {
         parameters: {
             query?: {
+                /** @description The body's charset, such as `ISO-8859-1` or `GBK`, which is added to its content type. Default: the one in `Content-Type`, or the byte order mark's, or UTF-8 */
+                charset?: string;
                 /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
                 consistency?: "local" | "linearizable";
                 /** @description The number of context lines around each change in `unified` */
@@ -13568,6 +13689,7 @@ export interface operations {
                      *           "item": "checkout-prod.yaml",
                      *           "revision": 6,
                      *           "line": 1,
+                     *           "document": "*",
                      *           "references": [],
                      *           "overrides": [
                      *             {
@@ -14553,7 +14675,7 @@ export interface operations {
                 author?: string;
                 /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
                 bake?: string;
-                /** @description The charset of text files that are not valid UTF-8 */
+                /** @description The charset of text files and file names that are not valid UTF-8 */
                 charset?: string;
                 /** @description Includes a diff of each text item in `unified` */
                 diff?: boolean;
@@ -15534,9 +15656,11 @@ export interface operations {
             query: {
                 /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
                 consistency?: "local" | "linearizable";
+                /** @description Selects a document by its profiles, such as `qa`, or `*` for the one without any */
+                document?: string;
                 /** @description The property key, for example `db.url` or `hosts[0]` */
                 key: string;
-                /** @description In an item with several documents, selects the document that contains this line */
+                /** @description Selects the document that contains this line. A write then needs `If-Match` with the item's revision */
                 line?: number;
             };
             header?: {
@@ -15582,9 +15706,11 @@ export interface operations {
                 author?: string;
                 /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
                 bake?: "0s";
+                /** @description Selects a document by its profiles, such as `qa`, or `*` for the one without any */
+                document?: string;
                 /** @description The property key, for example `db.url` or `hosts[0]` */
                 key: string;
-                /** @description In an item with several documents, selects the document that contains this line */
+                /** @description Selects the document that contains this line. A write then needs `If-Match` with the item's revision */
                 line?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
@@ -15646,9 +15772,11 @@ export interface operations {
                 author?: string;
                 /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
                 bake?: "0s";
+                /** @description Selects a document by its profiles, such as `qa`, or `*` for the one without any */
+                document?: string;
                 /** @description The property key, for example `db.url` or `hosts[0]` */
                 key: string;
-                /** @description In an item with several documents, selects the document that contains this line */
+                /** @description Selects the document that contains this line. A write then needs `If-Match` with the item's revision */
                 line?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
@@ -16114,6 +16242,96 @@ export interface operations {
             507: components["responses"]["Status507"];
         };
     };
+    renameConfigs: {
+        parameters: {
+            query: {
+                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
+                allow?: string;
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
+                bake?: string;
+                /** @description Includes a diff of each text item in `unified` */
+                diff?: boolean;
+                /** @description Reports the changes and their `blockers` without applying them */
+                dryRun?: boolean;
+                /** @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure */
+                failures?: number;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+                /** @description The highest result of the query that passes, such as `0.01` */
+                metricMax?: string;
+                /** @description The metric check's query, with placeholders such as `{{instances}}` */
+                metricQuery?: string;
+                /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
+                metricUrl?: string;
+                /** @description `ignore` accepts a change that fails requests on purpose; `judge` (default) halts it */
+                requests?: "judge" | "ignore";
+                /** @description `false` halts or rolls back at the first failure, without reproducing it */
+                retest?: boolean;
+                /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
+                review?: "never" | "auto" | "always";
+                /** @description The service of the clients that do not reveal their application */
+                service?: string;
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout, and aborts the rollouts of the items */
+                steps?: string;
+                /** @description The whole new name */
+                to: string;
+                /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
+                untried?: "wait" | "publish";
+                /** @description Limits the canary to clients with these labels, such as `zone = a` */
+                where?: string;
+            };
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
+                "Muster-Fence"?: components["parameters"]["FENCE"];
+            };
+            path: {
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
     postReports: {
         parameters: {
             query?: never;
@@ -16218,7 +16436,7 @@ export interface operations {
                 failed?: string;
                 /** @description The content is valid, but takes effect at the client's next restart */
                 restart?: boolean;
-                /** @description The item's `ETag` without the quotes, or its `revision` in the `layers` of an effective configuration */
+                /** @description The item's `ETag`, or its `revision` in the `layers` of an effective configuration */
                 revision: number;
             };
             header?: {
@@ -16737,188 +16955,6 @@ export interface operations {
             507: components["responses"]["Status507"];
         };
     };
-    renameConfigs: {
-        parameters: {
-            query: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
-                allow?: string;
-                /** @description The author of the change, recorded in the history */
-                author?: string;
-                /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
-                bake?: string;
-                /** @description Includes a diff of each text item in `unified` */
-                diff?: boolean;
-                /** @description Reports the changes and their `blockers` without applying them */
-                dryRun?: boolean;
-                /** @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure */
-                failures?: number;
-                /** @description The reason for the change, recorded in the history */
-                message?: string;
-                /** @description The highest result of the query that passes, such as `0.01` */
-                metricMax?: string;
-                /** @description The metric check's query, with placeholders such as `{{instances}}` */
-                metricQuery?: string;
-                /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
-                metricUrl?: string;
-                /** @description The whole new name */
-                to: string;
-                /** @description `ignore` accepts a change that fails requests on purpose; `judge` (default) halts it */
-                requests?: "judge" | "ignore";
-                /** @description `false` halts or rolls back at the first failure, without reproducing it */
-                retest?: boolean;
-                /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
-                review?: "never" | "auto" | "always";
-                /** @description The service of the clients that do not reveal their application */
-                service?: string;
-                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout, and aborts the rollouts of the items */
-                steps?: string;
-                /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
-                untried?: "wait" | "publish";
-                /** @description Limits the canary to clients with these labels, such as `zone = a` */
-                where?: string;
-            };
-            header?: {
-                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["IF_MATCH"];
-                /** @description `*` requires that the resource does not exist */
-                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
-                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["FENCE"];
-            };
-            path: {
-                /** @description A hierarchical name. Slashes may be encoded as %2F */
-                item: string;
-                namespace: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description OK */
-            200: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Transfer"];
-                };
-            };
-            /** @description Accepted, but still waiting */
-            202: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Transfer"];
-                };
-            };
-            400: components["responses"]["Status400"];
-            401: components["responses"]["Status401"];
-            403: components["responses"]["Status403"];
-            404: components["responses"]["Status404"];
-            409: components["responses"]["Status409"];
-            412: components["responses"]["Status412"];
-            422: components["responses"]["Status422"];
-            429: components["responses"]["Status429"];
-            500: components["responses"]["Status500"];
-            503: components["responses"]["Status503"];
-            507: components["responses"]["Status507"];
-        };
-    };
-    deleteFolder: {
-        parameters: {
-            query?: {
-                /** @description The harms that the change may do, separated by commas: `break`, `empty`, `delete`, `shared`, `secret` or `overwrite`. The change and the audit log record them */
-                allow?: string;
-                /** @description The author of the change, recorded in the history */
-                author?: string;
-                /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
-                bake?: string;
-                /** @description Includes a diff of each text item in `unified` */
-                diff?: boolean;
-                /** @description Reports the changes and their `blockers` without applying them */
-                dryRun?: boolean;
-                /** @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure */
-                failures?: number;
-                /** @description The reason for the change, recorded in the history */
-                message?: string;
-                /** @description The highest result of the query that passes, such as `0.01` */
-                metricMax?: string;
-                /** @description The metric check's query, with placeholders such as `{{instances}}` */
-                metricQuery?: string;
-                /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
-                metricUrl?: string;
-                /** @description `ignore` accepts a change that fails requests on purpose; `judge` (default) halts it */
-                requests?: "judge" | "ignore";
-                /** @description `false` halts or rolls back at the first failure, without reproducing it */
-                retest?: boolean;
-                /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
-                review?: "never" | "auto" | "always";
-                /** @description The service of the clients that do not reveal their application */
-                service?: string;
-                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout, and aborts the rollouts of the items */
-                steps?: string;
-                /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
-                untried?: "wait" | "publish";
-                /** @description Limits the canary to clients with these labels, such as `zone = a` */
-                where?: string;
-            };
-            header?: {
-                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["IF_MATCH"];
-                /** @description `*` requires that the resource does not exist */
-                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
-                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["FENCE"];
-            };
-            path: {
-                /** @description A hierarchical name. Slashes may be encoded as %2F */
-                item: string;
-                namespace: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description OK */
-            200: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Transfer"];
-                };
-            };
-            /** @description Accepted, but still waiting */
-            202: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Transfer"];
-                };
-            };
-            400: components["responses"]["Status400"];
-            401: components["responses"]["Status401"];
-            403: components["responses"]["Status403"];
-            404: components["responses"]["Status404"];
-            409: components["responses"]["Status409"];
-            412: components["responses"]["Status412"];
-            422: components["responses"]["Status422"];
-            429: components["responses"]["Status429"];
-            500: components["responses"]["Status500"];
-            503: components["responses"]["Status503"];
-            507: components["responses"]["Status507"];
-        };
-    };
     listRollouts: {
         parameters: {
             query?: {
@@ -17028,6 +17064,8 @@ export interface operations {
                 bake?: string;
                 /** @description The revision that the item must have */
                 base?: number;
+                /** @description The body's charset, such as `ISO-8859-1` or `GBK`, which is added to its content type. Default: the one in `Content-Type`, or the byte order mark's, or UTF-8 */
+                charset?: string;
                 /** @description Comma-separated client names */
                 clients?: string;
                 /** @description Targets this many of the named clients currently watching the item */

@@ -191,7 +191,7 @@ class PlanSecretsTest extends CliFixture {
     assertContains("reveal", exits(1, "config", "get", "db.yaml").err());
 
     tokenFile = admin;
-assertEquals("a: 1\n", ok("config", "get", "db.yaml").out());
+    assertEquals("a: 1\n", ok("config", "get", "db.yaml").out());
   }
 
   @Test

@@ -66,7 +66,9 @@ public final class Rename {
 
   /** Returns an item as plain text, so that a secret is encrypted for its new name. */
   private static ItemVersion moved(String oldName, CurrentItem target) {
-    String name = target.name(); NewItemNames.checkNew(name); if (target.node() != null) {
+    String name = target.name();
+    NewItemNames.checkNew(name);
+    if (target.node() != null) {
       throw exists(name);
     }
     if (target.state().tree().find(Configs.path(target.namespace(), name)) != null) {

@@ -2,8 +2,8 @@ package dev.muster.config.change;
 
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.history.ChangeRecord;
-import dev.muster.config.history.Releases;
 import dev.muster.config.history.FormerNames;
+import dev.muster.config.history.Releases;
 import dev.muster.config.history.Renaming;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
@@ -21,7 +21,6 @@ import dev.muster.store.namespace.Segments;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -83,7 +82,9 @@ public class SecretPast implements PendingEncryption {
     requested.addAll(written);
 
     // What quotes an item has the name that the item had then.
-    for (String item : List.copyOf(written)) { written.addAll(FormerNames.of(state, namespace, item).keySet()); }
+    for (String item : List.copyOf(written)) {
+      written.addAll(FormerNames.of(state, namespace, item).keySet());
+    }
     reported.addAll(written);
     List<Change> purges = new ArrayList<>(Deliveries.purgeQuotes(state, namespace, reported));
     if (!written.isEmpty()) {
@@ -121,44 +122,66 @@ public class SecretPast implements PendingEncryption {
               addReleases(state, namespace, name, renamed, copies);
               addRequested(state, namespace, name, renamed, copies);
             });
-    return copies.stream().filter(copy -> isPlain(copy.node)).map(copy -> encrypt(state, namespace, copy));
+    return copies.stream()
+        .filter(copy -> isPlain(copy.node))
+        .map(copy -> encrypt(state, namespace, copy));
   }
 
   /** A stored content of an item, under the name that it had or would get. */
   private record Copy(String name, Path path, Node node) {}
 
-  private static void addReleases(State state, String namespace, String name, long beforeRevision, List<Copy> copies) {
+  private static void addReleases(
+      State state, String namespace, String name, long beforeRevision, List<Copy> copies) {
     Path history = Releases.path(namespace, name);
-    state.tree().children(history).forEach((release, node) -> {
-      if (node.stat().createdRevision() < beforeRevision) {
-        copies.add(new Copy(name, history.child(release), node));
-      }
-    });
+    state
+        .tree()
+        .children(history)
+        .forEach(
+            (release, node) -> {
+              if (node.stat().createdRevision() < beforeRevision) {
+                copies.add(new Copy(name, history.child(release), node));
+              }
+            });
   }
 
-  private static void addRequested(State state, String namespace, String item, long beforeRevision, List<Copy> copies) {
+  private static void addRequested(
+      State state, String namespace, String item, long beforeRevision, List<Copy> copies) {
     Path requests = ChangeRequest.path(namespace);
-    state.tree().children(requests).forEach((number, request) -> {
-      // A rename deletes the item, and has its content under the new name.
-      Renaming renaming = request.child(Segments.encode(item)) == null ? null : ChangeRequest.read(number, request).origin().renaming();
-      String name = renaming != null && renaming.moves(item) ? renaming.newName(item) : item;
-      Node node = request.child(Segments.encode(name));
-      if (node != null && request.stat().createdRevision() < beforeRevision) {
-        copies.add(new Copy(name, requests.child(number).child(Segments.encode(name)), node));
-      }
-    });
+    state
+        .tree()
+        .children(requests)
+        .forEach(
+            (number, request) -> {
+              // A rename deletes the item, and has its content under the new name.
+              Renaming renaming =
+                  request.child(Segments.encode(item)) == null
+                      ? null
+                      : ChangeRequest.read(number, request).origin().renaming();
+              String name =
+                  renaming != null && renaming.moves(item) ? renaming.newName(item) : item;
+              Node node = request.child(Segments.encode(name));
+              if (node != null && request.stat().createdRevision() < beforeRevision) {
+                copies.add(
+                    new Copy(name, requests.child(number).child(Segments.encode(name)), node));
+              }
+            });
   }
 
   /** A content that fills its node leaves no room for the encryption, and is only hidden. */
   private static boolean isPlain(Node node) {
-    return Configs.isItem(node) && !ItemMetadata.isSecret(node.attributes()) && Secrets.fitsInNode(node.data().length());
+    return Configs.isItem(node)
+        && !ItemMetadata.isSecret(node.attributes())
+        && Secrets.fitsInNode(node.data().length());
   }
 
   private Rewrite encrypt(State state, String namespace, Copy copy) {
     return (guards, changes) -> {
-      Bytes ciphertext = secrets.encryptAnySize(state, namespace, copy.name, copy.node.data(), guards, changes);
+      Bytes ciphertext =
+          secrets.encryptAnySize(state, namespace, copy.name, copy.node.data(), guards, changes);
       guards.add(Guard.asRead(copy.path, copy.node));
-      changes.add(new Change.Put(copy.path, ciphertext, ItemMetadata.withSecretFlag(copy.node.attributes(), true)));
+      changes.add(
+          new Change.Put(
+              copy.path, ciphertext, ItemMetadata.withSecretFlag(copy.node.attributes(), true)));
     };
   }
 

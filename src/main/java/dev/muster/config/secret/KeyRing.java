@@ -30,7 +30,7 @@ public final class KeyRing implements MasterKeys {
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
   private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*#.*");
- private static final String CONFIG_HINT = "Set muster.secrets.key-file or muster.secrets.keys";
+  private static final String CONFIG_HINT = "Set muster.secrets.key-file or muster.secrets.keys";
 
   /** Written instead of the key material if the key command manages the key. */
   private static final String COMMAND = "command";

@@ -121,7 +121,8 @@ public final class InvalidFiles {
         isOversized(item) || isStored
             ? null
             : ContentValidator.checkSyntaxUnlessBlank(name, content);
-        if (malformed != null && (item.metadata().isSecret() || Releases.wasSecret(state, namespace, name))) {
+    if (malformed != null
+        && (item.metadata().isSecret() || Releases.wasSecret(state, namespace, name))) {
       malformed = ContentValidator.withoutQuotes(malformed);
     }
     if (malformed == null) {

@@ -1,5 +1,6 @@
 package dev.muster.service.config;
 
+import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
@@ -21,9 +22,8 @@ import dev.muster.service.watch.StreamEvent;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.State;
-import dev.muster.config.delivery.Deliveries;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.subscription.WatchKind;
 import dev.muster.subscription.WatchTargets;
@@ -133,7 +133,7 @@ public class ConfigStreamService {
       return options.renderer.render(null, () -> Item.of(name, published, node, false).asSecret());
     }
     if (options.withContent && !ItemMetadata.isSecret(node.attributes())) {
-tracker.delivered(call, namespace, name, 0, node.stat().modifiedRevision());
+      tracker.delivered(call, namespace, name, 0, node.stat().modifiedRevision());
     }
     return options.renderer.render(
         options.withContent ? new CacheKey("event\n" + event.path(), node) : null,

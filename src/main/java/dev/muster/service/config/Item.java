@@ -49,6 +49,19 @@ public record Item(
 
   /** Marks an item without content as a secret. */
   Item asSecret() {
-    return new Item(name, contentType, size, revision, created, modified, owner, description, labels, true, null, null, rollout);
+    return new Item(
+        name,
+        contentType,
+        size,
+        revision,
+        created,
+        modified,
+        owner,
+        description,
+        labels,
+        true,
+        null,
+        null,
+        rollout);
   }
 }

@@ -70,7 +70,8 @@ class KeyRingTest {
 
   @Test
   void aCommentMayHaveCommas() {
-    String text = "# retired, do not use: " + TestMasterKeys.text("a", "b") + "\r" + TestMasterKeys.text("c");
+    String text =
+        "# retired, do not use: " + TestMasterKeys.text("a", "b") + "\r" + TestMasterKeys.text("c");
 
     assertEquals("c", KeyRing.of(text, null).currentId());
   }

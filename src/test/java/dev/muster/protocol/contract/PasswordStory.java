@@ -61,7 +61,7 @@ final class PasswordStory {
         "/namespaces/" + copy + "/promote?from=" + shop,
         Map.of("items", List.of(Map.of("name", "cart.yaml"))));
     inShop("PUT", "/configs/renamed.yaml", nextFile());
-inShop("POST", "/rename/renamed.yaml?to=deleted.yaml", "");
+    inShop("POST", "/rename/renamed.yaml?to=deleted.yaml", "");
   }
 
   void makeSecret() throws Exception {

@@ -56,8 +56,12 @@ final class PlantedPassword {
   }
 
   void search(String place, String text) {
-    encoded.stream().mapToInt(text::indexOf).filter(at -> at >= 0).findFirst()
-        .ifPresent(at -> places.add(place + " after: " + text.substring(Math.max(0, at - 200), at)));
+    encoded.stream()
+        .mapToInt(text::indexOf)
+        .filter(at -> at >= 0)
+        .findFirst()
+        .ifPresent(
+            at -> places.add(place + " after: " + text.substring(Math.max(0, at - 200), at)));
   }
 
   /** Also searches inside zip and gzip files. */

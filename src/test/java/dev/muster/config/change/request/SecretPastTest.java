@@ -7,16 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
+import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.DirectChanges;
+import dev.muster.config.change.Rename;
 import dev.muster.config.change.SecretPast;
 import dev.muster.config.harm.Harm;
-import dev.muster.config.change.ChangeSet;
-import dev.muster.config.change.Rename;
-import dev.muster.config.history.Renaming;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.Origin;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
+import dev.muster.config.history.Renaming;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.reason.Reason;
@@ -268,8 +268,14 @@ class SecretPastTest extends ChangeRequestFixture {
 
   private long requestRename(String from, String to) {
     var renaming = new Renaming(from, to);
-    var changeSet = new ChangeSet("n", Rename.changes(store.local(), "n", renaming), ANN).withOrigin(Origin.DIRECT.withRenaming(renaming));
+    var changeSet =
+        new ChangeSet("n", Rename.changes(store.local(), "n", renaming), ANN)
+            .withOrigin(Origin.DIRECT.withRenaming(renaming));
     var route = new ChangePipeline.Route(ChangePipeline.ReviewMode.ALWAYS, null, "ann", 0);
-    return new ChangePipeline(requests).prepare(store.local(), changeSet, route).run().join().request();
-}
+    return new ChangePipeline(requests)
+        .prepare(store.local(), changeSet, route)
+        .run()
+        .join()
+        .request();
+  }
 }
