@@ -35,7 +35,7 @@ test("most of a service fails, and the last instance of another one crashes", as
 
   await browser.go("/");
   const now = page.getByRole("list", { name: "Needs attention now" });
-  await now.getByText("shop/mailer is down: its last instance crashed").waitFor();
+  await now.getByText("shop/mailer has been down since").waitFor();
   // A service is degraded after 20 seconds.
   await now.getByText("Only 1 of 12 expected instances").waitFor({ timeout: 45_000 });
   await browser.checkAccessibility("overview-outages");
@@ -45,12 +45,11 @@ test("most of a service fails, and the last instance of another one crashes", as
   await browser.checkMainView("service-degraded");
 
   await browser.go("/");
-  await now.getByRole("link", { name: "Service mailer" }).click();
-  await page.getByRole("link", { name: "Show the history" }).click();
+  await now.getByRole("link", { name: "mailer", exact: true }).click();
   await expect.poll(() => events.first().innerText()).toMatch(/mailer-1\s+Removed: .*expired/);
   await browser.checkAccessibility("service-lost");
   await page.getByRole("button", { name: "Dismiss the crashed instances" }).click();
-  await page.getByText("Its last instance crashed").waitFor({ state: "hidden" });
+  await page.getByText("Its last instance was lost").waitFor({ state: "hidden" });
 
   for (let number = 1; number <= 11; number++)
     await muster.call("PUT", `${payment(number)}/lease`, { status: "pass" });

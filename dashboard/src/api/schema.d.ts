@@ -2990,6 +2990,7 @@ export interface components {
              * @description How many of them are serving
              */
             serving: number;
+            missing: number;
         };
         ApplicationList: {
             /** @description The applications that have items of their own or have read any */
@@ -6232,6 +6233,8 @@ export interface components {
              * @description The number of instances that warn, fail or are kept, and that nobody has taken out
              */
             unhealthy?: number;
+            missing?: number;
+            status: "up" | "impaired" | "degraded" | "down" | "empty";
         };
         NamespacePage: {
             /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
@@ -8129,6 +8132,7 @@ export interface components {
              * @description The number of serving instances
              */
             serving: number;
+            status: "up" | "impaired" | "degraded" | "down" | "empty";
         };
         ServiceInstance: {
             /** @description The IP address or host name at which consumers reach the instance */
@@ -8311,6 +8315,8 @@ export interface components {
              * @description The number of instances that warn, fail or are kept, and that nobody has taken out
              */
             unhealthy?: number;
+            missing?: number;
+            status: "up" | "impaired" | "degraded" | "down" | "empty";
         };
         SessionBody: {
             /** @description A free-text name for the client, up to 256 bytes, shown with the session's claims */

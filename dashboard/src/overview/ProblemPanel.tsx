@@ -6,12 +6,11 @@ import InfoIcon from "@patternfly/react-icons/dist/esm/icons/info-circle-icon";
 import { Fragment, useState, type ReactNode } from "react";
 import { Link } from "react-router";
 import { resourceIn, usePermissions } from "../api/permissions";
-import { applicationAddress } from "../ui/addresses";
 import { ConfigStatus } from "../ui/ConfigStatus";
 import { formatCount, formatNumber } from "../ui/numbers";
 import { useDefaultNamespace } from "../ui/useDefaultNamespace";
 import { ServerText } from "../ui/ServerText";
-import { APPLICATION_KINDS, groupOf, linkOf, type Group, type Problem } from "./problems";
+import { APPLICATION_KINDS, causeOf, groupOf, linkOf, type Group, type Problem } from "./problems";
 
 const NAMES_MAX = 3;
 const ICONS = { danger: DangerIcon, warning: WarningIcon, info: InfoIcon, success: CheckIcon };
@@ -121,9 +120,9 @@ function Rows({ label, problems }: RowsProps) {
 function Row({ problem }: { problem: Problem }) {
   const { kind, namespace = "", applications, summary, remedy } = problem;
   const { can, canWithin } = usePermissions();
-  const hasPages = canWithin("read", resourceIn(namespace, "configs"));
+  const hasPages = problem.scope === "service" || canWithin("read", resourceIn(namespace, "configs"));
   const link = linkOf(problem, useDefaultNamespace(), can("admin", "/access"));
-  const { status, tab } = APPLICATION_KINDS[kind] ?? {};
+  const { status } = APPLICATION_KINDS[kind] ?? {};
   const more = applications.length - NAMES_MAX;
   return (
     <li>
@@ -136,7 +135,7 @@ function Row({ problem }: { problem: Problem }) {
                 {index > 0 && ", "}
                 <strong>
                   {hasPages ? (
-                    <Link to={applicationAddress(namespace, name, tab)}>{name}</Link>
+                    <Link to={causeOf(problem, name)}>{name}</Link>
                   ) : (
                     name
                   )}

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { groupOf, linkOf, type Problem } from "./problems";
+import { causeOf, groupOf, linkOf, type Problem } from "./problems";
 
 function problem(scope: string): Problem {
   return {
@@ -23,6 +23,18 @@ test.each([
   ["new", "notice", "soon"],
 ])("the harm %s with the severity %s is in the group %s", (harm, severity, group) => {
   expect(groupOf({ ...problem("service"), harm, severity })).toBe(group);
+});
+
+test.each([
+  ["no-healthy-instance", "service", "/ns/shop/services/cart"],
+  ["service-drained", "service", "/ns/shop/services/cart"],
+  ["service-lost", "service", "/ns/shop/services/cart?tab=history"],
+  ["service-ended", "service", "/ns/shop/services/cart?tab=history"],
+  ["service-degraded", "service", "/ns/shop/services/cart?tab=history"],
+  ["service-impaired", "service", "/ns/shop/services/cart?tab=history"],
+  ["application-failing", "application", "/ns/shop/applications/cart?tab=timeline"],
+])("the name in %s links to the cause", (kind, scope, page) => {
+  expect(causeOf({ ...problem(scope), kind, namespace: "shop" }, "cart")).toBe(page);
 });
 
 test("links lead only to pages that the user can open", () => {

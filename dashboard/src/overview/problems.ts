@@ -17,21 +17,33 @@ export function groupOf({ harm, severity }: Problem): Group {
   return harm === "now" ? "now" : "soon";
 }
 
-/** The status label of some kinds, and the tab of an application's page that has their remedy. */
+/** The status label of some kinds, and the tab of an application's page that has their cause. */
 export const APPLICATION_KINDS: Readonly<Record<string, { status: string; tab?: string }>> = {
   "application-denied": { status: "denied", tab: "instances" },
   "config-broken": { status: "failing", tab: "timeline" },
   "config-rejected": { status: "rejecting", tab: "timeline" },
   "requests-failing": { status: "failing", tab: "timeline" },
+  "application-failing": { status: "failing", tab: "timeline" },
   "bake-failed": { status: "unhealthy", tab: "timeline" },
-  "no-healthy-instance": { status: "unhealthy", tab: "instances" },
-  "instances-unhealthy": { status: "unhealthy", tab: "instances" },
-  "service-protected": { status: "unhealthy", tab: "instances" },
+  "no-healthy-instance": { status: "unhealthy" },
+  "instances-unhealthy": { status: "unhealthy" },
+  "service-protected": { status: "unhealthy" },
   "rollout-halted": { status: "halted" },
   "rollout-paused": { status: "paused" },
   "rollout-stalled": { status: "waiting" },
   "rollout-waiting": { status: "waiting" },
 };
+
+/** The instances behind these kinds may have been removed, so only the history shows the cause. */
+const HISTORY_KINDS = ["service-lost", "service-ended", "service-degraded", "service-impaired"];
+
+/** Returns the page that shows why a problem affects an application. */
+export function causeOf({ kind, scope, namespace = "" }: Problem, application: string): string {
+  if (scope !== "service")
+    return applicationAddress(namespace, application, APPLICATION_KINDS[kind]?.tab);
+  const service = serviceAddress(namespace, application);
+  return HISTORY_KINDS.includes(kind) ? `${service}?tab=history` : service;
+}
 
 /**
  * Returns the page with a problem's remedy, if there is one that the user can open.

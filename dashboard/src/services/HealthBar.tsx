@@ -4,11 +4,12 @@ import type { ServiceSummary } from "./api";
 /** Shows the serving fraction of a service. Instances that are out on purpose are no failures. */
 export function HealthBar({ service }: { service: ServiceSummary }) {
   const { instances, serving, unhealthy = 0, drained = 0, kept = 0, remote = 0 } = service;
+  const { status, missing = 0 } = service;
+  const total = instances + missing;
   const takenOut = instances - serving - unhealthy;
-  const part = (count: number) => ({
-    width: `${instances === 0 ? 0 : (100 * count) / instances}%`,
-  });
+  const part = (count: number) => ({ width: `${total === 0 ? 0 : (100 * count) / total}%` });
   const notes = [
+    [missing, "crashed"],
     [kept, "kept"],
     [drained, "drained"],
     [takenOut - drained, "offline or weight 0"],
@@ -16,12 +17,12 @@ export function HealthBar({ service }: { service: ServiceSummary }) {
   ] as const;
   return (
     <span className="services-health">
-      <span className={instances === 0 ? "services-bar services-none" : "services-bar"} aria-hidden>
+      <span className={status === "empty" ? "services-bar services-none" : "services-bar"} aria-hidden>
         <span style={part(serving)} />
         <span className="services-drained" style={part(takenOut)} />
       </span>
       <span className="services-number">
-        {formatNumber(serving)}/{formatNumber(instances)}
+        {formatNumber(serving)}/{formatNumber(total)}
       </span>
       {notes.map(
         ([count, text]) =>

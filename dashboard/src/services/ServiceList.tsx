@@ -12,6 +12,13 @@ import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { useServices, type ServiceSummary } from "./api";
 import { HealthBar } from "./HealthBar";
 
+/** The statuses that get a label. */
+const COLORS: Readonly<Partial<Record<ServiceSummary["status"], "red" | "orange">>> = {
+  down: "red",
+  degraded: "orange",
+  impaired: "orange",
+};
+
 export function ServiceList({ namespace }: { namespace: string }) {
   const services = useServices(namespace);
   return (
@@ -35,9 +42,8 @@ export function ServiceList({ namespace }: { namespace: string }) {
 }
 
 /** Mirrors the API's `failing` filter. */
-function isFailing({ instances, serving, unhealthy = 0, ...service }: ServiceSummary): boolean {
-  const isDown = serving === 0 && (instances > 0 || service.lostMillis !== undefined);
-  return unhealthy > 0 || isDown || service.degraded === true || service.protected !== undefined;
+function isFailing({ status, unhealthy = 0, ...service }: ServiceSummary): boolean {
+  return COLORS[status] !== undefined || unhealthy > 0 || service.protected !== undefined;
 }
 
 function ServiceTable({ namespace, rows }: { namespace: string; rows: readonly ServiceSummary[] }) {
@@ -82,6 +88,17 @@ function ServiceTable({ namespace, rows }: { namespace: string; rows: readonly S
   );
 }
 
+function StatusLabel({ status }: Pick<ServiceSummary, "status">) {
+  const color = COLORS[status];
+  return (
+    color && (
+      <Label isCompact color={color}>
+        {status}
+      </Label>
+    )
+  );
+}
+
 function columnsOf(namespace: string): readonly Column<ServiceSummary>[] {
   return [
     {
@@ -90,16 +107,7 @@ function columnsOf(namespace: string): readonly Column<ServiceSummary>[] {
       cell: (service) => (
         <>
           <Link to={serviceAddress(namespace, service.name)}>{service.name}</Link>{" "}
-          {service.lostMillis !== undefined && (
-            <Label isCompact color="red">
-              down
-            </Label>
-          )}
-          {service.degraded && service.lostMillis === undefined && (
-            <Label isCompact color="orange">
-              degraded
-            </Label>
-          )}
+          <StatusLabel status={service.status} />
           {service.protected && (
             <Label isCompact color="orange">
               protected

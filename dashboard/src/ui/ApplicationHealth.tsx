@@ -27,9 +27,9 @@ export function useWorstFirst(namespace: string) {
 
 /** How many instances of an application's services are serving. Only all of them are green. */
 export function ApplicationHealth({ services, isHurt }: RatedApplication) {
-  const sum = (count: "serving" | "instances") =>
+  const sum = (count: "serving" | "instances" | "missing") =>
     services.reduce((total, each) => total + each[count], 0);
-  const [serving, instances] = [sum("serving"), sum("instances")];
+  const [serving, instances] = [sum("serving"), sum("instances") + sum("missing")];
   if (instances === 0 && !isHurt) return null;
   return (
     <Label isCompact color={isHurt ? "red" : serving < instances ? "orange" : "green"}>

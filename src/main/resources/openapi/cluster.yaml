@@ -196,7 +196,7 @@ ListedProblem:
   kind: What is wrong, such as `application-denied`. See docs/reference/problems.md
   check: The check that has found it
   severity: "`critical`, `warning`, `advice` about the setup, or a `notice` that raises no alert"
-  harm: "`now` if the problem is critical or hurts users already, `soon` for any other warning, and otherwise `none`. It orders the list, before the severity"
+  harm: "`now` if the problem is critical or hurts users already, `soon` for any other warning and for an impaired service, and otherwise `none`. It orders the list, before the severity"
   scope: "What the subject is: `cluster`, `member`, `token`, `zone`, `host`, `namespace`, `application`, `item`, `request`, `service`, `source`, `bridge` or `webhook`"
   namespace: The subject's namespace; absent if it has none
   subject: The name of what has the problem; empty for the whole cluster

@@ -316,6 +316,7 @@ ApplicationHealth:
   service: The service's name
   instances: The number of its instances in this region
   serving: How many of them are serving
+  missing: The number of further instances that have crashed in the last hour, and for which no other has registered
 
 ApplicationDetail:
   files: All items that it reads with any profile or label, including shared and imported ones

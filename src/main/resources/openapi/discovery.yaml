@@ -200,8 +200,12 @@ ServiceSummary, NamespacedService:
   serving: The number of healthy instances that get traffic. The service is down while this is 0
   passing: The number of instances that `health=passing` lists, which includes kept ones and those of weight 0
   degraded: True if fewer than half of its expected instances have been serving for 20 seconds; otherwise absent
-  lostMillis: When its last instance was removed after a crash, in Unix milliseconds; absent if it has instances, and after a day or a dismissal
+  missing: The number of crashed instances of the last hour that have been removed, and for which no other has registered; absent if there are none
   revision: The revision of the latest change to the service or its instances; 0 if it has neither instances nor settings
+
+ServiceSummary, NamespacedService, ServiceHistory:
+  status: "`up`; `impaired` if at least a third of its expected instances do not serve; `degraded`; `down` if none serves; or `empty` if it has no instance and no outage"
+  lostMillis: When its last instance was lost, in Unix milliseconds; absent unless it is down and has no instance left
 
 ServiceHistory, OutageDismissed:
   service: The service's name
@@ -215,7 +219,6 @@ ServiceHistory, ServiceSample:
 
 ServiceHistory:
   degraded: Whether fewer than half of at least three expected instances have been serving for 20 seconds
-  lostMillis: When the last instance was removed after a crash, in Unix milliseconds; absent once another has registered, and after a day or a dismissal
   missing: Whether `expected` includes instances that have been removed
   samples: The counts after each change, oldest first. Where a long history has merged two, it keeps the lower one
   events: The events of the last week, newest first. The leader writes them about a second after they happen

@@ -33,7 +33,7 @@ final class ServicesCommand implements Callable<Integer> {
       description = "Show when and why its instances arrived, left and went.")
   boolean history;
 
-  @Option(names = "--dismiss", description = "Stop expecting its crashed instances.")
+  @Option(names = "--dismiss", description = "End its outage, and stop expecting its crashed instances.")
   boolean dismiss;
 
   private final ConnectionOptions connection;
@@ -62,7 +62,7 @@ final class ServicesCommand implements Callable<Integer> {
       var all =
           api.listVisibleAfter(
               connection.request("GET"), "services", () -> connection.request("GET", "services"));
-      terminal.list(all, "name", "instances", "serving", "passing", "drained");
+      terminal.list(all, "name", "instances", "serving", "passing", "drained", "missing", "status");
     } else {
       JsonNode all =
           api.list("instances", () -> connection.request("GET", "services", name, "instances"));
@@ -96,8 +96,8 @@ final class ServicesCommand implements Callable<Integer> {
           .put("by", event.path("actor").asText("-"));
     }
     String size =
-        "%d of %d expected instances are serving."
-            .formatted(found.path("serving").asInt(), found.path("expected").asInt());
+        "The service is %s: %d of %d expected instances are serving."
+            .formatted(found.path("status").asText(), found.path("serving").asInt(), found.path("expected").asInt());
     terminal.result(
         found,
         size

@@ -79,11 +79,18 @@ class ServicesCommandTest extends CliFixture {
     long session = ((NodeLifetime.Ephemeral) instance.stat().lifetime()).session();
     store.submitFromOtherNode(new Command.CloseSessions(List.of(), List.of(session)));
     record();
-    Await.until("the service has ended", () -> problems().equals(List.of("service-ended")));
-    assertContains("0 of 1 expected", ok("services", "cart", "--history").out());
+    Await.until("the service has ended", () -> problems("kind").equals(List.of("service-ended")));
+    assertContains("is down: 0 of 1 expected", ok("services", "cart", "--history").out());
+    assertContains("cart 0 0 0 - 1 down", ok("services").out().replaceAll(" +", " "));
+    assertEquals(List.of("none"), problems("harm"));
+    given()
+        .header("Muster-Client", "till")
+        .header("If-None-Match", "\"1\"")
+        .get(api("/services/cart/instances?wait=1"));
+    assertEquals(List.of("now"), problems("harm"));
 
     ok("services", "cart", "--dismiss");
-    Await.until("the problem has gone", () -> problems().isEmpty());
+    Await.until("the problem has gone", () -> problems("kind").isEmpty());
     assertContains("0 of 0 expected", ok("services", "cart", "--history").out());
     assertContains("need the name of a service", exits(1, "services", "--dismiss").err());
   }
@@ -138,11 +145,11 @@ class ServicesCommandTest extends CliFixture {
     store.submitFromOtherNode(new Command.Transact(List.of(), List.of(changes)));
   }
 
-  private List<String> problems() {
+  private List<String> problems(String field) {
     return given()
         .get("/api/v1/problems")
         .path(
-            "problems.findAll { it.namespace == '%s' && it.scope == 'service' }.kind"
-                .formatted(namespace));
+            "problems.findAll { it.namespace == '%s' && it.scope == 'service' }.%s"
+                .formatted(namespace, field));
   }
 }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CatalogEvents {
   /** The causes of a removal that mean a crash. */
-  static final List<String> CRASHES = List.of("expired", "disconnected", "failed");
+  private static final List<String> CRASHES = List.of("expired", "disconnected", "failed", "ended");
 
   interface Listener {
     /**
@@ -46,6 +46,7 @@ final class CatalogEvents {
   private final @Nullable State before;
   private final State after;
   private final long nowMillis;
+  private final long termRevision;
   private final LongPredicate hasExpired;
   private final Listener listener;
 
@@ -64,17 +65,20 @@ final class CatalogEvents {
    * Creates a reader.
    *
    * @param before null for a new leader, which no longer has the state before its first events
+   * @param termRevision the revision at which this leader's term began
    * @param hasExpired tests whether the leader has ended a session for its silence
    */
   CatalogEvents(
       @Nullable State before,
       State after,
       long nowMillis,
+      long termRevision,
       LongPredicate hasExpired,
       Listener listener) {
     this.before = before;
     this.after = after;
     this.nowMillis = nowMillis;
+    this.termRevision = termRevision;
     this.hasExpired = hasExpired;
     this.listener = listener;
   }
@@ -131,13 +135,35 @@ final class CatalogEvents {
       case DATA_CHANGED, ATTRIBUTES_CHANGED -> {
         if (earlier != null && !endpoint(earlier).equals(endpoint(node))) {
           add(update, event, path, earlier, HistoryEntry.REMOVED, "replaced", endpoint(node));
+          readTakeover(update, settings, path, earlier);
           add(update, event, path, node, HistoryEntry.ARRIVED, cause, detail(cause, node));
         } else if (earlier == null
-            ? event.type() == Event.Type.ATTRIBUTES_CHANGED
+            ? differsFromRecord(event, cause)
             : !cause.equals(cause(settings, path, earlier))) {
           addStatus(update, event, path, node, cause);
         }
       }
+    }
+  }
+
+  /**
+   * Returns whether an event changes why an instance does not serve. A new leader does not know the
+   * instance's earlier node, so it compares with the last entry that names the instance.
+   */
+  private boolean differsFromRecord(Event event, String cause) {
+    return ServiceRecord.of(after, event.path().parent()).entries().stream()
+        .filter(entry -> entry.instances().containsKey(event.path().name()))
+        .reduce((earlier, later) -> later)
+        .map(last -> !last.cause().equals(cause))
+        .orElse(event.type() == Event.Type.ATTRIBUTES_CHANGED || !cause.isEmpty());
+  }
+
+  /** An instance whose id is taken over is lost unless its successor, or another one, serves. */
+  private void readTakeover(ServiceUpdate update, ServiceSettings settings, Path path, Node old) {
+    TrafficStatus traffic = TrafficStatus.of(settings, path.name(), old);
+    if (ExpectedSize.isExpected(old, traffic)
+        || ExpectedSize.isExpectedAfterMaintenance(old, traffic)) {
+      update.onLost(nowMillis);
     }
   }
 
@@ -171,6 +197,7 @@ final class CatalogEvents {
     if (successor != null) {
       if (!isMoved(event, Event.Type.CREATED)) {
         add(update, event, path, node, HistoryEntry.REMOVED, "replaced", endpoint(successor));
+        readTakeover(update, settings, path, node);
       }
       return;
     }
@@ -183,8 +210,11 @@ final class CatalogEvents {
         HistoryEntry.REMOVED,
         cause,
         cause.equals("failed") ? detail(cause, node) : "");
-    if (CRASHES.contains(cause)
-        && ExpectedSize.isExpected(node, TrafficStatus.of(settings, path.name(), node))) {
+    TrafficStatus traffic = TrafficStatus.of(settings, path.name(), node);
+    if (ExpectedSize.isExpectedAfterMaintenance(node, traffic)) {
+      update.onLost(nowMillis);
+    } else if (CRASHES.contains(cause) && ExpectedSize.isExpected(node, traffic)) {
+      update.onLost(nowMillis);
       var session = before == null ? null : InstanceLifetime.sessionOf(node, before);
       long silentSince = ExpectedSize.silentSinceMillis(node, session, nowMillis);
       update.add(new ExpectedSize.Missing(silentSince, 1));
@@ -207,11 +237,27 @@ final class CatalogEvents {
     if (AgentOptions.agentHost(node) != null) {
       return "failed"; // It has been critical for longer than its Consul check allows.
     }
+    if (mayHaveExpiredEarlier(node)) {
+      return "ended";
+    }
     // A Nacos client deregisters before an orderly stop, while others may just end their session.
     Registrant registrant = Registrant.of(node);
     return registrant != null && registrant.protocol().equals("nacos")
         ? "disconnected"
         : "deregistered";
+  }
+
+  /**
+   * Returns whether an instance's session has ended in an earlier term. Only that term's leader
+   * knew whether it had expired, and a crash must not pass for a deregistration.
+   */
+  private boolean mayHaveExpiredEarlier(Node node) {
+    Node actors = after.tree().find(Actor.PATH);
+    return revision < termRevision
+        && actors != null
+        && actors.stat().createdRevision() < revision
+        && node.stat().lifetime() instanceof NodeLifetime.Ephemeral
+        && InstanceLifetime.sessionOf(node, after) == null;
   }
 
   /** Returns whether the same process has only moved to another session, as after a reconnect. */

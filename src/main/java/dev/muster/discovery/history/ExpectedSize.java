@@ -39,8 +39,16 @@ public record ExpectedSize(List<Missing> missing, long replacementsAfter) {
   /** Some instances that fell silent at about the same time. */
   record Missing(long silentSinceMillis, int count) {}
 
-  /** The size now, and what must be stored to work it out the next time. */
-  public record Counted(int expected, ExpectedSize next) {}
+  /**
+   * The size now, and what must be stored to work it out the next time.
+   *
+   * @param silent the registered instances that have served, and whose leases have expired
+   */
+  public record Counted(int expected, int silent, ExpectedSize next) {}
+
+  int missingCount() {
+    return missing.stream().mapToInt(Missing::count).sum();
+  }
 
   /** Returns this with one more crashed instance. */
   ExpectedSize plus(Missing crashed) {
@@ -104,7 +112,7 @@ public record ExpectedSize(List<Missing> missing, long replacementsAfter) {
     for (long sinceMillis : silentSince) {
       expected -= take(replacements, sinceMillis) == null ? 0 : 1;
     }
-    return new Counted(expected, new ExpectedSize(left, usedRevision));
+    return new Counted(expected, silentSince.size(), new ExpectedSize(left, usedRevision));
   }
 
   /** Removes and returns the oldest instance that has registered after a time, or null. */
@@ -130,6 +138,15 @@ public record ExpectedSize(List<Missing> missing, long replacementsAfter) {
     return !(isUnready && wasReady ? traffic.ignoring(Reason.MAINTENANCE) : traffic).isWithdrawn()
         && !isStandby
         && !hasNeverPassed(instance, status.history());
+  }
+
+  /** Returns whether an instance's host is in maintenance, and it would be expected otherwise. */
+  static boolean isExpectedAfterMaintenance(Node instance, TrafficStatus traffic) {
+    String reason = InstanceStatus.of(instance).maintenance();
+    // A process drains itself when its host shuts down.
+    return reason != null
+        && !reason.equals(InstanceStatus.stopping(instance))
+        && isExpected(instance, traffic.ignoring(Reason.MAINTENANCE).ignoring(Reason.DRAINED));
   }
 
   /**

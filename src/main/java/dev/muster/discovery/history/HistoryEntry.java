@@ -46,6 +46,10 @@ public record HistoryEntry(
         atMillis, atMillis, type, "", detail, actor, 1, Collections.emptySortedMap(), true);
   }
 
+  boolean beginsServing() {
+    return type.equals(SERVING) || (type.equals(ARRIVED) && cause.isEmpty());
+  }
+
   boolean hasKindOf(HistoryEntry other) {
     return type.equals(other.type) && cause.equals(other.cause);
   }

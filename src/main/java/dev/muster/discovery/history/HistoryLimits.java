@@ -9,12 +9,10 @@ public final class HistoryLimits {
   /** How long an expired instance still counts as expected. */
   public static final long MISSING_MILLIS = TimeUnit.HOURS.toMillis(1);
 
-  /** How long a service whose last instance has crashed stays listed. */
-  public static final long LOST_MILLIS = TimeUnit.DAYS.toMillis(1);
-
   /** A smaller service is either down or not. */
   public static final int DEGRADED_SIZE_MIN = 3;
 
+  /** How long too few instances must serve before it is more than a restart or a shutdown. */
   public static final long DEGRADED_AFTER_MILLIS = 20_000;
 
   /** Equal events within this time become one entry. */

@@ -41,6 +41,7 @@ public final class HistoryRecorder implements LeaderTask {
   static final long BATCH_INTERVAL_MILLIS = 1_000;
   static final long SWEEP_INTERVAL_MILLIS = 60_000;
 
+  private static final long NEW_CLUSTER_MILLIS = 60_000;
   private static final int BATCH_SERVICES_MAX = 500;
   private static final int BATCH_BYTES_MAX = 256 << 10;
 
@@ -51,10 +52,8 @@ public final class HistoryRecorder implements LeaderTask {
   /** The services to write, the longest waiting first. */
   private final Map<Path, ServiceUpdate> pending = new LinkedHashMap<>();
 
-  /**
-   * The term's time since which too few instances serve, for services that are not degraded yet.
-   */
-  private final Map<Path, Long> belowHalfSince = new HashMap<>();
+  /** The term's time since which too few instances serve, until the service's record says so. */
+  private final Map<Path, Long> tooFewSince = new HashMap<>();
 
   private LeaderTerm term = new LeaderTerm(0);
 
@@ -93,7 +92,7 @@ public final class HistoryRecorder implements LeaderTask {
   @Override
   public void end() {
     pending.clear();
-    belowHalfSince.clear();
+    tooFewSince.clear();
     read = null;
     inFlight = null;
     nextBatchMillis = 0;
@@ -121,7 +120,7 @@ public final class HistoryRecorder implements LeaderTask {
       submit(
           List.of(new Guard.Absent(ServiceRecord.ALL)),
           List.of(
-              completeUpTo(state.revision()),
+              completeUpTo(firstRevision(state)),
               new Change.Put(Actor.PATH, Bytes.EMPTY, TreePMap.empty())),
           List.of());
       return;
@@ -140,13 +139,25 @@ public final class HistoryRecorder implements LeaderTask {
       changes.addAll(space.sweep(clock, this::update));
       nextSweepMillis = changes.isEmpty() ? termMillis + SWEEP_INTERVAL_MILLIS : 0;
     }
-    belowHalfSince.forEach(
+    tooFewSince.forEach(
         (service, since) -> {
           if (termMillis - since >= DEGRADED_AFTER_MILLIS) {
             update(service);
           }
         });
     write(state, space, changes, termMillis);
+  }
+
+  /**
+   * Returns the revision after which the history begins. Clients register before this task's first
+   * tick, so that is a new cluster's first claim of the leader tasks. In older data it is this
+   * term's claim, because the times of earlier removals are unknown.
+   */
+  private long firstRevision(State state) {
+    Node claims = state.tree().find(LeaderTerm.PATH);
+    return claims != null && clock.ageMillis(claims.stat().createdMillis()) < NEW_CLUSTER_MILLIS
+        ? claims.stat().createdRevision()
+        : term.claimedRevision();
   }
 
   private void readEvents(State state, Node root) {
@@ -164,7 +175,7 @@ public final class HistoryRecorder implements LeaderTask {
     }
     var events =
         new CatalogEvents(
-            read, state, clock.millis(), hasExpired, new Collector(read == null ? state : null));
+            read, state, clock.millis(), term.claimedRevision(), hasExpired, new Collector(read == null ? state : null));
     for (long at = Math.max(from, state.revision() - EventLog.EVENTS_MAX) + 1;
         at <= state.revision();
         at++) {
@@ -226,16 +237,16 @@ public final class HistoryRecorder implements LeaderTask {
       }
       planned.add(service);
       if (!NamespaceNodes.exists(state, service.segment(1))) {
-        belowHalfSince.remove(service);
+        tooFewSince.remove(service);
         continue;
       }
       boolean hasLasted =
-          termMillis - belowHalfSince.getOrDefault(service, termMillis) >= DEGRADED_AFTER_MILLIS;
+          termMillis - tooFewSince.getOrDefault(service, termMillis) >= DEGRADED_AFTER_MILLIS;
       var plan = each.getValue().plan(state, clock, hasLasted, space.shareBytes());
-      if (plan.awaitsDegradation()) {
-        belowHalfSince.putIfAbsent(service, termMillis);
+      if (plan.isWaiting()) {
+        tooFewSince.putIfAbsent(service, termMillis);
       } else {
-        belowHalfSince.remove(service);
+        tooFewSince.remove(service);
       }
       changes.addAll(plan.changes());
       bytes +=

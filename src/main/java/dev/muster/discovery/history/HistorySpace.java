@@ -3,6 +3,8 @@ package dev.muster.discovery.history;
 import static dev.muster.discovery.history.HistoryLimits.SERVICE_BYTES_MAX;
 import static dev.muster.discovery.history.HistoryLimits.SERVICE_BYTES_MIN;
 
+import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.history.ServiceRecord.Condition;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Limits;
@@ -55,7 +57,9 @@ record HistorySpace(State state, Node root, long capacityBytes) {
                                 Map.entry(
                                     InstanceKey.SERVICES.child(namespace).trustedChild(name),
                                     node))));
-    records.sort(Comparator.comparingLong(each -> each.getValue().stat().modifiedRevision()));
+    records.sort(
+        Comparator.comparing(this::isOwnedOutage)
+            .thenComparingLong(each -> each.getValue().stat().modifiedRevision()));
     int share = shareBytes();
     long bytes = records.stream().mapToLong(each -> bytesWithin(share, each.getValue())).sum();
     List<Change> deletions = new ArrayList<>();
@@ -72,11 +76,25 @@ record HistorySpace(State state, Node root, long capacityBytes) {
           deletions.add(new Change.Delete(ServiceRecord.pathOf(service)));
         }
         bytes -= bytesWithin(share, record);
-      } else if (!isWell || record.data().length() > share) {
+      } else if ((!isWell && mayChange(service, record)) || record.data().length() > share) {
         review.accept(service);
       }
     }
     return deletions;
+  }
+
+  /** The outage of a service with an owner raises an alert, so its record goes last. */
+  private boolean isOwnedOutage(Map.Entry<Path, Node> record) {
+    return Condition.of(record.getValue()).lostMillis() != null
+        && !ServiceSettings.of(state.tree().find(record.getKey())).owner().isEmpty();
+  }
+
+  /** Returns false for the many ended jobs, whose records stay as they are until a dismissal. */
+  private boolean mayChange(Path service, Node record) {
+    Condition condition = Condition.of(record);
+    return condition.hasMissing()
+        || condition.degraded() != null
+        || state.tree().find(service) != null;
   }
 
   /** Returns a record's size once it has shrunk to the share. */

@@ -29,6 +29,7 @@ public final class HistoryWording {
           case "kept" -> "no heartbeats during a mass failure";
           case "expired" -> "its lease or session expired";
           case "disconnected" -> "its connection closed without a deregistration";
+          case "ended" -> "its session expired or was closed while the leader changed";
           case "failed" -> "critical for too long";
           case "pod-stopped" -> "its pod stopped";
           case "replaced" -> "another process took over its ID";

@@ -41,7 +41,8 @@ public record ServiceRecord(
    * What is wrong with a service. It is stored in the attributes of the record's node, so that
    * lists and the scan for problems decode nothing.
    *
-   * @param lostMillis when its last instance was removed after a crash, or null
+   * @param lostMillis when it went down, or null if an instance has served since or an operator has
+   *     dismissed the outage
    * @param degraded how many instances serve, as in "1 of 12", or null unless it is degraded
    * @param hasMissing whether its expected size has instances that are gone
    */
@@ -63,12 +64,6 @@ public record ServiceRecord(
           lost == null ? null : Long.valueOf(lost),
           stored.get(DEGRADED),
           stored.containsKey(MISSING));
-    }
-
-    /** Returns whether the lists of services show both conditions alike. */
-    boolean isListedAs(Condition other) {
-      return (lostMillis == null) == (other.lostMillis == null)
-          && (degraded == null) == (other.degraded == null);
     }
 
     private Map<String, String> attributes() {
@@ -140,12 +135,12 @@ public record ServiceRecord(
     return found;
   }
 
-  /** Returns the changes that store this, and that wake the lists of services if they differ. */
+  /** Returns the changes that store this, and that wake the lists of services if they may differ. */
   List<Change> store(Path service, Condition condition, Condition was) {
     Path path = pathOf(service);
     Change folder = new Change.Ensure(path.parent(), NodeLifetime.container());
     Change put = new Change.Put(path, JSON.toBytes(this), TreePMap.from(condition.attributes()));
-    return condition.isListedAs(was)
+    return condition.equals(was) && !condition.hasMissing
         ? List.of(folder, put)
         : List.of(folder, put, new Change.SetData(service.parent(), Bytes.EMPTY));
   }

@@ -23,8 +23,11 @@ final class ServiceUpdate {
   private final Timeline happened = new Timeline(List.of(), List.of());
   private ExpectedSize crashed = ExpectedSize.NONE_MISSING;
 
-  /** When the latest removal was that of a crashed instance, or null if it had another cause. */
-  private @Nullable Long crashMillis;
+  /** Whether an instance has begun to serve, which ends an outage even if it has gone again. */
+  private boolean hasServed;
+
+  /** When an instance was last lost, or null if another one has begun to serve since. */
+  private @Nullable Long lossMillis;
 
   /**
    * The revisions of the first and the last change, or 0 if the service is only looked at again.
@@ -36,10 +39,10 @@ final class ServiceUpdate {
   /**
    * The result of comparing a service with its record.
    *
-   * @param awaitsDegradation whether too few instances serve, but the stored record is not degraded
+   * @param isWaiting whether too few instances serve, and the record will change if that lasts
    * @param changes empty if the record is up to date
    */
-  record Plan(boolean awaitsDegradation, List<Change> changes) {}
+  record Plan(boolean isWaiting, List<Change> changes) {}
 
   ServiceUpdate(Path service) {
     this.service = service;
@@ -52,9 +55,15 @@ final class ServiceUpdate {
 
   void add(HistoryEntry entry) {
     happened.add(entry);
-    if (entry.type().equals(HistoryEntry.REMOVED)) {
-      crashMillis = CatalogEvents.CRASHES.contains(entry.cause()) ? entry.atMillis() : null;
+    if (entry.beginsServing()) {
+      hasServed = true;
+      lossMillis = null;
     }
+  }
+
+  /** Reports that an instance has gone although nobody has ended it on purpose. */
+  void onLost(long atMillis) {
+    lossMillis = atMillis;
   }
 
   void add(ExpectedSize.Missing instance) {
@@ -64,7 +73,7 @@ final class ServiceUpdate {
   /**
    * Plans the write.
    *
-   * @param hasLasted whether too few instances have been serving for long enough to be degraded
+   * @param hasLasted whether too few instances have been serving for long enough to count
    * @param bytesMax the service's share of the space for histories
    */
   Plan plan(State state, ClusterClock clock, boolean hasLasted, int bytesMax) {
@@ -84,18 +93,9 @@ final class ServiceUpdate {
         counted.expected() >= DEGRADED_SIZE_MIN && 2 * counts.serving() < counted.expected();
     boolean isDegraded = isBelowHalf && (hasLasted || was.degraded() != null);
     String share = counts.serving() + " of " + counted.expected();
-    // The last one to go may be a drained instance, whose crash alone is no loss.
-    Long lostMillis =
-        crashMillis != null && !size.missing().isEmpty() ? crashMillis : was.lostMillis();
-    boolean isLost =
-        counts.instances() == 0
-            && lostMillis != null
-            && clock.ageMillis(lostMillis) < HistoryLimits.LOST_MILLIS;
+    Long lostMillis = counts.isDown() ? lostMillis(was, counted, hasLasted, clock) : null;
     var condition =
-        new Condition(
-            isLost ? lostMillis : null,
-            isDegraded ? share : null,
-            !counted.next().missing().isEmpty());
+        new Condition(lostMillis, isDegraded ? share : null, !counted.next().missing().isEmpty());
 
     List<Change> changes = new ArrayList<>();
     if (isDegraded != (was.degraded() != null)) {
@@ -122,7 +122,29 @@ final class ServiceUpdate {
               timeline.samples);
       changes.addAll(record.store(service, condition, was));
     }
-    return new Plan(isBelowHalf && was.degraded() == null, changes);
+    boolean mayGoDown = counts.isDown() && hasFailing(counted) && was.lostMillis() == null;
+    return new Plan(mayGoDown || (isBelowHalf && was.degraded() == null), changes);
+  }
+
+  /**
+   * Returns when a service without a serving instance went down, or null if it has been ended on
+   * purpose so far. A failing instance counts only after a while, because a process may report a
+   * failure while it shuts down.
+   */
+  private @Nullable Long lostMillis(
+      Condition was, ExpectedSize.Counted counted, boolean hasLasted, ClusterClock clock) {
+    if (lossMillis != null) {
+      return lossMillis;
+    }
+    if (was.lostMillis() != null && !hasServed) {
+      return was.lostMillis();
+    }
+    return counted.silent() > 0 || (hasLasted && hasFailing(counted)) ? clock.millis() : null;
+  }
+
+  /** Returns whether a service without a serving instance has registered ones that should serve. */
+  private static boolean hasFailing(ExpectedSize.Counted counted) {
+    return counted.expected() > counted.next().missingCount();
   }
 
   private Notification event(boolean isDegraded, int serving, int expected) {

@@ -1,10 +1,11 @@
 package dev.muster.service.discovery;
 
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.catalog.TrafficCounts;
 import dev.muster.discovery.history.HistoryEntry;
 import dev.muster.discovery.history.HistoryWording;
 import dev.muster.discovery.history.Outages;
+import dev.muster.discovery.history.ServiceHealth;
+import dev.muster.discovery.history.ServiceHealth.ServiceStatus;
 import dev.muster.discovery.history.ServiceRecord;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
@@ -13,7 +14,6 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
@@ -37,6 +37,7 @@ public class ServiceHistoryService {
 
   public record ServiceHistory(
       String service,
+      ServiceStatus status,
       int serving,
       int expected,
       boolean degraded,
@@ -101,7 +102,7 @@ public class ServiceHistoryService {
 
   private Versioned<ServiceHistory> read(State state, ServiceKey key, @Nullable String instance) {
     NamespaceChecks.requireExists(state, key.namespace());
-    Node service = state.tree().find(key.path());
+    var health = ServiceHealth.of(state, key.path());
     ServiceRecord record = ServiceRecord.of(state, key.path());
     var condition = ServiceRecord.conditionOf(state, key.path());
     List<ServiceEvent> events = new ArrayList<>();
@@ -115,10 +116,11 @@ public class ServiceHistoryService {
         state.revision(),
         new ServiceHistory(
             key.name(),
-            TrafficCounts.of(service).serving(),
-            record.size().count(service, state, store.clock()).expected(),
-            condition.degraded() != null,
-            condition.lostMillis(),
+            health.status(),
+            health.counts().serving(),
+            health.expected(),
+            health.isDegraded(),
+            health.lostMillis(),
             condition.hasMissing(),
             record.samples(),
             events));

@@ -99,7 +99,7 @@ public final class ServiceSet extends CatalogView {
     }
   }
 
-  @Schema(requiredProperties = {"namespace", "name", "instances", "serving", "passing", "revision"})
+  @Schema(requiredProperties = {"namespace", "name", "status", "instances", "serving", "passing", "revision"})
   public record NamespacedService(String namespace, @JsonUnwrapped ServiceSummary summary) {}
 
   public record AllServicesPage(
@@ -167,7 +167,7 @@ public final class ServiceSet extends CatalogView {
     return new AllServicesPage(page, total, null, visibility.flag());
   }
 
-  /** Adds the services whose last instance has crashed. Only their names count, not their nodes. */
+  /** Adds the services that are down and have no node. Only their names count, not their nodes. */
   private NavigableMap<String, Node> withLostServices(
       String namespace, NavigableMap<String, Node> services) {
     NavigableMap<String, Node> lost = new TreeMap<>();

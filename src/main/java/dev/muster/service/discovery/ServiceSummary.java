@@ -3,7 +3,8 @@ package dev.muster.service.discovery;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.muster.discovery.catalog.ServiceSettings.SettingsSummary;
 import dev.muster.discovery.catalog.TrafficCounts;
-import dev.muster.discovery.history.ServiceRecord;
+import dev.muster.discovery.history.ServiceHealth;
+import dev.muster.discovery.history.ServiceHealth.ServiceStatus;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.protection.Protection;
 import dev.muster.store.core.Node;
@@ -17,6 +18,7 @@ public record ServiceSummary(
     String name,
     @Nullable String owner,
     @Nullable String description,
+    ServiceStatus status,
     long instances,
     long serving,
     long passing,
@@ -32,6 +34,7 @@ public record ServiceSummary(
         @Nullable Long unhealthy,
     @Schema(description = "The number of instances in other regions, which no other count includes")
         @Nullable Long remote,
+    @Nullable Long missing,
     @JsonProperty("protected") @Nullable Protection protection,
     @Nullable Boolean degraded,
     @Nullable Long lostMillis,
@@ -40,12 +43,13 @@ public record ServiceSummary(
   public static ServiceSummary of(State state, Path path) {
     Node service = state.tree().find(path);
     var settings = service == null ? new SettingsSummary("", "") : SettingsSummary.of(service);
-    TrafficCounts counts = TrafficCounts.of(service);
-    var condition = ServiceRecord.conditionOf(state, path);
+    var health = ServiceHealth.of(state, path);
+    TrafficCounts counts = health.counts();
     return new ServiceSummary(
         path.name(),
         settings.owner().isEmpty() ? null : settings.owner(),
         settings.description().isEmpty() ? null : settings.description(),
+        health.status(),
         counts.instances(),
         counts.serving(),
         counts.passing(),
@@ -53,20 +57,19 @@ public record ServiceSummary(
         unlessZero(counts.drained()),
         unlessZero(counts.unhealthy()),
         service == null ? null : unlessZero(InstanceKey.count(service) - counts.instances()),
+        unlessZero(health.missing()),
         service == null ? null : Protection.of(service),
-        condition.degraded() == null ? null : true,
-        counts.instances() == 0 ? condition.lostMillis() : null,
+        health.isDegraded() ? true : null,
+        health.lostMillis(),
         service == null ? 0 : service.stat().subtreeRevision());
   }
 
   /** Instances that were taken out on purpose count as failures only if the service is down. */
   static boolean isFailing(State state, Path path) {
     Node service = state.tree().find(path);
-    TrafficCounts counts = TrafficCounts.of(service);
-    var condition = ServiceRecord.conditionOf(state, path);
-    return counts.unhealthy() > 0
-        || (counts.isDown() && (counts.instances() > 0 || condition.lostMillis() != null))
-        || condition.degraded() != null
+    var health = ServiceHealth.of(state, path);
+    return (health.status() != ServiceStatus.UP && health.status() != ServiceStatus.EMPTY)
+        || health.counts().unhealthy() > 0
         || (service != null && Protection.stored(service) != null);
   }
 

@@ -13,6 +13,8 @@ import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.TrafficCounts;
+import dev.muster.discovery.history.ServiceHealth;
+import dev.muster.discovery.history.ServiceHealth.ServiceStatus;
 import dev.muster.discovery.history.ServiceRecord;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.protection.Protection;
@@ -34,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the problems of quotas, services and changes in one state. Single-use. */
@@ -103,10 +106,10 @@ final class DataProblems {
     if (StandbyNodes.isSuperseded(state, name)) {
       found.add(ProblemKind.SUPERSEDED.at(name, name, ""));
     }
-    services.forEach((service, own) -> addService(name, service, own));
-    ServiceRecord.conditions(state, name)
-        .forEach(
-            (service, condition) -> addCondition(name, service, services.get(service), condition));
+    var conditions = ServiceRecord.conditions(state, name);
+    Stream.concat(services.keySet().stream(), conditions.keySet().stream())
+        .distinct()
+        .forEach(service -> addService(name, service, services.get(service)));
     var requests = state.tree().children(ChangeRequest.path(name));
     requests.forEach((number, stored) -> addRequest(name, ChangeRequest.read(number, stored)));
     UnfinishedChange.incomplete(state, name).forEach(this::addIfStopped);
@@ -142,38 +145,37 @@ final class DataProblems {
     }
   }
 
-  private void addService(String namespace, String name, Node service) {
-    TrafficCounts counts = TrafficCounts.of(service);
-    String share = counts.unhealthy() + " of " + counts.instances();
-    boolean isProtected = Protection.stored(service) != null;
+  private void addService(String namespace, String name, @Nullable Node service) {
+    var health = ServiceHealth.of(state, NamespaceNodes.services(namespace).trustedChild(name));
+    TrafficCounts counts = health.counts();
+    String unhealthy = counts.unhealthy() + " of " + counts.instances();
+    String serving = counts.serving() + " of " + health.expected();
+    boolean isProtected = service != null && Protection.stored(service) != null;
     if (isProtected) {
-      found.add(ProblemKind.SERVICE_PROTECTED.at(namespace, name, share));
+      found.add(ProblemKind.SERVICE_PROTECTED.at(namespace, name, unhealthy));
     }
     if (counts.isDown() && counts.instances() > 0) {
       var kind =
           counts.unhealthy() == 0 ? ProblemKind.SERVICE_DRAINED : ProblemKind.NO_HEALTHY_INSTANCE;
-      found.add(kind.at(namespace, name, share));
+      found.add(kind.at(namespace, name, unhealthy));
     } else if (counts.unhealthy() > 0 && !isProtected) {
-      found.add(ProblemKind.INSTANCES_UNHEALTHY.at(namespace, name, share));
+      found.add(ProblemKind.INSTANCES_UNHEALTHY.at(namespace, name, unhealthy));
     }
-  }
-
-  private void addCondition(
-      String namespace, String name, @Nullable Node service, ServiceRecord.Condition condition) {
-    if (condition.degraded() != null) {
-      found.add(ProblemKind.SERVICE_DEGRADED.at(namespace, name, condition.degraded()));
+    if (health.isDegraded()) {
+      found.add(ProblemKind.SERVICE_DEGRADED.at(namespace, name, serving));
     }
-    if (condition.lostMillis() != null && TrafficCounts.of(service).instances() == 0) {
+    if (health.status() == ServiceStatus.IMPAIRED && !isProtected) {
+      found.add(ProblemKind.SERVICE_IMPAIRED.at(namespace, name, serving));
+    }
+    Long lostMillis = health.lostMillis();
+    if (lostMillis != null) {
       // Laptops and jobs end in the same way, and have no owner.
       var kind =
           ServiceSettings.of(service).owner().isEmpty()
               ? ProblemKind.SERVICE_ENDED
               : ProblemKind.SERVICE_LOST;
-      found.add(
-          kind.at(
-              namespace,
-              name,
-              Instant.ofEpochMilli(condition.lostMillis()).truncatedTo(ChronoUnit.SECONDS)));
+      Instant since = Instant.ofEpochMilli(lostMillis).truncatedTo(ChronoUnit.SECONDS);
+      found.add(kind.at(namespace, name, since));
     }
   }
 

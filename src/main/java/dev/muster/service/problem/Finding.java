@@ -12,6 +12,7 @@ import java.util.List;
  */
 public record Finding(
     ProblemKind kind,
+    ProblemKind.Harm harm,
     String namespace,
     String subject,
     String detail,
@@ -24,10 +25,15 @@ public record Finding(
   }
 
   Finding affecting(Collection<String> names) {
-    return new Finding(kind, namespace, subject, detail, names, items, request);
+    return new Finding(kind, harm, namespace, subject, detail, names, items, request);
+  }
+
+  Finding withoutHarm() {
+    return new Finding(
+        kind, ProblemKind.Harm.NONE, namespace, subject, detail, applications, items, request);
   }
 
   Finding ofChange(Collection<String> changed, long number) {
-    return new Finding(kind, namespace, subject, detail, applications, changed, number);
+    return new Finding(kind, harm, namespace, subject, detail, applications, changed, number);
   }
 }

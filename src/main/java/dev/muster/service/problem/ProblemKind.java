@@ -60,6 +60,7 @@ public enum ProblemKind {
   SERVICE_LOST("instances", Severity.WARNING, Scope.SERVICE, Harm.NOW),
   SERVICE_DEGRADED("instances", Severity.WARNING, Scope.SERVICE, Harm.NOW),
   SERVICE_ENDED("instances", Severity.NOTICE, Scope.SERVICE, Harm.NOW),
+  SERVICE_IMPAIRED("instances", Severity.NOTICE, Scope.SERVICE, Harm.SOON),
   SERVICE_PROTECTED("instances", Severity.WARNING, Scope.SERVICE),
   INSTANCE_DISPLACED("instances", Severity.NOTICE, Scope.SERVICE),
   ZONE_PROTECTED("zones", Severity.WARNING, Scope.ZONE),
@@ -122,7 +123,7 @@ public enum ProblemKind {
 
   public final Severity severity;
   public final Scope scope;
-  public final Harm harm;
+  private final Harm harm;
 
   ProblemKind(String check, Severity severity, Scope scope) {
     this(
@@ -147,7 +148,7 @@ public enum ProblemKind {
   public Finding at(String namespace, String subject, Object detail) {
     List<String> affected =
         scope == Scope.APPLICATION || scope == Scope.SERVICE ? List.of(subject) : List.of();
-    return new Finding(this, namespace, subject, detail.toString(), affected, List.of(), 0);
+    return new Finding(this, harm, namespace, subject, detail.toString(), affected, List.of(), 0);
   }
 
   /** Returns the public name of a kind, a severity, a scope or a harm. */

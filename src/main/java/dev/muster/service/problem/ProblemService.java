@@ -17,6 +17,7 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.peer.ClusterNodes;
+import dev.muster.subscription.ClusterSubscriptions;
 import dev.muster.supervision.traffic.Traffic;
 import io.smallrye.mutiny.Uni;
 import jakarta.annotation.PreDestroy;
@@ -40,6 +41,7 @@ public class ProblemService {
   private final RequestProblems requests;
   private final LoadProblems loads;
   private final DisplacedProcesses displaced;
+  private final EndedServices ended;
 
   /** Scans one state at a time, however many callers ask. Only it uses {@link #latest}. */
   private final Scheduler scanner = new Scheduler("muster-problems");
@@ -60,13 +62,15 @@ public class ProblemService {
       Secrets secrets,
       Finding.AddOns addOns,
       Traffic traffic,
-      DisplacedProcesses displaced) {
+      DisplacedProcesses displaced,
+      ClusterSubscriptions subscriptions) {
     this.store = store;
     this.queries = queries;
     this.nodes = nodes;
     this.configs = configs;
     this.addOns = addOns;
     this.displaced = displaced;
+    this.ended = new EndedServices(subscriptions::consumers);
     this.requests = new RequestProblems(traffic, store.clock());
     this.loads = new LoadProblems(secrets);
   }
@@ -84,7 +88,7 @@ public class ProblemService {
 
   private Uni<Versioned<ProblemList>> list(Call call, State state) {
     return Uni.createFrom()
-        .completionStage(find(call.isAllowed(Verb.READ, ClusterService.CLUSTER)))
+        .completionStage(find(call.isAllowed(Verb.READ, ClusterService.CLUSTER)).thenCompose(found -> ended.rate(found.all).thenApply(all -> new Findings(all, found.coversMembers))))
         .flatMap(
             found ->
                 Workers.offload(

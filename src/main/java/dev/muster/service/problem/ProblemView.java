@@ -62,7 +62,7 @@ public record ProblemView(Call call, State state) {
         all.stream()
             .filter(this::isVisible)
             .sorted(
-                Comparator.comparing((Finding at) -> at.kind().harm)
+                Comparator.comparing(Finding::harm)
                     .thenComparing(at -> at.kind().severity)
                     .thenComparing(Finding::kind))
             .toList();
@@ -153,7 +153,7 @@ public record ProblemView(Call call, State state) {
         kind,
         at.kind().check,
         ProblemKind.text(at.kind().severity),
-        ProblemKind.text(at.kind().harm),
+        ProblemKind.text(at.harm()),
         ProblemKind.text(at.kind().scope),
         at.namespace().isEmpty() ? null : at.namespace(),
         subject,

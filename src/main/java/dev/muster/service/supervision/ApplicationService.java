@@ -64,7 +64,7 @@ public class ApplicationService {
       List<ApplicationHealth> services) {}
 
   /** The instances of one service of an application. */
-  public record ApplicationHealth(String service, int instances, int serving) {}
+  public record ApplicationHealth(String service, int instances, int serving, int missing) {}
 
   public record ApplicationList(
       List<Application> applications,

@@ -10,6 +10,7 @@ import dev.muster.config.restart.RestartRecord;
 import dev.muster.config.restart.Restarts;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.discovery.catalog.TrafficCounts;
+import dev.muster.discovery.history.ServiceHealth;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Visibility;
@@ -35,6 +36,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,7 @@ import org.jspecify.annotations.Nullable;
 final class ApplicationView {
   private final String namespace;
   private final Map<String, Node> serviceNodes;
+  private final Function<String, ServiceHealth> healthOfService;
   private final Visibility items;
   private final Visibility services;
   private final ApplicationIndex index;
@@ -68,6 +71,8 @@ final class ApplicationView {
     this.denials = new Denials(state, namespace, configs, nowMillis);
     this.namespace = namespace;
     this.serviceNodes = state.tree().children(NamespaceNodes.services(namespace));
+    this.healthOfService =
+        name -> ServiceHealth.of(state, NamespaceNodes.services(namespace).trustedChild(name));
     this.restarts = new Restarts(state, namespace);
     this.items = call.visibility(Addresses.configs(namespace));
     this.services = call.visibility(Addresses.services(namespace));
@@ -140,8 +145,9 @@ final class ApplicationView {
         .filter(name -> serviceNodes.containsKey(name) && seesService(name))
         .map(
             name -> {
-              TrafficCounts counts = TrafficCounts.of(serviceNodes.get(name));
-              return new ApplicationHealth(name, counts.instances(), counts.serving());
+              ServiceHealth health = healthOfService.apply(name);
+              TrafficCounts counts = health.counts();
+              return new ApplicationHealth(name, counts.instances(), counts.serving(), health.missing());
             })
         .toList();
   }

@@ -150,7 +150,7 @@ class ExpectedSizeTest extends HistoryFixture {
   }
 
   @Test
-  void aServiceWhoseLastInstanceCrashesStaysVisibleForADay() {
+  void aServiceWhoseLastInstanceCrashesStaysDownLongerThanItsHistoryIsKept() {
     start(1, 1);
     crash(1, 1);
     advance(REMOVAL_MILLIS);
@@ -161,11 +161,11 @@ class ExpectedSizeTest extends HistoryFixture {
             "team", "", ServiceSettings.DEFAULT.metadata(), 0.5, 60_000, List.of(), 1, false);
     new ServiceSettingsStore(store).update("shop", "cart", null, old -> owned).join();
     electLeader();
-    world.nowMillis += HistoryLimits.LOST_MILLIS - 300_000;
+    world.nowMillis += 2 * HistoryLimits.RETENTION_MILLIS;
     advance(120_000);
     assertEquals(List.of("SERVICE_LOST cart"), problems());
     advance(300_000);
-    assertEquals(List.of(), problems());
+    assertEquals(List.of("SERVICE_LOST cart"), problems());
   }
 
   @Test

@@ -80,12 +80,21 @@ abstract class HistoryFixture {
   }
 
   final void advance(long millis) {
+    advance(millis, tasks);
+  }
+
+  /** Lets time pass in which the recorder gets no turn. */
+  final void advanceWithoutHistory(long millis) {
+    advance(millis, tasks.stream().filter(task -> !(task instanceof HistoryRecorder)).toList());
+  }
+
+  private void advance(long millis, List<LeaderTask> ticking) {
     long step = millis > 600_000 ? 5_000 : 250;
     for (long passed = 0; passed < millis; passed += step) {
       world.nowMillis += step;
       termMillis += step;
       running.values().forEach(expiry::recordHeartbeat);
-      tasks.forEach(task -> task.tick(termMillis));
+      ticking.forEach(task -> task.tick(termMillis));
     }
   }
 
@@ -149,10 +158,7 @@ abstract class HistoryFixture {
   }
 
   int expected() {
-    return record()
-        .size()
-        .count(store.local().tree().find(CART), store.local(), store.clock())
-        .expected();
+    return ServiceHealth.of(store.local(), CART).expected();
   }
 
   List<String> problems() {

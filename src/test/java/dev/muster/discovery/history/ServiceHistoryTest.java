@@ -144,6 +144,38 @@ class ServiceHistoryTest extends HistoryFixture {
   }
 
   @Test
+  void aNewClusterRecordsWhatPrecedesItsFirstBatchEvenIfThatLeaderIsLost() {
+    world.commit(
+        List.of(new Change.DeleteSubtree(ServiceRecord.ALL), new Change.Delete(Actor.PATH)));
+    start(key(1), registration(1));
+    start(key(2), registration(2));
+    deregister(1);
+    electLeader();
+    advance(2_000);
+
+    assertEquals(List.of("cart-1,cart-2 Registered", "cart-1 Removed: deregistered"), history());
+    assertEquals(1, expected());
+  }
+
+  @Test
+  void aNewLeaderRecordsTheChangedRegistrationsThatAffectTraffic() {
+    start(1, 2);
+    for (int weight = 0; weight < 2; weight++) {
+      for (int i = 1; i <= 2; i++) {
+        var instance = registration(i).instance().withWeight(i == 1 ? weight : 5 + weight);
+        start(key(i), new Registration(instance, Presence.Lease.DEFAULT));
+      }
+      electLeader();
+      advance(2_000);
+    }
+
+    assertEquals(
+        List.of(
+            "cart-1,cart-2 Registered", "cart-1 Stopped serving: weight 0", "cart-1 Began to serve"),
+        history());
+  }
+
+  @Test
   void aBatchThatTimesOutIsStoredExactlyOnce() {
     start(1, 1);
     advance(15_000);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.simulation.ProbedFleet.Peers;
+import dev.muster.discovery.simulation.ServiceLives.Fault;
 import dev.muster.discovery.simulation.SimulatedProcess.Kind;
 import dev.muster.discovery.simulation.World.Options;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs registrations, leases, protection, health checks and the readers of the catalog in a hostile
- * {@link World}. {@code -Dmuster.seed} sets the first seed, and {@code -Dmuster.discovery.seeds}
+ * {@link World}, and outages in {@link ServiceLives}. {@code -Dmuster.seed} sets the first seed, and {@code -Dmuster.discovery.seeds}
  * their number.
  */
 @Tag("extended")
@@ -70,6 +71,25 @@ class DiscoverySimulationTest {
     assertViolates(EVERY_CLIENT.with(Peers.ALWAYS_PASS), ProbedFleet.FAILURE_COUNTS);
   }
 
+  @Test
+  void anOutageStaysVisibleAndOrdinaryWorkPagesNobody() {
+    for (long seed : seeds().toArray()) {
+      OutageChecker checker = new ServiceLives(seed, Fault.NONE).run().checker;
+      assertEquals(Map.of(), checker.violations, "seed " + seed);
+      assertTrue(checker.stepsWithALostService > 0, "seed " + seed);
+    }
+  }
+
+  @Test
+  void controlWhoseRegistrationsEndAnOutageTurnsGreen() {
+    assertViolates(Fault.REGISTRATION_DISMISSES, OutageChecker.STAYS_DOWN);
+  }
+
+  @Test
+  void controlWhoseProcessesAreKilledInsteadOfStoppedPages() {
+    assertViolates(Fault.STOPS_KILL, OutageChecker.NO_PAGE);
+  }
+
   private static void assertHolds(Options options) {
     Map<String, Integer> counts = new TreeMap<>();
     seeds()
@@ -97,6 +117,14 @@ class DiscoverySimulationTest {
   private static void assertViolates(Options options, String checker) {
     assertTrue(
         seeds().anyMatch(seed -> new World(seed, options).run().violations.containsKey(checker)),
+        () -> "no seed violates: " + checker);
+  }
+
+  private static void assertViolates(Fault fault, String checker) {
+    assertTrue(
+        seeds()
+            .anyMatch(
+                seed -> new ServiceLives(seed, fault).run().checker.violations.containsKey(checker)),
         () -> "no seed violates: " + checker);
   }
 }
