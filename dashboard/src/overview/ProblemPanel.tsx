@@ -120,7 +120,8 @@ function Rows({ label, problems }: RowsProps) {
 function Row({ problem }: { problem: Problem }) {
   const { kind, namespace = "", applications, summary, remedy } = problem;
   const { can, canWithin } = usePermissions();
-  const hasPages = problem.scope === "service" || canWithin("read", resourceIn(namespace, "configs"));
+  const hasPages =
+    problem.scope === "service" || canWithin("read", resourceIn(namespace, "configs"));
   const link = linkOf(problem, useDefaultNamespace(), can("admin", "/access"));
   const { status } = APPLICATION_KINDS[kind] ?? {};
   const more = applications.length - NAMES_MAX;
@@ -133,13 +134,7 @@ function Row({ problem }: { problem: Problem }) {
             {applications.slice(0, NAMES_MAX).map((name, index) => (
               <Fragment key={name}>
                 {index > 0 && ", "}
-                <strong>
-                  {hasPages ? (
-                    <Link to={causeOf(problem, name)}>{name}</Link>
-                  ) : (
-                    name
-                  )}
-                </strong>
+                <strong>{hasPages ? <Link to={causeOf(problem, name)}>{name}</Link> : name}</strong>
               </Fragment>
             ))}
             {more > 0 && ` and ${formatNumber(more)} more`} in {namespace}{" "}

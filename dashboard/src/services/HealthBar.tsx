@@ -17,7 +17,10 @@ export function HealthBar({ service }: { service: ServiceSummary }) {
   ] as const;
   return (
     <span className="services-health">
-      <span className={status === "empty" ? "services-bar services-none" : "services-bar"} aria-hidden>
+      <span
+        className={status === "empty" ? "services-bar services-none" : "services-bar"}
+        aria-hidden
+      >
         <span style={part(serving)} />
         <span className="services-drained" style={part(takenOut)} />
       </span>

@@ -81,7 +81,9 @@ final class DoctorCommand implements Callable<Integer> {
     List<String> severities = own.findValuesAsText("severity");
     boolean isComplete = check.path("complete").asBoolean();
     String status = "ok";
-    if (!isComplete || !severities.stream().allMatch("notice"::equals) || !own.findValuesAsText("harm").stream().allMatch("none"::equals)) {
+    if (!isComplete
+        || !severities.stream().allMatch("notice"::equals)
+        || !own.findValuesAsText("harm").stream().allMatch("none"::equals)) {
       status = severities.contains("critical") || isRequired(name) ? "fail" : "warn";
     }
     Map<String, String> byRemedy = new LinkedHashMap<>();

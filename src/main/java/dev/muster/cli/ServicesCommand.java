@@ -33,7 +33,9 @@ final class ServicesCommand implements Callable<Integer> {
       description = "Show when and why its instances arrived, left and went.")
   boolean history;
 
-  @Option(names = "--dismiss", description = "End its outage, and stop expecting its crashed instances.")
+  @Option(
+      names = "--dismiss",
+      description = "End its outage, and stop expecting its crashed instances.")
   boolean dismiss;
 
   private final ConnectionOptions connection;
@@ -97,7 +99,10 @@ final class ServicesCommand implements Callable<Integer> {
     }
     String size =
         "The service is %s: %d of %d expected instances are serving."
-            .formatted(found.path("status").asText(), found.path("serving").asInt(), found.path("expected").asInt());
+            .formatted(
+                found.path("status").asText(),
+                found.path("serving").asInt(),
+                found.path("expected").asInt());
     terminal.result(
         found,
         size

@@ -141,6 +141,11 @@ final class CatalogEvents {
             ? differsFromRecord(event, cause)
             : !cause.equals(cause(settings, path, earlier))) {
           addStatus(update, event, path, node, cause);
+          // The maintenance may end before an instance that has been switched off is removed.
+          if (ExpectedSize.isExpectedAfterMaintenance(
+              node, TrafficStatus.of(settings, path.name(), node))) {
+            update.onLost(nowMillis);
+          }
         }
       }
     }

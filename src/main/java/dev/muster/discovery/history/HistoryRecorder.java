@@ -175,7 +175,12 @@ public final class HistoryRecorder implements LeaderTask {
     }
     var events =
         new CatalogEvents(
-            read, state, clock.millis(), term.claimedRevision(), hasExpired, new Collector(read == null ? state : null));
+            read,
+            state,
+            clock.millis(),
+            term.claimedRevision(),
+            hasExpired,
+            new Collector(read == null ? state : null));
     for (long at = Math.max(from, state.revision() - EventLog.EVENTS_MAX) + 1;
         at <= state.revision();
         at++) {

@@ -135,7 +135,9 @@ public record ServiceRecord(
     return found;
   }
 
-  /** Returns the changes that store this, and that wake the lists of services if they may differ. */
+  /**
+   * Returns the changes that store this, and that wake the lists of services if they may differ.
+   */
   List<Change> store(Path service, Condition condition, Condition was) {
     Path path = pathOf(service);
     Change folder = new Change.Ensure(path.parent(), NodeLifetime.container());

@@ -61,7 +61,7 @@ final class ServiceUpdate {
     }
   }
 
-  /** Reports that an instance has gone although nobody has ended it on purpose. */
+  /** Reports that an instance has stopped serving although nobody has ended it on purpose. */
   void onLost(long atMillis) {
     lossMillis = atMillis;
   }

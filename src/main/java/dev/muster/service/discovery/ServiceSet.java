@@ -99,7 +99,16 @@ public final class ServiceSet extends CatalogView {
     }
   }
 
-  @Schema(requiredProperties = {"namespace", "name", "status", "instances", "serving", "passing", "revision"})
+  @Schema(
+      requiredProperties = {
+        "namespace",
+        "name",
+        "status",
+        "instances",
+        "serving",
+        "passing",
+        "revision"
+      })
   public record NamespacedService(String namespace, @JsonUnwrapped ServiceSummary summary) {}
 
   public record AllServicesPage(

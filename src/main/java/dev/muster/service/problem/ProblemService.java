@@ -88,7 +88,13 @@ public class ProblemService {
 
   private Uni<Versioned<ProblemList>> list(Call call, State state) {
     return Uni.createFrom()
-        .completionStage(find(call.isAllowed(Verb.READ, ClusterService.CLUSTER)).thenCompose(found -> ended.rate(found.all).thenApply(all -> new Findings(all, found.coversMembers))))
+        .completionStage(
+            find(call.isAllowed(Verb.READ, ClusterService.CLUSTER))
+                .thenCompose(
+                    found ->
+                        ended
+                            .rate(found.all)
+                            .thenApply(all -> new Findings(all, found.coversMembers))))
         .flatMap(
             found ->
                 Workers.offload(

@@ -147,7 +147,8 @@ final class ApplicationView {
             name -> {
               ServiceHealth health = healthOfService.apply(name);
               TrafficCounts counts = health.counts();
-              return new ApplicationHealth(name, counts.instances(), counts.serving(), health.missing());
+              return new ApplicationHealth(
+                  name, counts.instances(), counts.serving(), health.missing());
             })
         .toList();
   }

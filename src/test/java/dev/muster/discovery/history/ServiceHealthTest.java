@@ -90,6 +90,30 @@ class ServiceHealthTest extends HistoryFixture {
   }
 
   @Test
+  void aMaintenanceThatEndsBeforeItsDrainedInstanceIsRemovedLeavesAnOutage() {
+    start(1, 1);
+    hosts.begin("10.0.0.2", "new disk").join();
+    drains.begin(key(1), ANN).join();
+    crash(1, 1);
+    advance(5_000);
+    hosts.end("10.0.0.2").join();
+    advance(REMOVAL_MILLIS);
+    assertEquals(ENDED, problems());
+  }
+
+  @Test
+  void aMaintenanceThatItsInstanceSurvivesLeavesNothing() {
+    start(1, 1);
+    hosts.begin("10.0.0.2", "new disk").join();
+    advance(60_000);
+    assertEquals(List.of(), new ProblemScans(store).next());
+    hosts.end("10.0.0.2").join();
+    deregister(1);
+    advance(2_000);
+    assertEquals(List.of(), problems());
+  }
+
+  @Test
   void aHostMayBeSwitchedOffWhileAnotherOneServes() {
     start(1, 2);
     hosts.begin("10.0.0.2", "new disk").join();
@@ -129,7 +153,7 @@ class ServiceHealthTest extends HistoryFixture {
   }
 
   @Test
-  void crashedInstancesCountUntilOthersRegisterAndWakeTheList() {
+  void crashedInstancesCountUntilOthersRegisterOrAnHourHasPassed() {
     start(1, 3);
     crash(1, 1);
     advance(REMOVAL_MILLIS);

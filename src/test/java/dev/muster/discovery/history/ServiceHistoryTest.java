@@ -171,7 +171,9 @@ class ServiceHistoryTest extends HistoryFixture {
 
     assertEquals(
         List.of(
-            "cart-1,cart-2 Registered", "cart-1 Stopped serving: weight 0", "cart-1 Began to serve"),
+            "cart-1,cart-2 Registered",
+            "cart-1 Stopped serving: weight 0",
+            "cart-1 Began to serve"),
         history());
   }
 

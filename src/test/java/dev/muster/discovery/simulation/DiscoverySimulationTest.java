@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs registrations, leases, protection, health checks and the readers of the catalog in a hostile
- * {@link World}, and outages in {@link ServiceLives}. {@code -Dmuster.seed} sets the first seed, and {@code -Dmuster.discovery.seeds}
- * their number.
+ * {@link World}, and outages in {@link ServiceLives}. {@code -Dmuster.seed} sets the first seed,
+ * and {@code -Dmuster.discovery.seeds} their number.
  */
 @Tag("extended")
 class DiscoverySimulationTest {
@@ -124,7 +124,8 @@ class DiscoverySimulationTest {
     assertTrue(
         seeds()
             .anyMatch(
-                seed -> new ServiceLives(seed, fault).run().checker.violations.containsKey(checker)),
+                seed ->
+                    new ServiceLives(seed, fault).run().checker.violations.containsKey(checker)),
         () -> "no seed violates: " + checker);
   }
 }

@@ -5,6 +5,7 @@ import static dev.muster.discovery.simulation.SimulatedCluster.STEP_MILLIS;
 
 import dev.muster.discovery.catalog.TrafficCounts;
 import dev.muster.discovery.history.ServiceHealth.ServiceStatus;
+import dev.muster.discovery.history.ServiceRecord;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.service.discovery.ServiceSummary;
 import dev.muster.service.problem.ProblemScans;
@@ -86,7 +87,7 @@ final class OutageChecker {
     if (isShown || !cluster.hasLeader()) {
       greenMillis.remove(service);
     } else if (greenMillis.merge(service, STEP_MILLIS, Long::sum) > RECORDING_MILLIS) {
-      violations.putIfAbsent(STAYS_DOWN, listed + " with the problems " + problems);
+      violations.putIfAbsent(STAYS_DOWN, listed + " after " + ServiceRecord.of(state, path).entries());
     }
   }
 }

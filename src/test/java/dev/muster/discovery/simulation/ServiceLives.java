@@ -1,7 +1,6 @@
 package dev.muster.discovery.simulation;
 
 import static dev.muster.discovery.simulation.SimulatedCluster.NAMESPACE;
-import static dev.muster.discovery.simulation.SimulatedCluster.STEP_MILLIS;
 
 import dev.muster.discovery.Registrant;
 import dev.muster.discovery.catalog.ServiceSettings;
@@ -241,7 +240,7 @@ final class ServiceLives {
   private void pause(long minMillis, long maxMillis) {
     long untilMillis = cluster.now() + random.nextLong(minMillis, maxMillis + 1);
     while (cluster.now() < untilMillis || !cluster.hasLeader()) {
-      long sessions = cluster.store.local().sessions().size();
+      int sessions = cluster.store.local().sessions().size();
       running.forEach(pod -> cluster.recordHeartbeat(pod.session));
       cluster.step();
       checker.check();
