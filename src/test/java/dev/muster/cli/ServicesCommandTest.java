@@ -86,7 +86,10 @@ class ServicesCommandTest extends CliFixture {
     given()
         .header("Muster-Client", "till")
         .header("If-None-Match", "\"1\"")
-        .get(api("/services/cart/instances?wait=1"));
+        .header("Prefer", "wait=1")
+        .get(api("/services/cart/instances"))
+        .then()
+        .statusCode(200);
     assertEquals(List.of("now"), problems("harm"));
 
     ok("services", "cart", "--dismiss");

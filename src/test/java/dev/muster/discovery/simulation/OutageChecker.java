@@ -87,7 +87,8 @@ final class OutageChecker {
     if (isShown || !cluster.hasLeader()) {
       greenMillis.remove(service);
     } else if (greenMillis.merge(service, STEP_MILLIS, Long::sum) > RECORDING_MILLIS) {
-      violations.putIfAbsent(STAYS_DOWN, listed + " after " + ServiceRecord.of(state, path).entries());
+      violations.putIfAbsent(
+          STAYS_DOWN, listed + " after " + ServiceRecord.of(state, path).entries());
     }
   }
 }

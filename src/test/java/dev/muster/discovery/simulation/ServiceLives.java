@@ -77,6 +77,10 @@ final class ServiceLives {
   }
 
   ServiceLives run() {
+    // Without any heartbeat, a crash would be a failure of the network, which protects everything.
+    service = "bystander";
+    checker.undisturbed.add(service);
+    serve(1);
     for (int i = 0; i < SERVICES; i++) {
       service = "service-" + i;
       graceMillis = random.nextInt(3) == 0 ? 0 : TTL_MILLIS;
