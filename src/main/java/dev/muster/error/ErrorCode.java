@@ -121,6 +121,7 @@ public enum ErrorCode {
   UNKNOWN_ROLE(404, "Unknown role"),
   UNKNOWN_BRIDGE(404, "Unknown bridge"),
   UNKNOWN_WEBHOOK(404, "Unknown webhook"),
+  UNKNOWN_DELIVERY(404, "Unknown delivery"),
   QUEUE_EMPTY(404, "Queue empty"),
   METHOD_NOT_ALLOWED(405, "Method not allowed"),
   REVISION_GONE(410, "Revision compacted"),

@@ -11,7 +11,7 @@ import org.pcollections.TreePMap;
  *
  * @param key the name of its node, which sorts in the order of the events
  * @param id the {@code webhook-id}, which is the same for every attempt
- * @param data the event's details as a JSON object; empty in the log
+ * @param data the event's details as a JSON object; empty once it is delivered
  * @param revision the revision at which the event happened
  * @param attempts the number of completed attempts
  */
@@ -66,10 +66,15 @@ public record Delivery(
     return TreePMap.singleton("id", id).plus("type", type).plus("summary", summary);
   }
 
-  PSortedMap<String, String> attributes() {
+  /** Returns the attributes that describe the event, without those of its attempts. */
+  PSortedMap<String, String> eventAttributes() {
     return attributes(id, type, summary)
         .plus("revision", Long.toString(revision))
-        .plus("event-at", Long.toString(eventMillis))
+        .plus("event-at", Long.toString(eventMillis));
+  }
+
+  PSortedMap<String, String> attributes() {
+    return eventAttributes()
         .plus("status", status.name())
         .plus("attempts", Integer.toString(attempts))
         .plus("attempt-at", Long.toString(last.atMillis))

@@ -28,6 +28,7 @@ public record Outbox(State state, Webhook webhook) {
   /** Further events are counted and dropped. Concurrent writes can exceed this by their number. */
   public static final int PENDING_MAX = 1_000;
 
+  /** Applies to delivered and to failed events separately, so a recovery evicts no failed event. */
   public static final int LOG_ENTRIES_MAX = 100;
 
   /** The length of a summary or error. Longer text is truncated. */
@@ -88,11 +89,30 @@ public record Outbox(State state, Webhook webhook) {
     List<Change> changes = new ArrayList<>();
     changes.add(new Change.Delete(queued));
     changes.add(new Change.Ensure(log, NodeLifetime.persistent()));
-    if (children(LOG).size() >= LOG_ENTRIES_MAX) {
-      changes.add(new Change.Delete(log.child(children(LOG).firstKey())));
+    List<Delivery> alike =
+        read(children(LOG)).filter(logged -> logged.status() == delivery.status()).toList();
+    if (alike.size() >= LOG_ENTRIES_MAX) {
+      changes.add(new Change.Delete(logPath(alike.get(0))));
     }
-    changes.add(new Change.Put(log.child(delivery.key()), Bytes.EMPTY, delivery.attributes()));
+    Bytes data = delivery.status() == Delivery.Status.FAILED ? delivery.data() : Bytes.EMPTY;
+    changes.add(new Change.Put(logPath(delivery), data, delivery.attributes()));
     return changes;
+  }
+
+  /** Returns the changes that move a failed event from the log to the end of the queue. */
+  public List<Change> requeue(Delivery failed) {
+    return List.of(
+        new Change.Delete(logPath(failed)),
+        new Change.Create(
+            path().child(PENDING).child("d"),
+            failed.data(),
+            failed.eventAttributes(),
+            NodeLifetime.persistent(),
+            true));
+  }
+
+  public Path logPath(Delivery delivery) {
+    return path().child(LOG).child(delivery.key());
   }
 
   /** Returns the oldest pending delivery, which is the only one that may be attempted. */

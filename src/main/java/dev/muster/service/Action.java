@@ -73,6 +73,8 @@ public enum Action {
   WEBHOOK_PUT("webhook.put", Verb.ADMIN, Audit.ALWAYS),
   WEBHOOK_DELETE("webhook.delete", Verb.ADMIN, Audit.ALWAYS),
   WEBHOOK_TEST("webhook.test", Verb.ADMIN, Audit.ALWAYS),
+  WEBHOOK_RETRY("webhook.retry", Verb.ADMIN, Audit.ALWAYS),
+  WEBHOOK_RESEND("webhook.resend", Verb.ADMIN, Audit.ALWAYS),
 
   // Discovery
   SERVICE_PUT("service.put", Verb.WRITE, Audit.ALWAYS),
@@ -98,6 +100,8 @@ public enum Action {
   SESSION_PUT("session.put", null, Audit.DENIALS),
   SESSION_DELETE("session.delete", null, Audit.DENIALS),
   SESSION_STREAM("read", null, Audit.DENIALS),
+  /** Ends a session without its secret. */
+  SESSION_FORCE_DELETE("session.force-delete", Verb.ADMIN, Audit.ALWAYS),
 
   // Coordination
   LOCK_PUT("lock.put", Verb.LOCK, Audit.DENIALS),

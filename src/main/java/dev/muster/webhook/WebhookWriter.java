@@ -10,6 +10,7 @@ import dev.muster.config.write.PlannedWrite;
 import dev.muster.config.write.Preconditions;
 import dev.muster.error.ErrorCode;
 import dev.muster.outbound.HttpUrl;
+import dev.muster.outbox.Delivery;
 import dev.muster.outbox.EventType;
 import dev.muster.outbox.Notification;
 import dev.muster.outbox.Outbox;
@@ -36,7 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Creates, changes and deletes webhooks, and queues their test events. */
+/** Creates, changes and deletes webhooks, and queues test events and failed events. */
 @Singleton
 public class WebhookWriter {
   public static final int PER_NAMESPACE_MAX = 10;
@@ -167,22 +168,84 @@ public class WebhookWriter {
         store,
         state -> {
           Outbox outbox = new Outbox(state, require(state, namespace, name));
-          if (outbox.isDisabled()) {
-            throw new Rejected(
-                    ErrorCode.INAPPLICABLE_CHANGE,
-                    "The webhook is disabled, because its receiver responded with 410. Save it again to resume.")
-                .toException();
-          }
-          if (outbox.isFull()) {
-            throw new Rejected(
-                    ErrorCode.QUEUE_FULL,
-                    "The webhook has %d pending deliveries. Its delivery log shows why."
-                        .formatted(outbox.pendingCount()))
-                .toException();
-          }
+          requireAcceptsEvents(outbox);
           Guard exists = new Guard.Created(Webhook.path(namespace, name), outbox.webhook().id());
           return PlannedWrite.put(List.of(exists), outbox.add(event), Effect.CREATED);
         });
+  }
+
+  /**
+   * Lets the leader send the next event at once. It gives the settings a new revision, which ends a
+   * backoff, a {@code Retry-After} and the effect of a 410.
+   */
+  public CompletableFuture<WriteResult> retry(String namespace, String name) {
+    Path path = Webhook.path(namespace, name);
+    return PlanWriter.run(
+        store,
+        state -> {
+          Webhook webhook = require(state, namespace, name);
+          return PlannedWrite.put(
+              List.of(new Guard.Modified(path, webhook.revision())),
+              List.of(new Change.Put(path, Bytes.EMPTY, webhook.settings().attributes())),
+              Effect.REPLACED);
+        });
+  }
+
+  /**
+   * Queues a failed event again, with the same id and body. Fails if the event has another status,
+   * the webhook is disabled or its queue is full.
+   */
+  public CompletableFuture<WriteResult> resend(String namespace, String name, String deliveryId) {
+    return PlanWriter.run(
+        store,
+        state -> {
+          Outbox outbox = new Outbox(state, require(state, namespace, name));
+          Delivery failed = requireFailed(outbox, deliveryId);
+          requireAcceptsEvents(outbox);
+          return PlannedWrite.put(
+              List.of(new Guard.Exists(outbox.logPath(failed))),
+              outbox.requeue(failed),
+              Effect.CREATED);
+        });
+  }
+
+  private static Delivery requireFailed(Outbox outbox, String id) {
+    Delivery delivery =
+        outbox.newestFirst().filter(each -> each.id().equals(id)).findFirst().orElse(null);
+    if (delivery == null) {
+      throw new Rejected(ErrorCode.UNKNOWN_DELIVERY, "The delivery log has no event with this id.")
+          .toException();
+    }
+    if (delivery.status() != Delivery.Status.FAILED) {
+      throw new Rejected(
+              ErrorCode.INAPPLICABLE_CHANGE,
+              "The event is %s. Only a failed event can be sent again."
+                  .formatted(delivery.status().text()))
+          .toException();
+    }
+    if (delivery.data().equals(Bytes.EMPTY)) {
+      throw new Rejected(
+              ErrorCode.INAPPLICABLE_CHANGE,
+              "The event failed under an earlier release of Muster, which did not keep its body.")
+          .toException();
+    }
+    return delivery;
+  }
+
+  private static void requireAcceptsEvents(Outbox outbox) {
+    if (outbox.isDisabled()) {
+      throw new Rejected(
+              ErrorCode.INAPPLICABLE_CHANGE,
+              "The webhook is disabled, because its receiver responded with 410. Retry it or save it again to resume.")
+          .toException();
+    }
+    if (outbox.isFull()) {
+      throw new Rejected(
+              ErrorCode.QUEUE_FULL,
+              "The webhook has %d pending deliveries. Its delivery log shows why."
+                  .formatted(outbox.pendingCount()))
+          .toException();
+    }
   }
 
   /** Returns a webhook, or fails if it or its namespace does not exist. */

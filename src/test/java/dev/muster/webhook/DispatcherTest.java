@@ -1,9 +1,15 @@
 package dev.muster.webhook;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.config.WriteResult;
 import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.secret.Credentials;
+import dev.muster.config.secret.Secrets;
+import dev.muster.config.secret.TestMasterKeys;
+import dev.muster.error.ErrorCode;
 import dev.muster.outbox.Delivery;
 import dev.muster.outbox.Delivery.Attempt;
 import dev.muster.outbox.Delivery.Status;
@@ -12,10 +18,13 @@ import dev.muster.outbox.Notification;
 import dev.muster.outbox.Outbox;
 import dev.muster.outbox.Webhook;
 import dev.muster.outbox.WebhookFixture;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Path;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DispatcherTest {
@@ -31,6 +41,9 @@ class DispatcherTest {
   private final WebhookFixture fixture = new WebhookFixture();
   private final Deque<Request> inFlight = new ArrayDeque<>();
   private final Dispatcher dispatcher = newLeader();
+
+  private final WebhookWriter writer =
+      new WebhookWriter(fixture.store, new Credentials(new Secrets(TestMasterKeys.of("a"))));
 
   private Dispatcher newLeader() {
     return fixture.lead(
@@ -220,6 +233,67 @@ class DispatcherTest {
     successor.tick(0);
     assertEquals("1", respond(200).summary());
     assertEquals("2", respond(200).summary());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"500, 0", "429, 3600000", "410, 0"})
+  void retryEndsEveryKindOfWait(int status, long retryAfterMillis) {
+    emit("1");
+    dispatcher.tick(0);
+    respond(status, retryAfterMillis);
+    dispatcher.tick(1);
+    assertTrue(inFlight.isEmpty());
+
+    Webhook.Settings settings = fixture.outbox("a").webhook().settings();
+    writer.retry("shop", "a").join();
+    dispatcher.tick(2);
+    assertEquals("1", respond(200).summary());
+    assertEquals(settings, fixture.outbox("a").webhook().settings());
+  }
+
+  @Test
+  void resendsAFailedEventUnchangedAfterAFullLogOfSuccesses() {
+    Delivery first = failEvent();
+    for (int i = 0; i <= Outbox.LOG_ENTRIES_MAX; i++) {
+      emit("" + i);
+      dispatcher.tick(0);
+      respond(200);
+    }
+    Webhook webhook = fixture.outbox("a").webhook();
+    for (int status : List.of(500, 200)) {
+      assertInstanceOf(WriteResult.Written.class, writer.resend("shop", "a", first.id()).join());
+      assertEquals(ErrorCode.INAPPLICABLE_CHANGE, resendError(first.id()), "it is queued once");
+      dispatcher.tick(0);
+      Delivery again = respond(status);
+      assertEquals(first.id(), again.id());
+      assertEquals(Payloads.render(webhook, first), Payloads.render(webhook, again));
+    }
+    assertEquals(Collections.nCopies(Outbox.LOG_ENTRIES_MAX, Status.DELIVERED), statuses());
+    assertEquals(ErrorCode.INAPPLICABLE_CHANGE, resendError(first.id()));
+    assertEquals(ErrorCode.UNKNOWN_DELIVERY, resendError("msg_0"));
+  }
+
+  @Test
+  void doesNotResendAnEventWhoseBodyWasNotKept() {
+    Delivery failed = failEvent();
+    Path logged = fixture.outbox("a").logPath(failed);
+    var attributes = fixture.store.local().tree().find(logged).attributes();
+    fixture.commit(List.of(new Change.Put(logged, Bytes.EMPTY, attributes)));
+    assertEquals(ErrorCode.INAPPLICABLE_CHANGE, resendError(failed.id()));
+    assertEquals(List.of(Status.FAILED), statuses());
+  }
+
+  private Delivery failEvent() {
+    var event = new Notification(EventType.CONFIG_PUBLISHED, "shop", "old", Map.of("item", "a"));
+    fixture.commit(Outbox.emit(fixture.store.local(), event));
+    fixture.nowMillis += Dispatcher.AGE_MILLIS_MAX;
+    dispatcher.tick(0);
+    return respond(500);
+  }
+
+  private ErrorCode resendError(String id) {
+    WriteResult result = writer.resend("shop", "a", id).join();
+    return assertInstanceOf(WriteResult.Rejected.class, result).code();
   }
 
   @Test

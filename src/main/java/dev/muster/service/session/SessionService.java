@@ -20,6 +20,7 @@ import dev.muster.store.session.Sessions;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -110,11 +111,29 @@ public class SessionService {
   /** Ends a session and deletes its ephemeral nodes. */
   public Uni<Versioned<SessionClosed>> close(Call call, long id, String secret) {
     return call.perform(Action.SESSION_DELETE, Address.ALL)
+        .submit(() -> sessions.close(id, secret), done -> closed(id, done.revision()));
+  }
+
+  /** Ends a session for an administrator, who does not have its secret. */
+  public Uni<Versioned<SessionClosed>> forceClose(Call call, long id) {
+    return call.perform(Action.SESSION_FORCE_DELETE, SESSIONS)
         .submit(
-            () -> sessions.close(id, secret),
-            closed ->
-                Versioned.at(
-                    closed.revision(), new SessionClosed(SessionId.format(id), closed.revision())));
+            () ->
+                sessions
+                    .find(id)
+                    .thenCompose(
+                        session -> {
+                          call.recordAuditDetails(
+                              Action.SESSION_FORCE_DELETE,
+                              "sessions/" + SessionId.format(id),
+                              Map.of("owner", session.owner()));
+                          return sessions.end(id);
+                        }),
+            done -> closed(id, done.revision()));
+  }
+
+  private static Versioned<SessionClosed> closed(long id, long revision) {
+    return Versioned.at(revision, new SessionClosed(SessionId.format(id), revision));
   }
 
   private static Versioned<SessionOpened> opened(Sessions.Opened done) {

@@ -136,10 +136,28 @@ public class WebhookService {
     return perform(call, Action.WEBHOOK_TEST, key.namespace)
         .submit(
             () -> writer.test(key.namespace, key.name, call.author()),
-            result -> {
-              WriteResult.Written write = WriteResults.written(result);
-              return Versioned.at(write.revision(), written(key, write, "queued"));
-            });
+            result -> outcome(key, result, "queued"));
+  }
+
+  /** Ends the wait for the next attempt, and resumes a disabled webhook. */
+  public Uni<Versioned<WebhookWritten>> retry(Call call, WebhookKey key) {
+    return perform(call, Action.WEBHOOK_RETRY, key.namespace)
+        .submit(
+            () -> writer.retry(key.namespace, key.name), result -> outcome(key, result, "resumed"));
+  }
+
+  /** Queues a failed event again. */
+  public Uni<Versioned<WebhookWritten>> resend(Call call, WebhookKey key, String deliveryId) {
+    return perform(call, Action.WEBHOOK_RESEND, key.namespace)
+        .submit(
+            () -> writer.resend(key.namespace, key.name, deliveryId),
+            result -> outcome(key, result, "queued"));
+  }
+
+  private static Versioned<WebhookWritten> outcome(
+      WebhookKey key, WriteResult result, String name) {
+    WriteResult.Written write = WriteResults.written(result);
+    return Versioned.at(write.revision(), written(key, write, name));
   }
 
   private WebhookSpec checkHost(WebhookSpec spec) {

@@ -120,6 +120,8 @@ class ApiDocumentTest {
             "continueApplicationRestarts",
             "syncBridge",
             "testWebhook",
+            "retryWebhook",
+            "resendWebhookDelivery",
             "takeItem");
     for (Map<String, ?> operation : operations("put", "post", "patch")) {
       String id = (String) operation.get("operationId");

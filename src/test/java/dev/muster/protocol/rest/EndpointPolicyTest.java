@@ -314,6 +314,7 @@ class EndpointPolicyTest {
         "DELETE | /namespaces/x/locks/a/claims/{session} | force=false | lock on `/namespaces/x/locks/a`",
         "DELETE | /namespaces/x/locks/a/claims/{session} | token=1&%66orce | admin on `/namespaces/x/locks/a`",
         "PUT | /namespaces/x/locks/a,b/claims/{session} | '' | lock on `/namespaces/x/locks/a`, lock on `/namespaces/x/locks/b`",
+        "DELETE | /sessions/{session} | force=true | admin on `/sessions`",
         "GET | /access/can | token=ci&verb=read&on=/ | admin on `/access`",
       })
   void permissionsDependOnTheRequest(String method, String path, String query, String required) {
@@ -325,6 +326,8 @@ class EndpointPolicyTest {
     "DELETE, /namespaces/x/locks/a/claims/{session}, force=true, lock.force-release, true",
     "DELETE, /namespaces/x/elections/a/candidates/{session}, force, election.force-release, true",
     "DELETE, /namespaces/x/locks/a/claims/{session}, force=false, lock.delete, false",
+    "DELETE, /sessions/{session}, force=true, session.force-delete, true",
+    "DELETE, /sessions/{session}, force=false, session.delete, false",
     "POST, /namespaces/x/change-requests/1, action=approve, change-request.approve, true",
     "POST, /namespaces/x/rollouts/a, promote, rollout.promote, true",
     "POST, /namespaces/x/import, dryRun=true, read, false",

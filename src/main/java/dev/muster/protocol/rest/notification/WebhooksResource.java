@@ -111,4 +111,27 @@ public class WebhooksResource {
   public Uni<Versioned<WebhookWritten>> test(@BeanParam WebhookPath path) {
     return webhooks.test(call(), path.key());
   }
+
+  @POST
+  @Path("/{webhook}/retry")
+  @Operation(
+      operationId = "retryWebhook",
+      summary = "Send a webhook's pending events now",
+      description = "Also resumes a disabled webhook. The webhook gets a new `revision`.")
+  @Performs(Action.WEBHOOK_RETRY)
+  public Uni<Versioned<WebhookWritten>> retry(@BeanParam WebhookPath path) {
+    return webhooks.retry(call(), path.key());
+  }
+
+  @POST
+  @Path("/{webhook}/deliveries/{id}/resend")
+  @Operation(
+      operationId = "resendWebhookDelivery",
+      summary = "Queue a failed event again",
+      description = "The event keeps its id and its body, and follows the pending events.")
+  @Performs(Action.WEBHOOK_RESEND)
+  @Statuses(422)
+  public Uni<Versioned<WebhookWritten>> resend(@BeanParam WebhookPath path, @RestPath String id) {
+    return webhooks.resend(call(), path.key(), id);
+  }
 }

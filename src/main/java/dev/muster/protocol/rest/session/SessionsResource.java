@@ -6,7 +6,9 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
+import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.PageParams;
+import dev.muster.protocol.rest.binding.Performs.Variant;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.openapi.Events;
@@ -32,9 +34,11 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestPath;
+import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
 @Path("/api/v1/sessions")
@@ -110,10 +114,23 @@ public class SessionsResource {
 
   @DELETE
   @Path("/{id}")
-  @Operation(operationId = "closeSession", summary = "End a session and delete its ephemeral nodes")
-  @Performs(Action.SESSION_DELETE)
-  @Accepts(ApiHeader.SESSION_SECRET)
-  public Uni<Versioned<SessionClosed>> close(@RestPath String id) {
-    return sessions.close(call(), SessionSecrets.id(id), SessionSecrets.of(context()));
+  @Operation(
+      operationId = "closeSession",
+      summary = "End a session and delete its ephemeral nodes",
+      description =
+          "`force=true` requires `admin` on `/sessions` instead of the session's secret, and"
+              + " records `author` and `message` in the audit log.")
+  @Performs(
+      value = Action.SESSION_DELETE,
+      unless = @Variant(query = "force", action = Action.SESSION_FORCE_DELETE))
+  @Accepts(ApiHeader.SESSION_SECRET_UNLESS_FORCED)
+  public Uni<Versioned<SessionClosed>> close(
+      @RestPath String id,
+      @Parameter(description = "Ends the session without its secret") @RestQuery
+          @Nullable Boolean force,
+      @BeanParam Attribution attribution) {
+    return Boolean.TRUE.equals(force)
+        ? sessions.forceClose(attribution.call(), SessionSecrets.id(id))
+        : sessions.close(call(), SessionSecrets.id(id), SessionSecrets.of(context()));
   }
 }

@@ -66,6 +66,16 @@ class SessionsResourceTest {
     problem(given().get(SESSIONS + "/" + id), 404, "unknown-session");
   }
 
+  @Test
+  void forceEndsASessionWithoutItsSecret() {
+    Response opened = given().post(SESSIONS);
+    String session = opened.header("Location");
+    given().delete(session + "?force=false").then().body("code", equalTo("invalid-secret"));
+    given().delete(session + "?force=true").then().statusCode(200);
+    problem(withSecret(opened.path("secret")).put(session), 404, "unknown-session");
+    problem(given().delete(session + "?force=true"), 404, "unknown-session");
+  }
+
   /** Other tests leave more than a page of sessions. Returns the last page if none has the id. */
   private static Response pageContaining(String id) {
     Response page = given().get(SESSIONS + "?limit=1000");
