@@ -7,5 +7,6 @@ TestEnvironment.share({
   rollouts: () => import("./rollouts.suite"),
   delivery: () => import("./delivery.suite"),
   webhooks: () => import("./webhooks.suite"),
+  controls: () => import("./controls.suite"),
   services: () => import("./services.suite"),
 });

@@ -47,6 +47,26 @@ function actionsOf({ page }: BrowserWindow): Promise<string[]> {
   return page.getByRole("button", { name: ACTIONS }).allTextContents();
 }
 
+test("a publisher without reveal rotates a secret", async () => {
+  await asAdmin("PUT", "namespaces/vault");
+  const item = "namespaces/vault/configs/db.yaml";
+  await asAdmin("PUT", `${item}?secret=true`, "password: hunter2\n");
+  const grants = [{ verbs: ["read", "publish"], on: "/namespaces/vault" }];
+  await asAdmin("PUT", "access/roles/rotation", { grants });
+  const browser = await signIn("rotator", ["rotation"]);
+  const { page } = browser;
+  await browser.go("/ns/vault/configs/db.yaml");
+  await page.getByRole("button", { name: "Replace content" }).click();
+  await page.getByLabel("New content").fill("password: hunter3\n");
+  await page.getByRole("button", { name: "Continue" }).click();
+  await confirmDialog(page, "Publish");
+  await page.getByText("release 2").waitFor();
+  await page.getByText("You need the reveal permission").waitFor();
+  expect(await asAdmin("GET", item)).toBe("password: hunter3\n");
+  await asAdmin("DELETE", "namespaces/vault?force=true");
+  browser.expectNoErrors();
+});
+
 test("a reader is offered no write actions", async () => {
   const browser = await signIn("viewer", ["reader"]);
   const { page } = browser;

@@ -39,6 +39,9 @@ test("creates, tests, fixes and deletes a webhook", async () => {
   await browser.checkAccessibility("webhooks");
   await page.getByRole("button", { name: "Edit ci" }).click();
   await dialog.getByRole("textbox", { name: "URL" }).fill(`http://127.0.0.1:${port}/in`);
+  await env.muster.call("POST", "namespaces/store/webhooks/ci/retry");
+  await dialog.getByRole("button", { name: "Save" }).click();
+  await dialog.getByRole("button", { name: "Keep my changes" }).click();
   await dialog.getByRole("button", { name: "Save" }).click();
   await page.getByText("no errors").waitFor();
   expect(await env.muster.call("GET", "namespaces/store/webhooks/ci")).toMatchObject({
@@ -50,4 +53,43 @@ test("creates, tests, fixes and deletes a webhook", async () => {
   await dialog.getByLabel("Type ci to confirm").fill("ci");
   await dialog.getByRole("button", { name: "Delete" }).click();
   await page.getByText("No webhooks").waitFor();
+});
+
+test("retries at once, and sends a failed event again", async () => {
+  const REJECTED_ATTEMPTS_MAX = 10;
+  let status = 429;
+  const ids: unknown[] = [];
+  const receiver = createServer((request, response) => {
+    ids.push(request.headers["webhook-id"]);
+    response.writeHead(status, status === 429 ? { "Retry-After": "3600" } : {}).end();
+  }).listen(0, "127.0.0.1");
+  onTestFinished(() => void receiver.close());
+  await once(receiver, "listening");
+  const { port } = receiver.address() as AddressInfo;
+  const webhook = "namespaces/depot/webhooks/ci";
+  await env.muster.call("PUT", "namespaces/depot");
+  await env.muster.call("PUT", webhook, { url: `http://127.0.0.1:${port}/` });
+  await env.muster.call("POST", `${webhook}/test`);
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/depot/webhooks/ci");
+
+  await page.getByText("HTTP 429").waitFor();
+  status = 400;
+  await page.getByRole("button", { name: "Retry now" }).click();
+  await page.getByText("HTTP 400").waitFor();
+
+  // With the usual backoff, the remaining attempts would take minutes.
+  while (ids.length < REJECTED_ATTEMPTS_MAX) {
+    const attempts = ids.length;
+    await env.muster.call("POST", `${webhook}/retry`);
+    await expect.poll(() => ids.length).toBeGreaterThan(attempts);
+  }
+  const again = page.getByRole("button", { name: "Send again" });
+  await again.waitFor();
+  status = 204;
+  await again.click();
+  await page.getByText("HTTP 204").waitFor();
+  expect(ids).toEqual(Array.from({ length: REJECTED_ATTEMPTS_MAX + 1 }, () => ids[0]));
+  browser.expectNoErrors();
 });

@@ -18,6 +18,7 @@ import { routes as webhooks } from "./webhooks/routes";
 import { UnknownRoute } from "./shell/UnknownRoute";
 import { ErrorPage } from "./shell/ErrorPage";
 import { Shell } from "./shell/Shell";
+import { UnsavedGuard } from "./ui/unsaved";
 
 /**
  * Pages are loaded lazily. Hash routing works under any proxy path prefix, and keeps page URLs from
@@ -25,7 +26,12 @@ import { Shell } from "./shell/Shell";
  */
 export const router = createHashRouter([
   {
-    element: <Shell />,
+    element: (
+      <>
+        <Shell />
+        <UnsavedGuard />
+      </>
+    ),
     errorElement: <ErrorPage />,
     children: [
       {

@@ -118,6 +118,7 @@ function ProcessTable({
 
 const REQUESTS: Column<Row> = {
   name: "Requests",
+  wideOnly: true,
   width: "minmax(6.5rem, 1.2fr)",
   cell: ({ figures }) =>
     figures &&
@@ -152,9 +153,9 @@ function columnsOf(namespace: string, hasFigures: boolean): Column<Row>[] {
   return [
     {
       name: "Process",
-      width: "minmax(7rem, 1.5fr)",
+      width: "minmax(min(7rem, 18vw), 1.5fr)",
       cell: ({ name, process }) => (
-        <span title={process.client ?? name}>
+        <span className="application-process" title={process.client ?? name}>
           {process.service !== undefined ? (
             <Link to={instanceAddress(namespace, process.service, name)}>{name}</Link>
           ) : (
@@ -166,7 +167,6 @@ function columnsOf(namespace: string, hasFigures: boolean): Column<Row>[] {
     {
       name: "Health",
       width: "7.5rem",
-      wideOnly: true,
       cell: ({ instance, process }) =>
         instance ? (
           <InstanceStatusLabel instance={instance} />
@@ -179,7 +179,7 @@ function columnsOf(namespace: string, hasFigures: boolean): Column<Row>[] {
     ...(hasFigures ? [REQUESTS] : []),
     {
       name: "Version",
-      wideOnly: hasFigures,
+      wideOnly: true,
       width: "minmax(5rem, 0.6fr)",
       cell: ({ instance }) => instance?.version,
     },

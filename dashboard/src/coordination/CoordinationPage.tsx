@@ -1,6 +1,6 @@
 import { Badge, Button, Tab, Tabs, TabTitleText } from "@patternfly/react-core";
 import { useMemo, useState } from "react";
-import { Link, useHref, useParams } from "react-router";
+import { Link, useHref, useNavigate, useParams } from "react-router";
 import { resourceIn, usePermissions } from "../api/permissions";
 import { SearchField } from "../ui/SearchField";
 import { scrollTabIntoView } from "../ui/scrollTabIntoView";
@@ -27,6 +27,7 @@ export function CoordinationPage() {
   const readable = ALL_KINDS.filter((each) => canWithin("read", resourceIn(namespace, each)));
   const kind = isKind(kindParam) ? kindParam : (readable[0] ?? "locks");
   const [creating, setCreating] = useState(false);
+  const navigate = useNavigate();
   const { singular: one } = KINDS[kind];
   return (
     <Screen
@@ -40,8 +41,8 @@ export function CoordinationPage() {
       }
     >
       <Tabs
-        component="nav"
         activeKey={kind}
+        onSelect={(_, key) => void navigate(primitiveAddress(namespace, key as PrimitiveKind))}
         aria-label="Coordination primitives"
         className="coordination-tabs"
       >

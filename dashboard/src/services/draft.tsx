@@ -2,6 +2,7 @@ import { Alert, Button } from "@patternfly/react-core";
 import { useState } from "react";
 import type { ApiProblem } from "../api/http";
 import { ProblemAlert } from "../ui/Loaded";
+import { useUnsaved } from "../ui/unsaved";
 
 export interface Draft<T> {
   readonly value: T;
@@ -19,6 +20,7 @@ export interface Draft<T> {
 /** Tracks edits to a stored value. Until the first edit, the draft follows the server's value. */
 export function useDraft<T>(stored: T, revision: number): Draft<T> {
   const [local, setLocal] = useState<{ readonly value: T; readonly revision: number }>();
+  useUnsaved(local !== undefined);
   const base = local?.revision ?? revision;
   return {
     value: local === undefined ? stored : local.value,

@@ -1,4 +1,5 @@
 import {
+  Button,
   DescriptionList,
   DescriptionListDescription,
   DescriptionListGroup,
@@ -7,15 +8,17 @@ import {
   Title,
 } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
-import type { ReactNode } from "react";
+import { useState, type ReactNode } from "react";
 import { Link, useParams } from "react-router";
 import { useIsUnknownNamespace } from "../api/namespaces";
+import { useCan } from "../api/permissions";
 import { Loaded } from "../ui/Loaded";
 import { formatNumber } from "../ui/numbers";
 import { Screen } from "../ui/Screen";
 import { formatDuration, RelativeTime } from "../ui/time";
 import { screenOf, treeAddress } from "../ui/treeScreens";
 import { useSession, type SessionDetail } from "./api";
+import { EndSession } from "./EndSession";
 import { TimeLeft } from "./TimeLeft";
 import "./sessions.css";
 
@@ -24,11 +27,20 @@ export function SessionPage() {
   const { id = "" } = useParams();
   const session = useSession(id);
   const ended = session.error?.code === "unknown-session";
+  const canEnd = useCan("admin", "/sessions") && session.data !== undefined && !ended;
+  const [ending, setEnding] = useState(false);
   return (
     <Screen
       title={session.data?.owner || id}
       breadcrumbs={[["Sessions", "/sessions"]]}
       labels={ended && <Label color="red">ended</Label>}
+      actions={
+        canEnd && (
+          <Button variant="secondary" isDanger onClick={() => setEnding(true)}>
+            End session
+          </Button>
+        )
+      }
     >
       {ended ? (
         <p>This session has ended. Its locks and ephemeral nodes were released.</p>
@@ -38,6 +50,7 @@ export function SessionPage() {
             <>
               <SessionSummary session={detail} />
               <EphemeralNodes session={detail} />
+              {ending && <EndSession session={detail} onClose={() => setEnding(false)} />}
             </>
           )}
         </Loaded>

@@ -1,5 +1,5 @@
 import { useQuery } from "@tanstack/react-query";
-import { get, getAll, type Schemas } from "../api/http";
+import { call, get, getAll, type Schemas } from "../api/http";
 import { pollEvery } from "../api/queries";
 
 export type Session = Schemas["SessionSummary"];
@@ -30,4 +30,9 @@ export function useSession(id: string) {
     refetchInterval: pollEvery(POLL_MILLIS),
     staleTime: 0,
   });
+}
+
+/** Ends a session without its secret. */
+export function endSession(id: string, author: string, message: string) {
+  return call("DELETE", "sessions/{id}", { path: { id }, query: { force: true, author, message } });
 }

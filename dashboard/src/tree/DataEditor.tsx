@@ -1,11 +1,15 @@
-import { ActionGroup, Button, Form, TextArea } from "@patternfly/react-core";
+import { ActionGroup, Button, Form } from "@patternfly/react-core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
+import { Code } from "../ui/code/Code";
 import { ProblemAlert } from "../ui/Loaded";
 import { notify } from "../ui/notices";
 import { ConcurrentChange } from "../ui/ConcurrentChange";
+import { decode, encode } from "../ui/pending/content";
+import { useUnsaved } from "../ui/unsaved";
+import { useSaveKey } from "../ui/useSaveKey";
 import { useSetData, type NodeData } from "./api";
-import { formatsOf, formatData, textOf } from "./content";
+import { formatsOf, formatData } from "./content";
 import { nameOf } from "./folders";
 
 /** Edits a node's data. The user must acknowledge a concurrent write before overwriting it. */
@@ -22,7 +26,9 @@ export function DataEditor({
   now: NodeData;
   onClose: () => void;
 }) {
-  const [text, setText] = useState(() => textOf(before.bytes) ?? "");
+  const [{ text: original = "", lineBreak }] = useState(() => decode(before.bytes));
+  const [text, setText] = useState(original);
+  useUnsaved(text !== original);
   const [baseRevision, setBaseRevision] = useState(before.revision);
   const queries = useQueryClient();
   const saving = useSetData(path);
@@ -31,7 +37,7 @@ export function DataEditor({
   const save = () => {
     if (!ready) return;
     saving.mutate(
-      { text, ifRevision: baseRevision },
+      { text: encode(text, lineBreak), ifRevision: baseRevision },
       {
         onSuccess: () => {
           notify(`${nameOf(path)} saved`);
@@ -44,6 +50,7 @@ export function DataEditor({
       },
     );
   };
+  useSaveKey(save);
   return (
     <Form
       onSubmit={(event) => {
@@ -51,22 +58,9 @@ export function DataEditor({
         save();
       }}
     >
-      <TextArea
-        autoFocus
-        aria-label="New data"
-        className="muster-mono"
-        rows={12}
-        resizeOrientation="vertical"
-        spellCheck={false}
-        value={text}
-        onChange={(_, value) => setText(value)}
-        onKeyDown={(event) => {
-          if (event.key === "s" && (event.ctrlKey || event.metaKey)) {
-            event.preventDefault();
-            save();
-          }
-        }}
-      />
+      <div className="tree-editor">
+        <Code autoFocus label="New data" language="text" value={text} onChange={setText} />
+      </div>
       {isStale ? (
         <ConcurrentChange
           action="Keep my changes"

@@ -7,12 +7,13 @@ import {
   ModalHeader,
   type ModalHeaderProps,
 } from "@patternfly/react-core";
-import { useId, type ReactNode } from "react";
+import { useId, useState, type ReactNode } from "react";
 import type { ApiProblem } from "../api/http";
 import { HarmAlert } from "./harms/HarmAlert";
 import type { CheckedWrite } from "./harms/useCheckedWrite";
 import { ProblemAlert } from "./Loaded";
 import { reveal } from "./reveal";
+import { useUnsaved } from "./unsaved";
 
 /** Focuses the first field instead of the dialog's close button. */
 function focusFirstField(form: HTMLFormElement | null): void {
@@ -20,7 +21,10 @@ function focusFirstField(form: HTMLFormElement | null): void {
   form.querySelector<HTMLElement>("input:enabled, select:enabled, textarea:enabled")?.focus();
 }
 
-/** A modal form. If the submission fails, it stays open and shows the error. */
+/**
+ * A modal form. If the submission fails, it stays open and shows the error. Once the user has typed
+ * into a text area, every way out but Cancel asks first.
+ */
 export function FormDialog({
   title,
   description,
@@ -55,8 +59,11 @@ export function FormDialog({
   const form = useId();
   const isPending = mutation?.isPending ?? false;
   const ready = isReady && !isPending && check?.isAllowed !== false;
+  const [hasText, setHasText] = useState(false);
+  // A successful submission may go to another page.
+  const mayClose = useUnsaved(hasText && !isPending);
   return (
-    <Modal isOpen variant="small" onClose={onClose} aria-label={title}>
+    <Modal isOpen variant="small" onClose={() => mayClose() && onClose()} aria-label={title}>
       <ModalHeader
         title={title}
         description={description}
@@ -66,6 +73,7 @@ export function FormDialog({
         <Form
           id={form}
           ref={focusFirstField}
+          onChange={({ target }) => target instanceof HTMLTextAreaElement && setHasText(true)}
           onSubmit={(event) => {
             event.preventDefault();
             if (ready) onSubmit();

@@ -8,6 +8,8 @@ export interface Column<T> {
   readonly cell: (row: T) => ReactNode;
   /** Hides the column on narrow screens. */
   readonly wideOnly?: boolean;
+  /** Keeps the column in view while the others scroll sideways. */
+  readonly isPinned?: boolean;
 }
 
 const ROW_HEIGHT = 44;
@@ -33,6 +35,7 @@ export function VirtualTable<T>({
   onEnd?: (() => void) | undefined;
 }) {
   const viewport = useRef<HTMLDivElement>(null);
+  const header = useRef<HTMLDivElement>(null);
   // eslint-disable-next-line react-hooks/incompatible-library -- its functions never leave this component
   const virtualizer = useVirtualizer({
     count: rows.length,
@@ -63,7 +66,7 @@ export function VirtualTable<T>({
       aria-rowcount={rows.length + 1}
       style={widths}
     >
-      <div role="rowgroup">
+      <div ref={header} role="rowgroup" className="muster-head">
         <div role="row" aria-rowindex={1} className="muster-row muster-header">
           {columns.map((column) => (
             <div key={column.name} role="columnheader" className={classOf(column)}>
@@ -78,6 +81,9 @@ export function VirtualTable<T>({
         className="muster-viewport"
         tabIndex={0}
         aria-label={label}
+        onScroll={({ currentTarget }) => {
+          if (header.current) header.current.scrollLeft = currentTarget.scrollLeft;
+        }}
       >
         <div
           role="presentation"
@@ -110,6 +116,7 @@ export function VirtualTable<T>({
   );
 }
 
-function classOf(column: { readonly wideOnly?: boolean }): string {
+function classOf<T>(column: Column<T>): string {
+  if (column.isPinned) return "muster-cell muster-pinned";
   return column.wideOnly ? "muster-cell muster-wide" : "muster-cell";
 }

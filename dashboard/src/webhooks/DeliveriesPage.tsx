@@ -1,6 +1,7 @@
 import { Button, Label } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
+import type { ReactNode } from "react";
 import { useParams } from "react-router";
 import { EmptyHelp } from "../ui/EmptyHelp";
 import { Loaded, ProblemAlert } from "../ui/Loaded";
@@ -8,6 +9,8 @@ import { Screen } from "../ui/Screen";
 import { RelativeTime } from "../ui/time";
 import { useRouteName } from "../ui/useRouteName";
 import {
+  resendDelivery,
+  retryWebhook,
   testWebhook,
   useDeliveries,
   useWebhooks,
@@ -17,16 +20,20 @@ import {
 } from "./api";
 import { WebhookStatus } from "./WebhookStatus";
 
-/** Shows a webhook's pending and recent deliveries, and sends test events. */
+/** Shows a webhook's pending and recent deliveries, and sends events now, again or as a test. */
 export function DeliveriesPage() {
   const { namespace = "" } = useParams();
   const name = useRouteName("ns/:namespace/webhooks");
   const webhook = useWebhooks(namespace).data?.find((each) => each.name === name);
   const deliveries = useDeliveries(namespace, name);
   const client = useQueryClient();
-  const testing = useMutation({
-    mutationFn: () => testWebhook(namespace, name),
-    onSuccess: () => client.invalidateQueries({ queryKey: [WEBHOOKS] }),
+  const sending = useMutation({
+    mutationFn: (request: () => Promise<unknown>) => request(),
+    onSettled: () => client.invalidateQueries({ queryKey: [WEBHOOKS] }),
+  });
+  const sends = (request: () => Promise<unknown>) => ({
+    isDisabled: sending.isPending,
+    onClick: () => sending.mutate(request),
   });
   return (
     <Screen
@@ -35,13 +42,18 @@ export function DeliveriesPage() {
       labels={webhook && <WebhookStatus webhook={webhook} />}
       actions={
         webhook && (
-          <Button isDisabled={testing.isPending} onClick={() => testing.mutate()}>
-            Send test event
-          </Button>
+          <>
+            {(webhook.pending > 0 || webhook.disabled) && (
+              <Button variant="secondary" {...sends(() => retryWebhook(namespace, name))}>
+                Retry now
+              </Button>
+            )}
+            <Button {...sends(() => testWebhook(namespace, name))}>Send test event</Button>
+          </>
         )
       }
     >
-      {testing.error && <ProblemAlert problem={testing.error} />}
+      {sending.error && <ProblemAlert problem={sending.error} />}
       <Loaded query={deliveries}>
         {(all) =>
           all.length === 0 ? (
@@ -58,7 +70,13 @@ export function DeliveriesPage() {
               </Thead>
               <Tbody>
                 {all.map((delivery) => (
-                  <DeliveryRow key={delivery.id} delivery={delivery} />
+                  <DeliveryRow key={delivery.id} delivery={delivery}>
+                    {delivery.status === "failed" && (
+                      <Button variant="link" isInline {...sends(() => resendDelivery(namespace, name, delivery.id))}>
+                        Send again
+                      </Button>
+                    )}
+                  </DeliveryRow>
                 ))}
               </Tbody>
             </Table>
@@ -69,7 +87,7 @@ export function DeliveriesPage() {
   );
 }
 
-function DeliveryRow({ delivery }: { delivery: Delivery }) {
+function DeliveryRow({ delivery, children }: { delivery: Delivery; children: ReactNode }) {
   const { status, attempts, attempted } = delivery;
   const color = status === "delivered" ? "green" : status === "failed" ? "red" : "blue";
   return (
@@ -89,7 +107,8 @@ function DeliveryRow({ delivery }: { delivery: Delivery }) {
         <span>
           <Label isCompact color={color}>
             {status}
-          </Label>
+          </Label>{" "}
+          {children}
         </span>
       </Td>
       <Td dataLabel="Latest attempt" modifier="breakWord">

@@ -1,11 +1,14 @@
 import { Checkbox, FormGroup, TextInput } from "@patternfly/react-core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
+import { ConcurrentChange } from "../ui/ConcurrentChange";
 import { FormDialog } from "../ui/FormDialog";
 import { Hint } from "../ui/Hint";
 import { NameField } from "../ui/NameField";
 import { notify } from "../ui/notices";
-import { EVENT_GROUPS, saveWebhook, WEBHOOKS, type Webhook } from "./api";
+import { reveal } from "../ui/reveal";
+import { useConflict } from "../ui/useConflict";
+import { EVENT_GROUPS, getWebhook, saveWebhook, WEBHOOKS, type Webhook } from "./api";
 
 /** Creates or edits a webhook. A credential that is left empty keeps its stored value. */
 export function WebhookForm({
@@ -28,14 +31,16 @@ export function WebhookForm({
   const secretPlaceholder = webhook?.signed ? "Unchanged" : "Optional";
   const needsSecret = webhook?.signed === true && !stopSigning && url !== (webhook.url ?? "");
   const client = useQueryClient();
+  const conflict = useConflict(webhook, () => getWebhook(namespace, name));
   const saving = useMutation({
     mutationFn: () =>
-      saveWebhook(namespace, name, webhook?.revision ?? 0, {
+      saveWebhook(namespace, name, conflict.base?.revision ?? 0, {
         format: isSlack ? "slack" : "standard",
         events,
         ...(url !== "" && { url }),
         ...(stopSigning ? { secret: "" } : secret !== "" && { secret }),
       }),
+    onError: conflict.onError,
     onSettled: () => client.invalidateQueries({ queryKey: [WEBHOOKS] }),
     onSuccess: () => {
       notify(`Webhook ${name} saved`);
@@ -50,8 +55,8 @@ export function WebhookForm({
     <FormDialog
       title={webhook === undefined ? "New webhook" : `Edit ${webhook.name}`}
       action={webhook === undefined ? "Create" : "Save"}
-      isReady={name !== "" && (url !== "" || keepsUrl) && (secret !== "" || !needsSecret)}
-      mutation={saving}
+      isReady={!conflict.newer && name !== "" && (url !== "" || keepsUrl) && (secret !== "" || !needsSecret)}
+      mutation={conflict.newer ? undefined : saving}
       onSubmit={saving.mutate}
       onClose={onClose}
     >
@@ -112,6 +117,19 @@ export function WebhookForm({
           />
         )}
       </FormGroup>
+      {conflict.newer && (
+        <div ref={reveal}>
+          <ConcurrentChange
+            action="Keep my changes"
+            onAcknowledge={() => {
+              saving.reset();
+              conflict.accept();
+            }}
+          >
+            Nothing was saved. If you save again, the settings in this form replace the new ones.
+          </ConcurrentChange>
+        </div>
+      )}
     </FormDialog>
   );
 }

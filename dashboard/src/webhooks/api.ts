@@ -64,3 +64,17 @@ export function deleteWebhook(namespace: string, { name, revision }: Webhook) {
 export function testWebhook(namespace: string, name: string) {
   return call("POST", `${WEBHOOK}/test`, { path: { namespace, webhook: name } });
 }
+
+export function getWebhook(namespace: string, name: string) {
+  return get(WEBHOOK, { path: { namespace, webhook: name } });
+}
+
+export function retryWebhook(namespace: string, name: string) {
+  return call("POST", `${WEBHOOK}/retry`, { path: { namespace, webhook: name } });
+}
+
+export function resendDelivery(namespace: string, name: string, id: string) {
+  return call("POST", `${WEBHOOK}/deliveries/{id}/resend`, {
+    path: { namespace, webhook: name, id },
+  });
+}

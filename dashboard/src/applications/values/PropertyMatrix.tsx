@@ -1,5 +1,5 @@
 import { Button, Checkbox, Switch } from "@patternfly/react-core";
-import { useState } from "react";
+import { useState, type CSSProperties } from "react";
 import { resourceIn, usePermissions } from "../../api/permissions";
 import { matches } from "./search";
 import { comparedChars } from "../../ui/ComparedValue";
@@ -21,6 +21,8 @@ const COLUMN_REM_MIN = 13;
 /** A column grows to show its differences, as long as the keys and two columns still fit. */
 const COLUMN_REM_MAX = 25;
 const PICK_REM = 3.5;
+/** The keys stay in view, so on a phone they must leave room for a value. */
+const KEY_WIDTH = `min(${COLUMN_REM_MIN}rem, 33vw)`;
 /** The width of a character of a value, and of a cell's padding and edit button. */
 const CHAR_REM = 0.53;
 const CELL_REM = 4;
@@ -109,13 +111,16 @@ export function PropertyMatrix({
   };
 
   const widths = columns.map((_, index) => columnRem(differing, index));
-  const tableRem = widths.reduce(
+  const valuesRem = widths.reduce(
     (sum, width) => sum + width,
-    COLUMN_REM_MIN + (promotionTargets.length > 0 ? PICK_REM : 0),
+    promotionTargets.length > 0 ? PICK_REM : 0,
   );
+  const style = { "--key-width": KEY_WIDTH, "--values-width": `${valuesRem}rem` } as CSSProperties;
   const tableColumns: Column<Row>[] = [
     {
       name: "Key",
+      width: `minmax(${KEY_WIDTH}, 1fr)`,
+      isPinned: true,
       cell: ({ key }) => (
         <Button
           variant="link"
@@ -170,15 +175,13 @@ export function PropertyMatrix({
         )}
       </div>
       <div className={inspected === "" ? undefined : "values-beside"}>
-        <div className="application-scroll">
-          <div style={{ minWidth: `${tableRem}rem` }}>
+        <div className="application-scroll" style={style}>
             <VirtualTable
               label="Values"
               rows={shown}
               columns={promotionTargets.length > 0 ? [pickColumn, ...tableColumns] : tableColumns}
               keyOf={({ key }) => key}
             />
-          </div>
         </div>
         {inspected !== "" && (
           <KeyPanel

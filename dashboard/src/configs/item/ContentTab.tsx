@@ -16,6 +16,7 @@ import { PENDING, useDraft } from "../../ui/pending/store";
 import { ItemEditor } from "./ItemEditor";
 import { UneditableContent } from "./UneditableContent";
 import { RenameNote } from "./RenameNote";
+import { ReplaceSecret } from "./ReplaceSecret";
 import { RollBackDialog } from "./RollBackDialog";
 import { Secret } from "./Secret";
 
@@ -32,12 +33,13 @@ export function ContentTab({ id, releases }: { id: ItemId; releases: readonly Re
   useEffect(() => {
     if (becameSecret) PENDING.update(id, { mayStore: false });
   }, [becameSecret, id]);
-  const isCreating = useCanPublish(id) && isNew === "true";
+  const canPublish = useCanPublish(id);
+  const isCreating = canPublish && isNew === "true";
   if (!exists && !isCreating && draft === undefined) {
     return <MissingItem id={id} releases={releases} />;
   }
   return (
-    <Secret id={id} isSecret={exists && newest.secret === true}>
+    <Secret id={id} isSecret={exists && newest.secret === true} action={canPublish && exists && <ReplaceSecret id={id} newest={newest} />}>
       <PublishedContent id={id} newest={newest} />
     </Secret>
   );

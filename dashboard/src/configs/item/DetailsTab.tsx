@@ -17,10 +17,11 @@ import { RenameDialog } from "../RenameDialog";
 import type { Release } from "./api";
 import type { ItemId } from "../../api/items";
 import { DeleteItemDialog } from "./DeleteItemDialog";
+import { MakeSecretDialog } from "./MakeSecretDialog";
 import { MetadataForm } from "./MetadataForm";
 import { SchemasCard } from "./SchemasCard";
 
-/** Shows the item's metadata and schemas, and lets the user rename or delete it. */
+/** Shows the item's metadata and schemas, and lets the user rename, encrypt or delete it. */
 export function DetailsTab({
   id,
   newest,
@@ -32,6 +33,7 @@ export function DetailsTab({
 }) {
   const [deleting, setDeleting] = useState(false);
   const [renaming, setRenaming] = useState(false);
+  const [encrypting, setEncrypting] = useState(false);
   const canPublish = useCanPublish(id);
   const fields: readonly (readonly [string, ReactNode])[] = [
     ["Type", newest.contentType],
@@ -61,10 +63,15 @@ export function DetailsTab({
           </DescriptionList>
         </CardBody>
         {canPublish && (
-          <CardBody>
+          <CardBody className="muster-bar">
             <Button variant="secondary" onClick={() => setRenaming(true)}>
               Rename item
-            </Button>{" "}
+            </Button>
+            {!newest.secret && (
+              <Button variant="secondary" onClick={() => setEncrypting(true)}>
+                Make secret
+              </Button>
+            )}
             <Button variant="secondary" isDanger onClick={() => setDeleting(true)}>
               Delete item
             </Button>
@@ -74,6 +81,9 @@ export function DetailsTab({
       <SchemasCard id={id} />
       {renaming && (
         <RenameDialog {...id} addressOf={itemAddress} onClose={() => setRenaming(false)} />
+      )}
+      {encrypting && (
+        <MakeSecretDialog id={id} newest={newest} onClose={() => setEncrypting(false)} />
       )}
       {deleting && (
         <DeleteItemDialog

@@ -10,6 +10,7 @@ import {
 import { useState } from "react";
 import { CodeDiff } from "../../ui/code/Code";
 import type { Language } from "../../ui/code/language";
+import { useUnsaved } from "../../ui/unsaved";
 import type { Release } from "./api";
 import { Conflicts } from "./Conflicts";
 import type { Content } from "../../ui/pending/content";
@@ -52,9 +53,10 @@ export default function MergeDialog({
   const [edited, setEdited] = useState<{ [key in Version]?: string | undefined }>({});
   const text =
     edited[version] ?? { merged: resolved, mine: draft.text, theirs: theirText }[version];
+  const mayClose = useUnsaved(Object.values(edited).some((each) => each !== undefined));
   const title = "Merge changes";
   return (
-    <Modal isOpen variant="large" onClose={onClose} aria-label={title}>
+    <Modal isOpen variant="large" onClose={() => mayClose() && onClose()} aria-label={title}>
       <ModalHeader
         title={title}
         titleIconVariant="warning"

@@ -12,6 +12,7 @@ import { HarmAlert } from "../../ui/harms/HarmAlert";
 import { useCheckedWrite } from "../../ui/harms/useCheckedWrite";
 import { ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
+import { useUnsaved } from "../../ui/unsaved";
 import { useCanPublish } from "../permissions";
 import { useApprovals, useRequiresCanary } from "../../api/namespaces";
 import { useProposeRelease } from "../requests/useProposeRelease";
@@ -68,6 +69,8 @@ export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
       notify("Metadata saved");
     },
   });
+  // A submission that opens a change request goes to its page.
+  useUnsaved(changed && !saving.isPending);
   return (
     <Form
       onSubmit={(event) => {

@@ -16,6 +16,7 @@ import { resourceIn, usePermissions } from "../../api/permissions";
 import { Code } from "../../ui/code/Code";
 import { Loaded, ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
+import { useUnsaved } from "../../ui/unsaved";
 import { problemsOf } from "./api";
 import type { ItemId } from "../../api/items";
 import { scopeText, useSchema, useSchemaWrites, type SchemaSummary } from "./schemas";
@@ -67,6 +68,7 @@ export function SchemaDialog({
   const field = useId();
   const text = typed ?? (schema ? (stored.data ?? "") : TEMPLATE);
   const target = targets[selected];
+  const mayClose = useUnsaved(typed !== undefined);
 
   const saving = useMutation({
     mutationFn: async () => {
@@ -89,7 +91,7 @@ export function SchemaDialog({
   const title = schema ? `Schema for ${schema.target}` : "Add schema";
 
   return (
-    <Modal isOpen variant="medium" onClose={onClose} aria-label={title}>
+    <Modal isOpen variant="medium" onClose={() => mayClose() && onClose()} aria-label={title}>
       <ModalHeader
         title={title}
         description="Content must match this JSON Schema to be published."

@@ -13,10 +13,13 @@ import type { ItemId } from "../../api/items";
 export function Secret({
   id,
   isSecret,
+  action,
   children,
 }: {
   id: ItemId;
   isSecret: boolean;
+  /** An action that does not need the content. */
+  action?: ReactNode;
   children: ReactNode;
 }) {
   const [isRevealed, setRevealed] = useState(false);
@@ -27,15 +30,16 @@ export function Secret({
       <EmptyStateBody>
         {isDenied ? "You need the reveal permission to view it." : "This item is stored encrypted."}
       </EmptyStateBody>
-      {!isDenied && (
-        <EmptyStateFooter>
-          <EmptyStateActions>
+      <EmptyStateFooter>
+        <EmptyStateActions>
+          {!isDenied && (
             <Button variant="secondary" onClick={() => setRevealed(true)}>
               Reveal
             </Button>
-          </EmptyStateActions>
-        </EmptyStateFooter>
-      )}
+          )}
+          {action}
+        </EmptyStateActions>
+      </EmptyStateFooter>
     </EmptyState>
   );
 }

@@ -8,10 +8,13 @@ import {
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { resourceIn, useCan } from "../../api/permissions";
+import { ConcurrentChange } from "../../ui/ConcurrentChange";
 import { FormDialog } from "../../ui/FormDialog";
 import { NameField } from "../../ui/NameField";
 import { notify } from "../../ui/notices";
-import { saveNamespace, type CountedNamespace } from "./api";
+import { reveal } from "../../ui/reveal";
+import { useConflict } from "../../ui/useConflict";
+import { countNamespace, saveNamespace, type CountedNamespace } from "./api";
 import { DefaultRolloutFields, draftOf, rolloutOf } from "./DefaultRolloutFields";
 import { Freezes, freezesOf, isComplete, windowsOf } from "./Freezes";
 
@@ -26,7 +29,7 @@ export function NamespaceForm({
   namespace?: CountedNamespace;
   onClose: () => void;
 }) {
-  const history = namespace?.history ?? DEFAULTS;
+  const history: CountedNamespace["history"] = namespace?.history ?? DEFAULTS;
   const [name, setName] = useState(namespace?.name ?? "");
   const [description, setDescription] = useState(namespace?.description ?? "");
   const [releasesMax, setReleasesMax] = useState(String(history.releasesMax));
@@ -43,23 +46,29 @@ export function NamespaceForm({
   const [requireCanary, setRequireCanary] = useState(requiredCanary);
   const isAdmin = useCan("admin", resourceIn(name));
   const client = useQueryClient();
+  const conflict = useConflict(namespace, () => countNamespace(name));
+  const { base, newer } = conflict;
+  /** A setting that the user has not edited keeps the value that a concurrent change gave it. */
+  const retention = <K extends keyof typeof history>(key: K, typed: (typeof history)[K]) =>
+    typed === history[key] ? (base?.history ?? history)[key] : typed;
   const saving = useMutation({
     mutationFn: () =>
-      saveNamespace(name, namespace?.revision ?? 0, {
-        description,
+      saveNamespace(name, base?.revision ?? 0, {
+        description: description === namespace?.description ? base?.description : description,
         history: {
-          releasesMax: Number(releasesMax),
-          days: days === "" ? null : Number(days),
-          deletedDays: Number(deletedDays),
+          releasesMax: retention("releasesMax", Number(releasesMax)),
+          days: retention("days", days === "" ? null : Number(days)),
+          deletedDays: retention("deletedDays", Number(deletedDays)),
         },
         // Unchanged fields are omitted, because the audit log records those that are sent.
         approvals:
           Number(approvals) === (namespace?.approvals ?? 0) ? undefined : Number(approvals),
         freezes: freezes === initialFreezes ? undefined : freezesOf(freezes),
-        rollout: rollout === initialRollout ? undefined : rolloutOf(rollout, namespace?.rollout),
+        rollout: rollout === initialRollout ? undefined : rolloutOf(rollout, base?.rollout),
         requireCanary: requireCanary === requiredCanary ? undefined : requireCanary,
         appNamedLayers: appNamedLayers === hadAppNamedLayers ? undefined : appNamedLayers,
       }),
+    onError: conflict.onError,
     onSuccess: () => {
       notify(`${namespace === undefined ? "Created" : "Updated"} namespace ${name}`);
       void client.invalidateQueries({ queryKey: ["namespaces"] });
@@ -75,8 +84,8 @@ export function NamespaceForm({
     <FormDialog
       title={namespace === undefined ? "New namespace" : `Edit ${namespace.name}`}
       action={namespace === undefined ? "Create" : "Save"}
-      isReady={name !== "" && isAdmin && /^\d+$/.test(approvals) && freezes.every(isComplete)}
-      mutation={saving}
+      isReady={!newer && name !== "" && isAdmin && /^\d+$/.test(approvals) && freezes.every(isComplete)}
+      mutation={newer ? undefined : saving}
       onSubmit={saving.mutate}
       onClose={onClose}
     >
@@ -145,6 +154,19 @@ export function NamespaceForm({
         />
         <Freezes windows={freezes} onChange={setFreezes} />
       </FormFieldGroup>
+      {newer && (
+        <div ref={reveal}>
+          <ConcurrentChange
+            action="Keep my changes"
+            onAcknowledge={() => {
+              saving.reset();
+              conflict.accept();
+            }}
+          >
+            Nothing was saved. If you save again, only the settings that you edited change.
+          </ConcurrentChange>
+        </div>
+      )}
     </FormDialog>
   );
 }

@@ -51,6 +51,18 @@ export function saveNamespace(name: string, revision: number, settings?: Schemas
   });
 }
 
+const ITEMS_MAX = 100_000;
+
+/** Lists the names of a namespace's secrets. */
+export async function listSecrets(namespace: string, signal: AbortSignal): Promise<string[]> {
+  const { entries } = await getAll("namespaces/{namespace}/configs", "items", {
+    path: { namespace },
+    signal,
+    max: ITEMS_MAX,
+  });
+  return entries.filter(({ secret }) => secret).map(({ name }) => name);
+}
+
 /** Deletes a namespace and its contents. */
 export function deleteNamespace(name: string) {
   return call("DELETE", "namespaces/{namespace}", {

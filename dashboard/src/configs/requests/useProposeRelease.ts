@@ -2,6 +2,7 @@ import { getBytes } from "../../api/http";
 import type { Metadata, Release } from "../item/api";
 import { itemPath, type ItemId } from "../../api/items";
 import { useProposeChange } from "../../ui/changeRequests";
+import { base64Of } from "../../ui/pending/content";
 
 /** Like {@link useProposeChange}, with the content of a release: for rollbacks and metadata changes. */
 export function useProposeRelease(id: ItemId) {
@@ -17,7 +18,7 @@ export function useProposeRelease(id: ItemId) {
       path: itemPath(id),
       query: { release: release.release },
     });
-    const contentBase64 = btoa(Array.from(data, (byte) => String.fromCharCode(byte)).join(""));
+    const contentBase64 = base64Of(data);
     const { contentType, secret } = release;
     await propose(
       { base, contentType, contentBase64, secret, owner, description, labels },

@@ -49,6 +49,7 @@ export default function CodeEditor({
   label,
   marks,
   line,
+  autoFocus = false,
   onChange,
   ref,
 }: {
@@ -58,6 +59,7 @@ export default function CodeEditor({
   marks?: readonly Mark[];
   /** The line to scroll to and highlight. */
   line?: number | undefined;
+  autoFocus?: boolean;
   onChange?: (value: string) => void;
   ref?: Ref<CodeHandle>;
 }) {
@@ -92,11 +94,12 @@ export default function CodeEditor({
       }),
     });
     view.current = created;
+    if (autoFocus) created.focus();
     return () => {
       view.current = null;
       created.destroy();
     };
-  }, [language, label, editable, hasMixedBreaks, hasLine]);
+  }, [language, label, editable, hasMixedBreaks, hasLine, autoFocus]);
 
   useEffect(() => {
     if (view.current === null || line === undefined) return;

@@ -37,10 +37,7 @@ export function decodeItem(
   const decoded = decode(bytes, hasMark ? undefined : browserName(declared, bytes));
   return {
     ...decoded,
-    contentType:
-      decoded.text === undefined
-        ? contentType
-        : contentType.replace(OTHER_CHARSET, "charset=utf-8"),
+    contentType: decoded.text === undefined ? contentType : withUtf8(contentType),
   };
 }
 
@@ -49,6 +46,11 @@ function browserName(charset: string | undefined, bytes: Uint8Array): string | u
   if (/^(us-)?ascii$/i.test(charset ?? "")) return "utf-8";
   const isLittleEndian = bytes[0] === 0xff && bytes[1] === 0xfe;
   return /^utf-16$/i.test(charset ?? "") && !isLittleEndian ? "utf-16be" : charset;
+}
+
+/** Returns the type of a text that the browser sends. */
+export function withUtf8(contentType: string): string {
+  return contentType.replace(OTHER_CHARSET, "charset=utf-8");
 }
 
 /** Decodes bytes; there is no text if they are not valid in the charset. */
@@ -70,4 +72,8 @@ export function decode(bytes: Uint8Array, charset = "utf-8"): Pick<Content, "tex
 /** Restores the stored line endings. */
 export function encode(text: string, lineBreak: Content["lineBreak"]): string {
   return lineBreak === "\n" ? text : text.replaceAll("\n", lineBreak);
+}
+
+export function base64Of(bytes: Uint8Array): string {
+  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
 }
