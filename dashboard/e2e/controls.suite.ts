@@ -170,7 +170,6 @@ test("Values keeps its keys in view, and Processes shows health on a phone", asy
     await browser.settle();
     await last.evaluate((cell) => cell.scrollIntoView({ block: "center", inline: "end" }));
     await browser.settle();
-    await page.screenshot({ path: `/tmp/controls-values-${size.width}.png` }); // TEMP
     expect(await isInView(last)).toBe(true);
     expect(await isInView(page.getByRole("cell", { name: "pool.size", exact: true }))).toBe(true);
     expect(await left(page.getByRole("columnheader", { name: "p8" }))).toBe(await left(last));
@@ -178,7 +177,6 @@ test("Values keeps its keys in view, and Processes shows health on a phone", asy
 
   await page.getByRole("tab", { name: /^Processes/ }).click();
   await page.getByRole("cell", { name: "passing" }).scrollIntoViewIfNeeded();
-  await page.screenshot({ path: `/tmp/controls-processes.png` }); // TEMP
   for (const name of ["Process", "Health", "Configuration"]) {
     expect(await isInView(page.getByRole("columnheader", { name })), name).toBe(true);
   }

@@ -72,7 +72,11 @@ export function DeliveriesPage() {
                 {all.map((delivery) => (
                   <DeliveryRow key={delivery.id} delivery={delivery}>
                     {delivery.status === "failed" && (
-                      <Button variant="link" isInline {...sends(() => resendDelivery(namespace, name, delivery.id))}>
+                      <Button
+                        variant="link"
+                        isInline
+                        {...sends(() => resendDelivery(namespace, name, delivery.id))}
+                      >
                         Send again
                       </Button>
                     )}

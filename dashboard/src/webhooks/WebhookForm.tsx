@@ -55,7 +55,12 @@ export function WebhookForm({
     <FormDialog
       title={webhook === undefined ? "New webhook" : `Edit ${webhook.name}`}
       action={webhook === undefined ? "Create" : "Save"}
-      isReady={!conflict.newer && name !== "" && (url !== "" || keepsUrl) && (secret !== "" || !needsSecret)}
+      isReady={
+        !conflict.newer &&
+        name !== "" &&
+        (url !== "" || keepsUrl) &&
+        (secret !== "" || !needsSecret)
+      }
       mutation={conflict.newer ? undefined : saving}
       onSubmit={saving.mutate}
       onClose={onClose}

@@ -176,12 +176,12 @@ export function PropertyMatrix({
       </div>
       <div className={inspected === "" ? undefined : "values-beside"}>
         <div className="application-scroll" style={style}>
-            <VirtualTable
-              label="Values"
-              rows={shown}
-              columns={promotionTargets.length > 0 ? [pickColumn, ...tableColumns] : tableColumns}
-              keyOf={({ key }) => key}
-            />
+          <VirtualTable
+            label="Values"
+            rows={shown}
+            columns={promotionTargets.length > 0 ? [pickColumn, ...tableColumns] : tableColumns}
+            keyOf={({ key }) => key}
+          />
         </div>
         {inspected !== "" && (
           <KeyPanel

@@ -39,7 +39,11 @@ export function ContentTab({ id, releases }: { id: ItemId; releases: readonly Re
     return <MissingItem id={id} releases={releases} />;
   }
   return (
-    <Secret id={id} isSecret={exists && newest.secret === true} action={canPublish && exists && <ReplaceSecret id={id} newest={newest} />}>
+    <Secret
+      id={id}
+      isSecret={exists && newest.secret === true}
+      action={canPublish && exists && <ReplaceSecret id={id} newest={newest} />}
+    >
       <PublishedContent id={id} newest={newest} />
     </Secret>
   );

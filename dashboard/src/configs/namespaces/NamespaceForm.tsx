@@ -84,7 +84,9 @@ export function NamespaceForm({
     <FormDialog
       title={namespace === undefined ? "New namespace" : `Edit ${namespace.name}`}
       action={namespace === undefined ? "Create" : "Save"}
-      isReady={!newer && name !== "" && isAdmin && /^\d+$/.test(approvals) && freezes.every(isComplete)}
+      isReady={
+        !newer && name !== "" && isAdmin && /^\d+$/.test(approvals) && freezes.every(isComplete)
+      }
       mutation={newer ? undefined : saving}
       onSubmit={saving.mutate}
       onClose={onClose}

@@ -20,7 +20,10 @@ class WebhookLimitsPageTest {
             row("Webhooks per namespace", "%,d", WebhookWriter.PER_NAMESPACE_MAX),
             row("URL", "%,d characters", HttpUrl.LENGTH_MAX),
             row("Pending events per webhook", "%,d", Outbox.PENDING_MAX),
-            row("Finished deliveries retained per webhook", "%1$,d delivered and %1$,d failed", Outbox.LOG_ENTRIES_MAX),
+            row(
+                "Finished deliveries retained per webhook",
+                "%1$,d delivered and %1$,d failed",
+                Outbox.LOG_ENTRIES_MAX),
             row(
                 "Items named in an event",
                 "%,d, or %,d characters",
