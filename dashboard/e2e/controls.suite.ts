@@ -137,6 +137,23 @@ test("the namespace's dialog saves after a conflict, and keeps the other change"
   browser.expectNoErrors();
 });
 
+test("the schema's dialog asks before it closes, and saves after a conflict", async () => {
+  await inMall("PUT", "configs/limits.json", "{}");
+  await inMall("PUT", "schemas/limits.json", { type: "object" });
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const dialog = page.getByRole("dialog");
+  await browser.go("/ns/mall/configs/limits.json?tab=details");
+  await page.getByRole("button", { name: "Open schema for limits.json" }).click();
+  await dialog.getByRole("textbox", { name: "Schema" }).fill('{"title": "mine"}');
+  await answer(page, "dismiss", () => dialog.getByRole("button", { name: "Close" }).click());
+  await inMall("PUT", "schemas/limits.json", { title: "theirs" });
+  await dialog.getByRole("button", { name: "Keep my changes" }).click();
+  await confirmDialog(page, "Save");
+  expect(await inMall("GET", "schemas/limits.json")).toEqual({ title: "mine" });
+  browser.expectNoErrors();
+});
+
 test("an operator ends a session, and the audit log says why", async () => {
   const { id } = await env.muster.call("POST", "sessions", { owner: "stuck", ttlSeconds: 600 });
   const browser = await env.openWindow();
@@ -177,6 +194,8 @@ test("Values keeps its keys in view, and Processes shows health on a phone", asy
 
   await page.getByRole("tab", { name: /^Processes/ }).click();
   await page.getByRole("cell", { name: "passing" }).scrollIntoViewIfNeeded();
+  const process = page.locator(".application-process");
+  expect(await process.evaluate((name) => name.scrollHeight - name.clientHeight)).toBeLessThan(5);
   for (const name of ["Process", "Health", "Configuration"]) {
     expect(await isInView(page.getByRole("columnheader", { name })), name).toBe(true);
   }

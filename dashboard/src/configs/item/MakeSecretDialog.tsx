@@ -43,7 +43,10 @@ export function MakeSecretDialog({
       canaries="none"
       isReady={() => true}
       notes={() => <p>Users and applications will need the reveal permission to read this item.</p>}
-      onApplied={() => Promise.resolve(PENDING.update(id, { mayStore: false }))}
+      onApplied={() => {
+        PENDING.update(id, { mayStore: false });
+        return Promise.resolve();
+      }}
       onClose={onClose}
     />
   );

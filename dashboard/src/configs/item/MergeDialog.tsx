@@ -53,7 +53,7 @@ export default function MergeDialog({
   const [edited, setEdited] = useState<{ [key in Version]?: string | undefined }>({});
   const text =
     edited[version] ?? { merged: resolved, mine: draft.text, theirs: theirText }[version];
-  const mayClose = useUnsaved(Object.values(edited).some((each) => each !== undefined));
+  const mayClose = useUnsaved(VERSIONS.some(([key]) => edited[key] !== undefined));
   const title = "Merge changes";
   return (
     <Modal isOpen variant="large" onClose={() => mayClose() && onClose()} aria-label={title}>

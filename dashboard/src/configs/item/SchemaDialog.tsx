@@ -14,6 +14,7 @@ import { useMutation } from "@tanstack/react-query";
 import { useId, useState } from "react";
 import { resourceIn, usePermissions } from "../../api/permissions";
 import { Code } from "../../ui/code/Code";
+import { ConcurrentChange } from "../../ui/ConcurrentChange";
 import { Loaded, ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
 import { useUnsaved } from "../../ui/unsaved";
@@ -52,6 +53,9 @@ export function SchemaDialog({
   existingSchemas: readonly SchemaSummary[];
   onClose: () => void;
 }) {
+  /** The version that the next write replaces. */
+  const [base, setBase] = useState(schema);
+  const latest = existingSchemas.find((each) => each.target === schema?.target);
   const stored = useSchema(id.namespace, schema);
   const { put, remove } = useSchemaWrites(id.namespace);
   const { can } = usePermissions();
@@ -74,19 +78,21 @@ export function SchemaDialog({
     mutationFn: async () => {
       if (target === undefined) return;
       const existing = allowViolations ? "allow" : "check";
-      await put(target.target, target.scope, text, schema?.revision ?? 0, existing);
+      await put(target.target, target.scope, text, base?.revision ?? 0, existing);
       notify("Schema saved");
       onClose();
     },
   });
   const deleting = useMutation({
     mutationFn: async () => {
-      if (schema === undefined) return;
-      await remove(schema);
+      if (base === undefined) return;
+      await remove(base);
       notify("Schema deleted");
       onClose();
     },
   });
+  // A change during a request is that request's own effect.
+  const isStale = latest?.revision !== base?.revision && !saving.isPending && !deleting.isPending;
   const violations = problemsOf(saving.error).filter(({ item }) => item !== undefined);
   const title = schema ? `Schema for ${schema.target}` : "Add schema";
 
@@ -126,6 +132,17 @@ export function SchemaDialog({
             />
           )}
         </Loaded>
+        {isStale && (
+          <ConcurrentChange
+            action="Keep my changes"
+            onAcknowledge={() => {
+              saving.reset();
+              setBase(latest);
+            }}
+          >
+            The schema was {latest ? "changed" : "deleted"}. Saving replaces that change.
+          </ConcurrentChange>
+        )}
         {saving.isError && <ProblemAlert problem={saving.error} />}
         {violations.length > 0 && (
           <>
@@ -149,14 +166,16 @@ export function SchemaDialog({
       <ModalFooter>
         {isEditable && (
           <Button
-            isDisabled={target === undefined || (schema !== undefined && typed === undefined)}
+            isDisabled={
+              isStale || target === undefined || (schema !== undefined && typed === undefined)
+            }
             isLoading={saving.isPending}
             onClick={() => saving.mutate()}
           >
             Save
           </Button>
         )}
-        {isEditable && schema && (
+        {isEditable && base && (
           <Button variant="secondary" isDanger onClick={() => deleting.mutate()}>
             Delete
           </Button>

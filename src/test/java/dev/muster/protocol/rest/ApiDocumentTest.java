@@ -225,7 +225,6 @@ class ApiDocumentTest {
                 Set.of(
                     "keepSession",
                     "streamSession",
-                    "closeSession",
                     "acquireLock",
                     "acquirePermits",
                     "campaign",
@@ -236,7 +235,8 @@ class ApiDocumentTest {
                     "leaveGroup",
                     "enterDoubleBarrier",
                     "leaveDoubleBarrier"),
-            "SESSION_SECRET_UNLESS_FORCED", RELEASE_OPERATIONS,
+            "SESSION_SECRET_UNLESS_FORCED",
+                Set.of("releaseLock", "releasePermits", "resign", "closeSession"),
             "FENCE", FENCED_OPERATIONS,
             "SESSION_SECRET_IF_BOUND", Set.of("registerInstance", "bulkInstances", "writeNode"),
             "LAST_EVENT_ID",
