@@ -5,7 +5,9 @@ import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.access.role.Authorizer;
+import dev.muster.access.token.Token;
 import dev.muster.access.token.Tokens;
+import dev.muster.access.user.User;
 import dev.muster.access.user.Users;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.service.Action;
@@ -31,6 +33,7 @@ public class AccessService {
   private final AuthenticationMode mode;
   private final AuthenticationService authentication;
   private final Authorizer authorizer;
+  private final Tokens tokens;
   private final BlockingQueries queries;
   private final AddressPolicy checks;
 
@@ -38,11 +41,13 @@ public class AccessService {
       AuthenticationMode mode,
       AuthenticationService authentication,
       Authorizer authorizer,
+      Tokens tokens,
       BlockingQueries queries,
       AddressPolicy checks) {
     this.mode = mode;
     this.authentication = authentication;
     this.authorizer = authorizer;
+    this.tokens = tokens;
     this.queries = queries;
     this.checks = checks;
   }
@@ -72,10 +77,20 @@ public class AccessService {
       ReadOptions options) {
     Function<State, AccessDecision> decide =
         state -> {
-          Identity identity =
-              token != null
-                  ? Tokens.get(state, token).identity()
-                  : user != null ? Users.get(state, user).identity() : call.caller().identity();
+          Identity identity = call.caller().identity();
+          if (token != null) {
+            Token found = Tokens.get(state, token);
+            if (tokens.isExpired(found)) {
+              return new AccessDecision(false, "Token '" + token + "' has expired.");
+            }
+            identity = found.identity();
+          } else if (user != null) {
+            User found = Users.get(state, user);
+            if (found.disabled()) {
+              return new AccessDecision(false, "User '" + user + "' is disabled.");
+            }
+            identity = found.identity();
+          }
           Authorizer.Decision decision = authorizer.explain(state, identity, verb, address);
           return new AccessDecision(decision.allowed(), decision.reason());
         };

@@ -9,11 +9,11 @@ import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
-/** Reauthorizes streams after access changes, so that they end soon after a revocation. */
+/** Reauthorizes streams and long polls after access changes, so that a revocation ends them. */
 @Singleton
 @Startup
 public class AccessChanges {
-  /** Batches changes, because each check reauthorizes every stream. */
+  /** Batches changes, because each check reauthorizes every waiting call. */
   private static final long CHECK_MILLIS = 1_000;
 
   private final ReplicatedStore store;

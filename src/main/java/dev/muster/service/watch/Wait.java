@@ -1,5 +1,6 @@
 package dev.muster.service.watch;
 
+import dev.muster.error.MusterException;
 import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
 import dev.muster.store.core.State;
@@ -88,6 +89,7 @@ public abstract class Wait<T> {
 
   private void park(WaitingCalls.Ticket registration, Duration timeout) {
     await();
+    registration.whenAccessChanges(() -> onLoop(this::expireIfDenied));
     Runnable timeOut = () -> onLoop(this::timeOut);
     // A wait with watches first handles the changes that are already queued for it.
     call.whenGroupWaitsEnd(watches.isEmpty() ? () -> nowOrOnLoop(this::expire) : timeOut);
@@ -181,6 +183,15 @@ public abstract class Wait<T> {
       } catch (RuntimeException denied) {
         emitter.fail(denied);
       }
+    }
+  }
+
+  /** Ends the wait as its timeout would. {@link #complete} then reports the denial. */
+  private void expireIfDenied() {
+    try {
+      call.reauthorize();
+    } catch (MusterException denied) {
+      expire();
     }
   }
 

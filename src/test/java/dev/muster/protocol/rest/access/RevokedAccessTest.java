@@ -17,9 +17,11 @@ import io.quarkus.test.junit.TestProfile;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a deleted token or a changed role takes effect at once, also on open requests. */
 @QuarkusTest
@@ -115,8 +117,9 @@ class RevokedAccessTest extends AccessFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"item", "poll"})
-  void deniesLongPollAfterPermissionIsRevoked(String endpoint) throws IOException {
+  @CsvSource({"item, true", "item, false", "poll, true", "poll, false"})
+  void deniesLongPollAfterPermissionIsRevoked(String endpoint, boolean changes)
+      throws IOException {
     String namespace = uniqueName("waiting");
     as(admin).put("/api/v1/namespaces/" + namespace);
     String item = "/api/v1/namespaces/" + namespace + "/configs/a";
@@ -126,7 +129,7 @@ class RevokedAccessTest extends AccessFixture {
     String grants = "{\"grants\":[{\"verbs\":[\"read\"],\"on\":\"/namespaces/%s\"}]}";
     putRole(role, grants.formatted(namespace)).then().statusCode(201);
     String headers =
-        "HTTP/1.1\r\nHost: x\r\nPrefer: wait=30\r\nAuthorization: Bearer "
+        "HTTP/1.1\r\nHost: x\r\nPrefer: wait=60\r\nAuthorization: Bearer "
             + tokenWithRole(role)
             + "\r\n";
     String poll =
@@ -146,9 +149,74 @@ class RevokedAccessTest extends AccessFixture {
                   + poll);
       Await.until("the long poll is waiting", () -> waitingCalls.count() == 1);
       putRole(role, grants.formatted("another")).then().statusCode(200);
-      as(admin).contentType("text/plain").body("new").put(item).then().statusCode(200);
+      if (changes) {
+        as(admin).contentType("text/plain").body("new").put(item).then().statusCode(200);
+      }
+      awaitWaitingCalls(0);
       String response = Http.readUntil(socket, "not-allowed");
       assertTrue(response.startsWith("HTTP/1.1 403"), response);
     }
+  }
+
+  @Test
+  void endsOnlyTheLongPollOfTheDeletedToken() throws IOException {
+    String namespace = uniqueName("polled");
+    as(admin).put("/api/v1/namespaces/" + namespace);
+    String item = "/api/v1/namespaces/" + namespace + "/configs/a";
+    as(admin).contentType("text/plain").body("old").put(item).then().statusCode(201);
+    String poll =
+        "GET %s HTTP/1.1\r\nHost: x\r\nPrefer: wait=60\r\nIf-None-Match: %s\r\n"
+            .formatted(item, as(admin).get(item).getHeader("ETag"));
+    String name = uniqueName("polling");
+    String token =
+        createToken("{\"name\":\"%s\",\"roles\":[\"reader\"]}".formatted(name)).path("token");
+    Await.until("earlier long polls have ended", () -> waitingCalls.count() == 0);
+    try (Socket revoked = Http.connect();
+        Socket other = Http.connect()) {
+      Http.write(revoked, poll + "Authorization: Bearer " + token + "\r\n\r\n");
+      Http.write(other, poll + "Authorization: Bearer " + admin + "\r\n\r\n");
+      Await.until("both long polls are waiting", () -> waitingCalls.count() == 2);
+      as(admin).delete(ACCESS + "/tokens/" + name).then().statusCode(200);
+      awaitWaitingCalls(1);
+      String denial = Http.readUntil(revoked, "invalid-token");
+      assertTrue(denial.startsWith("HTTP/1.1 401"), denial);
+
+      as(admin).contentType("text/plain").body("newer").put(item).then().statusCode(200);
+      String delivery = Http.readUntil(other, "newer");
+      assertTrue(delivery.startsWith("HTTP/1.1 200"), delivery);
+    }
+  }
+
+  /** Gives up long before the polls time out. */
+  private void awaitWaitingCalls(int count) {
+    Await.until(
+        Duration.ofSeconds(30), () -> "the denied poll has ended", () -> waitingCalls.count() == count);
+  }
+
+  @Test
+  void aDisabledUserIsAllowedNothing() {
+    String name = uniqueName("disabled");
+    for (boolean isDisabled : List.of(false, true, false)) {
+      as(admin)
+          .contentType("application/json")
+          .body("{\"roles\":[\"reader\"],\"disabled\":%s}".formatted(isDisabled))
+          .put(ACCESS + "/users/" + name);
+      as(admin)
+          .get(ACCESS + "/can?verb=read&on=/&user=" + name)
+          .then()
+          .body("allowed", equalTo(!isDisabled))
+          .body("why", containsString(isDisabled ? "is disabled" : "grants read"));
+    }
+  }
+
+  @Test
+  void anExpiredTokenIsAllowedNothing() {
+    String name = uniqueName("expiring");
+    createToken("{\"name\":\"%s\",\"roles\":[\"reader\"],\"expiresInSeconds\":1}".formatted(name))
+        .then()
+        .statusCode(201);
+    String can = ACCESS + "/can?verb=read&on=/&token=" + name;
+    Await.until("the token is denied", () -> !as(admin).get(can).<Boolean>path("allowed"));
+    as(admin).get(can).then().body("why", containsString("has expired"));
   }
 }
