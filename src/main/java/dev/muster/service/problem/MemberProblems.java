@@ -18,10 +18,17 @@ final class MemberProblems {
 
   private final List<Finding> found = new ArrayList<>();
 
+  /** Finds a lost quorum. Every caller learns of it, because all other findings may be stale. */
+  static List<Finding> findForEveryone(ClusterStatus status) {
+    var problems = new MemberProblems();
+    problems.addIf(status.leader() == null, ProblemKind.QUORUM_LOST, "", "");
+    return problems.found;
+  }
+
   List<Finding> find(ClusterStatus status, ClusterReport report, ClusterClock clock) {
     boolean isFragile = status.failuresTolerated() == 0;
     boolean hasLeader = status.leader() != null;
-    addIf(!hasLeader, ProblemKind.QUORUM_LOST, "", "");
+    found.addAll(findForEveryone(status));
     addIf(isFragile, ProblemKind.NO_REDUNDANCY, "", "");
     addIf(status.voters().size() < VOTERS_MIN, ProblemKind.FEW_VOTERS, "", "");
     String risk = isFragile && hasLeader ? "One more failure stops all writes." : "";

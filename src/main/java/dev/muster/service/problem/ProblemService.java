@@ -107,7 +107,12 @@ public class ProblemService {
     long revision = store.local().revision();
     var stored = CompletableFuture.supplyAsync(() -> scan(revision), scanner);
     if (!withMembers) {
-      return stored.thenApply(found -> new Findings(found, false));
+      return stored.thenApply(
+          found -> {
+            List<Finding> all = MemberProblems.findForEveryone(store.status());
+            all.addAll(found);
+            return new Findings(all, false);
+          });
     }
     return stored.thenCombine(
         nodes.collectChecks(),

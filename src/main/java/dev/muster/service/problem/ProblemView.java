@@ -95,6 +95,7 @@ public record ProblemView(Call call, State state) {
   private boolean isVisible(Finding at) {
     return seesAll(at.kind().scope, at.namespace())
         || switch (at.kind().scope) {
+          case CLUSTER -> at.kind() == ProblemKind.QUORUM_LOST;
           case APPLICATION -> applications(at).findAny().isPresent();
           case TOKEN -> seesCredentials(at);
           case ITEM -> items(at).findAny().isPresent();
