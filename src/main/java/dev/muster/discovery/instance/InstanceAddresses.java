@@ -27,7 +27,12 @@ public final class InstanceAddresses {
       throw invalid(
           "has " + address.length() + " characters; 1 to " + ADDRESS_LENGTH_MAX + " are allowed");
     }
-    if (address.indexOf(':') >= 0) {
+    int colon = address.indexOf(':');
+    if (colon >= 0) {
+      // An IPv6 address has at least two colons.
+      if (colon == address.lastIndexOf(':') || address.contains("://")) {
+        throw invalid("must have no port or scheme. Give the port in the field 'port'");
+      }
       return checkIpv6(address);
     }
     for (int i = 0; i < address.length(); i++) {

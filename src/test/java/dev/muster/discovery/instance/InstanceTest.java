@@ -50,6 +50,13 @@ class InstanceTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"127.0.0.1:29501", "db.example:5432", "http://host:80"})
+  void namesThePortInAnAddress(String address) {
+    var invalid = assertThrows(InvalidInstanceException.class, () -> Instance.of(address, 80));
+    assertTrue(invalid.getMessage().contains("must have no port"), invalid.getMessage());
+  }
+
+  @ParameterizedTest
   @ValueSource(
       strings = {
         "",
