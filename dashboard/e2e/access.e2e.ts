@@ -32,6 +32,8 @@ test("creates, checks and deletes a role, a token and a user", async () => {
   }
   await browser.checkAccessibility("access-role-taken");
   await name.fill("payments");
+  expect(await create.isDisabled()).toBe(true);
+  await page.getByRole("textbox", { name: "Resource", exact: true }).fill("/namespaces/shop");
   await expect.poll(() => create.isEnabled()).toBe(true);
   await page.getByRole("button", { name: "Cancel" }).click();
 

@@ -25,7 +25,8 @@ export function AccessCheck() {
   const [on, setOn] = useUrlState("on", "/namespaces");
   const tokens = useTokens();
   const users = useUsers();
-  const decision = useDecision(token, user, verb, useDebounced(on, DEBOUNCE_MILLIS));
+  const checked = useDebounced(on, DEBOUNCE_MILLIS);
+  const decision = useDecision(token, user, verb, checked);
   return (
     <>
       <Form className="access-check" onSubmit={(event) => event.preventDefault()}>
@@ -68,7 +69,7 @@ export function AccessCheck() {
           />
         </FormGroup>
       </Form>
-      {on.startsWith("/") && (
+      {on === checked && on.startsWith("/") && (
         <Loaded query={decision}>
           {({ allowed, why }) => (
             <Alert

@@ -12,6 +12,8 @@ const CHARACTERS_MIN = 12;
 export function ChangePassword({ name, onClose }: { name: string; onClose: () => void }) {
   const [old, setOld] = useState("");
   const [password, setPassword] = useState("");
+  const [repeated, setRepeated] = useState("");
+  const differs = !password.startsWith(repeated);
   const changing = useMutation({
     mutationFn: () => changePassword({ old, password }),
     onSuccess: () => {
@@ -23,7 +25,7 @@ export function ChangePassword({ name, onClose }: { name: string; onClose: () =>
     <FormDialog
       title="Change password"
       action="Change"
-      isReady={old !== "" && password.length >= CHARACTERS_MIN}
+      isReady={old !== "" && password.length >= CHARACTERS_MIN && repeated === password}
       mutation={changing}
       onSubmit={changing.mutate}
       onClose={onClose}
@@ -46,6 +48,17 @@ export function ChangePassword({ name, onClose }: { name: string; onClose: () =>
           onChange={(_, value) => setPassword(value)}
         />
         <Hint>At least {CHARACTERS_MIN} characters. Your other sessions will be signed out.</Hint>
+      </FormGroup>
+      <FormGroup label="Confirm password" fieldId="password-repeated" isRequired>
+        <TextInput
+          id="password-repeated"
+          type="password"
+          autoComplete="new-password"
+          validated={differs ? "error" : "default"}
+          value={repeated}
+          onChange={(_, value) => setRepeated(value)}
+        />
+        <Hint>{differs ? "The passwords differ." : "Type the new password again."}</Hint>
       </FormGroup>
       {/* Tells the browser's password manager which account this is. */}
       <input hidden readOnly autoComplete="username" value={name} />

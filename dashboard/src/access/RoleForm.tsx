@@ -22,7 +22,7 @@ interface GrantDraft {
   readonly on: string;
 }
 
-const DEFAULT_GRANT: GrantDraft = { verbs: ["read"], on: "/namespaces/" };
+const DEFAULT_GRANT: GrantDraft = { verbs: ["read"], on: "" };
 
 /** Creates or edits a role. */
 export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }) {
@@ -121,6 +121,7 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
               spellCheck={false}
               autoComplete="off"
               className="muster-mono"
+              placeholder="/namespaces/shop"
               value={grant.on}
               onChange={(_, on) => change(index, { on })}
             />
