@@ -174,6 +174,45 @@ test("the command palette navigates, and the theme survives a reload", async () 
   browser.expectNoErrors();
 });
 
+test("Enter in the command palette opens a result of the current text", async () => {
+  await env.muster.call("PUT", "namespaces/shop");
+  for (const name of ["early.txt", "late.txt"])
+    await env.muster.call("PUT", `namespaces/shop/configs/${name}`, "a");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  let release: () => void = () => undefined;
+  const released = new Promise<void>((done) => (release = done));
+  await page.route(/search=late/, (route) => released.then(() => route.continue()));
+  await browser.go("/ns/shop/configs");
+  await page.keyboard.press("Control+k");
+  const search = page.getByRole("combobox", { name: "Search" });
+  await search.fill("early");
+  await page.getByRole("option", { name: /early.txt/ }).waitFor();
+  await search.fill("late.txt");
+  await page.keyboard.press("Enter");
+  await page.getByText("Searching…").waitFor();
+  release();
+  await page.waitForURL(/configs\/late.txt/);
+  browser.expectNoErrors();
+});
+
+test("the search by name finds deleted items under Deleted", async () => {
+  await env.muster.call("PUT", "namespaces/shop");
+  for (const name of ["Banner.txt", "footer.txt"]) {
+    await env.muster.call("PUT", `namespaces/shop/configs/${name}`, "a");
+    await env.muster.call("DELETE", `namespaces/shop/configs/${name}`);
+  }
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/shop/configs?search=bann");
+  await page.getByRole("button", { name: "Deleted", exact: true }).click();
+  await page.getByRole("row", { name: /Banner.txt/ }).waitFor();
+  expect(await page.getByRole("row", { name: /footer.txt/ }).count()).toBe(0);
+  await page.getByPlaceholder("Search by name").fill("foot");
+  await page.getByRole("row", { name: /footer.txt/ }).waitFor();
+  browser.expectNoErrors();
+});
+
 test("an unknown namespace shows a not-found page until it is created", async () => {
   await env.muster.call("PUT", "namespaces/shop");
   const browser = await env.openWindow();

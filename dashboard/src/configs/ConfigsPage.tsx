@@ -55,7 +55,8 @@ export function ConfigsPage() {
   };
   const filtered = [search, content, label].some((text) => text !== "");
   // Search results are always shown as a list.
-  const activeView = filtered ? "list" : view;
+  const isDeleted = view === "deleted";
+  const activeView = filtered && !isDeleted ? "list" : view;
   const open = (Component: Dialog) => () => setDialog({ Component });
 
   return (
@@ -108,6 +109,7 @@ export function ConfigsPage() {
       <div className="config-filters">
         <SearchField label="Search by name" value={search} onChange={setSearch} />
         <SearchInput
+          isDisabled={isDeleted}
           aria-label="Search content"
           placeholder="Search content"
           value={content}
@@ -115,28 +117,28 @@ export function ConfigsPage() {
           onClear={() => setContent("")}
         />
         <SearchInput
+          isDisabled={isDeleted}
           aria-label="Labels"
           placeholder="Labels: team=pay,zone"
           value={label}
           onChange={(_, value) => setLabel(value)}
           onClear={() => setLabel("")}
         />
-        {!filtered && (
-          <ToggleGroup aria-label="View">
-            {VIEWS.map(([name, text]) => (
-              <ToggleGroupItem
-                key={name}
-                buttonId={`view-${name}`}
-                text={text}
-                isSelected={activeView === name}
-                onChange={() => setView(name)}
-              />
-            ))}
-          </ToggleGroup>
-        )}
+        <ToggleGroup aria-label="View">
+          {VIEWS.map(([name, text]) => (
+            <ToggleGroupItem
+              key={name}
+              buttonId={`view-${name}`}
+              text={text}
+              isSelected={activeView === name}
+              isDisabled={filtered && name === "tree"}
+              onChange={() => setView(name)}
+            />
+          ))}
+        </ToggleGroup>
       </div>
-      {activeView === "deleted" ? (
-        <DeletedItems namespace={namespace} />
+      {isDeleted ? (
+        <DeletedItems namespace={namespace} search={search} />
       ) : isEmpty ? (
         <NoItems namespace={namespace} onNew={open(NewItem)} onImport={open(ImportDialog)} />
       ) : activeView === "list" ? (

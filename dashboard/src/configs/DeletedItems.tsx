@@ -1,5 +1,5 @@
 import { Button, EmptyState, EmptyStateBody } from "@patternfly/react-core";
-import { useMemo, useState } from "react";
+import { useEffect, useMemo, useState } from "react";
 import { Link } from "react-router";
 import type { ItemId } from "../api/items";
 import { itemAddress } from "../ui/addresses";
@@ -14,11 +14,18 @@ import { restore, useDeletedItems, type DeletedItem } from "./api";
 import { useCanPublish } from "./permissions";
 
 /** Lists the deleted items that are still retained, and restores them. */
-export function DeletedItems({ namespace }: { namespace: string }) {
+export function DeletedItems({ namespace, search }: { namespace: string; search: string }) {
   const deletedItems = useDeletedItems(namespace);
-  const { data } = deletedItems;
-  const rows = useMemo(() => data?.pages.flatMap((page) => page.items) ?? [], [data]);
-  const shared = useMemo(() => sharedRevisions(rows), [rows]);
+  const { data, hasNextPage, isFetching, isError, fetchNextPage } = deletedItems;
+  const loaded = useMemo(() => data?.pages.flatMap((page) => page.items) ?? [], [data]);
+  const needle = search.trim().toLowerCase();
+  const rows = loaded.filter(({ name }) => name.toLowerCase().includes(needle));
+  // The server does not search deleted items, so a search needs all pages.
+  const needsNextPage = needle !== "" && hasNextPage && !isFetching && !isError;
+  useEffect(() => {
+    if (needsNextPage) void fetchNextPage();
+  }, [needsNextPage, fetchNextPage, data]);
+  const shared = useMemo(() => sharedRevisions(loaded), [loaded]);
   const [undoing, setUndoing] = useState<number>();
   const columns = useMemo<Column<DeletedItem>[]>(
     () => [
@@ -72,7 +79,11 @@ export function DeletedItems({ namespace }: { namespace: string }) {
       <Loaded query={deletedItems}>
         {() =>
           rows.length === 0 && !deletedItems.hasNextPage ? (
-            <EmptyState titleText="No deleted items" headingLevel="h2" variant="sm">
+            <EmptyState
+              titleText={needle === "" ? "No deleted items" : "No deleted item matches"}
+              headingLevel="h2"
+              variant="sm"
+            >
               <EmptyStateBody>
                 Deleted items can be restored here until their retention period ends.
               </EmptyStateBody>

@@ -1,6 +1,6 @@
 import { Menu, MenuContent, MenuItem, MenuList, Modal, TextInput } from "@patternfly/react-core";
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import { useState } from "react";
+import { useQuery } from "@tanstack/react-query";
+import { useEffect, useState } from "react";
 import { useNavigate } from "react-router";
 import { ApiProblem, getAll } from "../api/http";
 import { useNamespaces } from "../api/namespaces";
@@ -32,7 +32,6 @@ function useNameSearch(namespace: string, search: string) {
   return useQuery({
     queryKey: ["palette", namespace, search],
     enabled: namespace !== "" && search.length > 1,
-    placeholderData: keepPreviousData,
     queryFn: async ({ signal }): Promise<Target[]> => {
       const options = {
         path: { namespace },
@@ -65,6 +64,8 @@ function useNameSearch(namespace: string, search: string) {
 export function Palette({ namespace, onClose }: { namespace: string; onClose: () => void }) {
   const [search, setSearch] = useState("");
   const [selected, setSelected] = useState(0);
+  /** Whether Enter was pressed before the text had a result. */
+  const [isAwaited, setAwaited] = useState(false);
   const navigate = useNavigate();
   const namespaces = useNamespaces();
   const nameResults = useNameSearch(namespace, search.trim());
@@ -90,13 +91,16 @@ export function Palette({ namespace, onClose }: { namespace: string; onClose: ()
     const path = `/search?q=${encodeURIComponent(search.trim())}`;
     found.push({ name: "Search all namespaces", kind: "keys, values and addresses", path });
   }
-  const activeIndex = Math.min(selected, found.length - 1);
+  const activeIndex = Math.max(0, Math.min(selected, found.length - 1));
 
   const go = (target: Target | undefined) => {
     if (target === undefined) return;
     onClose();
     void navigate(target.path);
   };
+  useEffect(() => {
+    if (isAwaited) go(found[0]);
+  });
 
   return (
     <Modal isOpen variant="small" position="top" aria-label="Go to" onClose={onClose}>
@@ -113,12 +117,14 @@ export function Palette({ namespace, onClose }: { namespace: string; onClose: ()
           onChange={(_, value) => {
             setSearch(value);
             setSelected(0);
+            setAwaited(false);
           }}
           onKeyDown={(event) => {
             if (event.key === "ArrowDown") setSelected(Math.min(activeIndex + 1, found.length - 1));
             else if (event.key === "ArrowUp") setSelected(Math.max(activeIndex - 1, 0));
-            else if (event.key === "Enter") go(found[activeIndex]);
-            else return;
+            else if (event.key !== "Enter") return;
+            else if (found.length > 0) go(found[activeIndex]);
+            else setAwaited(true);
             event.preventDefault();
           }}
         />
