@@ -104,13 +104,13 @@ export class BrowserWindow {
     await this.page.emulateMedia({ colorScheme: "light" });
   }
 
-  /** Saves a screenshot without the notices, which would cover a part of the page. */
+  /** Saves a screenshot without the notices, which would shorten the page. */
   private async screenshot(file: string): Promise<void> {
-    const setNotices = (visibility: string) =>
-      this.page.locator(".pf-m-toast").evaluateAll((groups, value) => {
-        for (const group of groups) group.style.visibility = value;
-      }, visibility);
-    await setNotices("hidden");
+    const setNotices = (display: string) =>
+      this.page.locator(".muster-notices").evaluateAll((groups, value) => {
+        for (const group of groups) group.style.display = value;
+      }, display);
+    await setNotices("none");
     await this.page.screenshot({ path: join(SCREENSHOTS, file) });
     await setNotices("");
   }

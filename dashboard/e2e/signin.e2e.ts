@@ -174,6 +174,14 @@ test("signing out survives a reload", async () => {
   await page.getByRole("heading", { level: 1, name: "Overview" }).waitFor();
   await page.reload();
   await page.getByRole("button", { name: "admin" }).click();
+  await page.route("**/access/session", (route) => route.abort(), { times: 1 });
+  await page.getByRole("button", { name: "Sign out" }).click();
+  const notice = page.getByText("You are still signed in");
+  await notice.waitFor();
+  const main = await page.getByRole("main").boundingBox();
+  expect((await notice.boundingBox())?.y).toBeGreaterThan(
+    (main?.y ?? 0) + (main?.height ?? Infinity),
+  );
   await page.getByRole("button", { name: "Sign out" }).click();
   await page.getByLabel("Token").waitFor();
   await page.reload();
@@ -204,6 +212,10 @@ test("a user signs in with a password and changes it", async () => {
   await page.getByRole("button", { name: "Change password" }).click();
   await page.getByLabel("Current password").fill(String(password));
   await page.getByLabel("New password").fill("correct horse battery");
+  await page.getByLabel("Confirm password").fill("correct house battery");
+  await page.getByText("The passwords differ").waitFor();
+  expect(await page.getByRole("button", { name: "Change", exact: true }).isDisabled()).toBe(true);
+  await page.getByLabel("Confirm password").fill("correct horse battery");
   await browser.checkAccessibility("change-password");
   await page.getByRole("button", { name: "Change", exact: true }).click();
   await page.getByText("Password changed").waitFor();

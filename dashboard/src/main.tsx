@@ -9,11 +9,13 @@ import { createQueryClient, refetchOnChanges } from "./api/queries";
 import { router } from "./App";
 import { initTheme } from "./shell/theme";
 import { LiveContext } from "./ui/live";
+import { dismissFailures } from "./ui/notices";
 
 initTheme();
 const stream = new LiveStream();
 const client = createQueryClient();
 refetchOnChanges(client, stream);
+client.getMutationCache().subscribe(({ type }) => type === "added" && dismissFailures());
 
 const root = document.getElementById("root");
 if (root === null) throw new Error("index.html has no #root element");

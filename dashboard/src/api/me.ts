@@ -28,6 +28,9 @@ export function signIn(body: Schemas["SignIn"]) {
   return call("POST", "access/session", { body });
 }
 
+/** Short, because the user is about to leave the computer. */
+const SIGN_OUT_TIMEOUT_MILLIS = 10_000;
+
 export function signOut() {
-  return call("DELETE", "access/session");
+  return call("DELETE", "access/session", { timeoutMillis: SIGN_OUT_TIMEOUT_MILLIS });
 }

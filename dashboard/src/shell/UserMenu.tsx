@@ -4,6 +4,7 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { lazy, Suspense, useEffect, useState } from "react";
 import { signOut, useMe, useSignedIn } from "../api/me";
 import { AuthorField } from "../ui/AuthorField";
+import { notify } from "../ui/notices";
 import { PENDING } from "../ui/pending/store";
 import { AUTHOR, useStored } from "../ui/stored";
 
@@ -24,6 +25,8 @@ export function UserMenu() {
       PENDING.clear(sessionStorage);
       return client.resetQueries();
     },
+    // Only the server can end the session and delete its cookie.
+    onError: ({ message }) => notify("You are still signed in", "danger", [message]),
   });
   useEffect(() => {
     // Clears the anonymous author name, or changes would be recorded as "<name> via <user>".
@@ -49,7 +52,13 @@ export function UserMenu() {
           </Button>
         )}
         {me.kind !== "certificate" && (
-          <Button variant="link" isInline onClick={() => signingOut.mutate()}>
+          <Button
+            variant="link"
+            isInline
+            isLoading={signingOut.isPending}
+            isDisabled={signingOut.isPending}
+            onClick={() => signingOut.mutate()}
+          >
             Sign out
           </Button>
         )}

@@ -1,5 +1,6 @@
 import { Alert, AlertActionCloseButton, AlertGroup } from "@patternfly/react-core";
-import { useSyncExternalStore } from "react";
+import { useEffect, useSyncExternalStore } from "react";
+import { createPortal } from "react-dom";
 import { ServerText } from "./ServerText";
 
 interface Notice {
@@ -19,7 +20,7 @@ function setState(next: readonly Notice[]): void {
   for (const listener of listeners) listener();
 }
 
-/** Shows a toast notification. */
+/** Shows a notice. A warning stays until it is closed, and a failure until the next action. */
 export function notify(
   title: string,
   variant: Notice["variant"] = "success",
@@ -28,8 +29,15 @@ export function notify(
   setState([...notices, { id: ++lastId, variant, title, details }].slice(-RETAINED_MAX));
 }
 
-/** Renders the toasts of {@link notify}. The shell mounts it once. */
+/** Removes the failures of earlier actions. */
+export function dismissFailures(): void {
+  setState(notices.filter(({ variant }) => variant !== "danger"));
+}
+
+/** Renders the notices below the page, where they cover nothing. The shell mounts it once. */
 export function Notices() {
+  // The next user who signs in must not see them.
+  useEffect(() => () => setState([]), []);
   const shown = useSyncExternalStore(
     (listener) => {
       listeners.add(listener);
@@ -37,11 +45,12 @@ export function Notices() {
     },
     () => notices,
   );
-  return (
-    <AlertGroup isToast isLiveRegion>
+  return createPortal(
+    <AlertGroup className="muster-notices" isLiveRegion>
       {shown.map((notice) => (
         <Alert
           key={notice.id}
+          isInline
           component="p"
           variant={notice.variant}
           title={notice.title}
@@ -62,6 +71,7 @@ export function Notices() {
             ))}
         </Alert>
       ))}
-    </AlertGroup>
+    </AlertGroup>,
+    document.body,
   );
 }
