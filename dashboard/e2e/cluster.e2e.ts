@@ -1,5 +1,7 @@
+import type { RouteObject } from "react-router";
 import { expect, test } from "vitest";
-import { NARROW } from "./browser";
+import { NARROW, type BrowserWindow } from "./browser";
+import { confirmDialog, write } from "./editing";
 import { freePort } from "./muster";
 import { TestEnvironment } from "./environment";
 
@@ -106,15 +108,140 @@ test("a killed node is shown as unreachable until it restarts", async () => {
   browser.expectNoErrors();
 });
 
-test("the page is not live while its node has no quorum", async () => {
+/** Opens a window in which a user of the team `shop` has signed in. */
+async function openTeamWindow(): Promise<BrowserWindow> {
+  const grants = [{ verbs: ["read", "publish"], on: "/namespaces/shop" }];
+  await env.muster.call("PUT", "access/roles/shop", { grants });
+  const { password } = await env.muster.call("PUT", "access/users/mary", { roles: ["shop"] });
   const browser = await env.openWindow();
-  const { page } = browser;
-  await browser.go("/sessions");
-  await page.getByText("Live", { exact: true }).waitFor();
-  const others = [env.muster.node(1), env.muster.node(2)];
-  await Promise.all(others.map((node) => node.kill()));
-  await page.getByText(/Not live since/).waitFor();
-  for (const node of others) node.start();
-  await page.getByText("Live", { exact: true }).waitFor();
-  browser.expectNoErrors();
-});
+  const response = await browser.page.request.post(`${env.url}/api/v1/access/session`, {
+    data: { name: "mary", password },
+  });
+  expect(response.status()).toBe(200);
+  return browser;
+}
+
+/** Returns an address for each route of the router. It fails if a route has a new parameter. */
+function allPages(values: Readonly<Record<string, string>>): string[] {
+  const features = import.meta.glob<RouteObject[]>("../src/*/routes.ts", {
+    eager: true,
+    import: "routes",
+  });
+  return Object.values(features)
+    .flat()
+    .map(({ path = "" }) =>
+      `/${path}`.replace(/:\w+|\w+\/\*/g, (name) => values[name] ?? expect.unreachable(name)),
+    );
+}
+
+/** Opens each page without a reload, waits until nothing on it is loading, and checks it. */
+async function visit(
+  { page }: BrowserWindow,
+  paths: readonly string[],
+  check: (path: string) => Promise<void>,
+) {
+  const heading = page.getByRole("heading", { level: 1 });
+  const loading = page.locator(".pf-v6-c-skeleton, .pf-v6-c-spinner");
+  for (const path of paths) {
+    // The previous page stays until the next one has loaded. A known page between them tells them apart.
+    await page.goto(`${env.url}/#/search`);
+    await heading.getByText("Search").waitFor();
+    if (path !== "/search") {
+      await page.goto(`${env.url}/#${path}`);
+      await heading.filter({ hasNotText: "Search" }).waitFor();
+    }
+    await expect.poll(() => loading.count(), { message: path }).toBe(0);
+    await check(path);
+  }
+}
+
+test(
+  "without a quorum no page is live or waits forever, and all recover",
+  { timeout: 240_000 },
+  async () => {
+    const { muster } = env;
+    await muster.node(2).ready();
+    await muster.call("PUT", "namespaces/shop");
+    await muster.call("PUT", "namespaces/shop/configs/cart/application.yaml", "pool: 1\n");
+    const instance = { address: "127.0.0.1", port: 80, ttlSeconds: 600 };
+    await muster.call("PUT", "namespaces/shop/services/cart/instances/cart-1", instance);
+    const session = await muster.call("POST", "sessions", { ttlSeconds: 3_600 });
+    const pages = allPages({
+      ":namespace": "shop",
+      ":service": "cart",
+      ":kind": "locks",
+      ":name": "nightly",
+      ":number": "1",
+      ":id": String(session.id),
+      "applications/*": "applications/cart",
+      "configs/*": "configs/cart/application.yaml",
+      "tree/*": "tree",
+    });
+    const [admin, team, publisher] = [
+      await env.openWindow(),
+      await openTeamWindow(),
+      await env.openWindow(),
+    ];
+    const live = ({ page }: BrowserWindow) => page.getByText("Live", { exact: true });
+    const calm = team.page.getByText("Nothing needs attention");
+    const agreement = admin.page.getByText("n1, n2 and n3 have the same state");
+    await admin.go("/cluster");
+    await agreement.waitFor();
+    await team.go("/");
+    await team.page.getByRole("button", { name: "mary" }).waitFor();
+    await calm.waitFor();
+    await publisher.go("/ns/shop/configs/cart/application.yaml");
+    await write(publisher.page, "cart/application.yaml", "pool: 2\n");
+    let loads = 0;
+    for (const browser of [admin, team, publisher]) {
+      await live(browser).waitFor();
+      browser.page.on("load", () => loads++);
+    }
+
+    const others = [muster.node(1), muster.node(2)];
+    await Promise.all(others.map((node) => node.kill()));
+    for (const { page } of [admin, team, publisher])
+      await page.getByText(/Not live since/).waitFor();
+    await admin.page.getByText("Inconclusive: only n1 responded").waitFor();
+    await team.page.getByText("No leader: writes are unavailable").waitFor();
+    expect(await calm.count()).toBe(0);
+
+    await publisher.page.keyboard.press("Control+s");
+    await team.page.getByRole("button", { name: "mary" }).click();
+    await team.page.getByRole("button", { name: "Sign out" }).click();
+    await admin.page.getByRole("button", { name: "Change" }).click();
+    await admin.page.getByRole("textbox", { name: "Budget" }).fill("3");
+    await admin.page.getByRole("button", { name: "Save", exact: true }).click();
+    await publisher.page.getByText("Nothing was published").waitFor();
+    await team.page.getByText("You are still signed in").waitFor();
+    await team.page.keyboard.press("Escape");
+    await team.checkAccessibility("no-quorum");
+    await admin.page.getByRole("dialog").getByText("Request failed").waitFor();
+    await admin.page.getByRole("button", { name: "Cancel" }).click();
+    for (const browser of [admin, team]) {
+      await visit(browser, pages, async (path) => {
+        expect(
+          await live(browser).or(browser.page.getByText("Nothing needs attention")).count(),
+          path,
+        ).toBe(0);
+      });
+    }
+
+    for (const node of others) node.start();
+    for (const browser of [admin, team]) {
+      await live(browser).waitFor({ timeout: 90_000 });
+      const failures = browser.page
+        .getByRole("main")
+        .getByText(/^(unavailable|unreachable)$|No leader/);
+      await visit(browser, pages, (path) =>
+        expect.poll(() => failures.count(), { message: path }).toBe(0),
+      );
+    }
+    await confirmDialog(publisher.page, "Publish");
+    expect(await muster.call("GET", "namespaces/shop/configs/cart/application.yaml")).toBe(
+      "pool: 2\n",
+    );
+    expect(loads).toBe(0);
+    for (const browser of [admin, team, publisher]) browser.expectNoErrors();
+  },
+);

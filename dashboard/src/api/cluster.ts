@@ -77,12 +77,6 @@ export function quorumOf(status: ClusterStatus): Quorum {
   };
 }
 
-/** Checks that the serving node has a leader and reaches a quorum, and so receives new writes. */
-export function hasLeaderAndQuorum(status: ClusterStatus): boolean {
-  const { reachable, needed } = quorumOf(status);
-  return status.leader !== null && reachable >= needed;
-}
-
 /** A node that lags by more log entries than this is reported as behind. */
 export const LAG_MAX = 1_000;
 

@@ -26,12 +26,14 @@ test("a read that times out fails as unreachable", async () => {
   await rejection;
 });
 
-test("a write has no timeout", async () => {
+test("a write waits longer, and then says that its outcome is unknown", async () => {
   hang();
   const settled = vi.fn();
   call("PUT", "namespaces/{namespace}", { path: { namespace: "shop" } }).then(settled, settled);
   await vi.advanceTimersByTimeAsync(60_000);
   expect(settled).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(String(settled.mock.lastCall)).toContain("may still carry out");
 });
 
 test("an ETag weakened by a proxy yields its revision", async () => {

@@ -82,7 +82,7 @@ interface RequestOptions {
    */
   readonly ifRevision?: number;
   readonly signal?: AbortSignal;
-  /** How long a GET waits for the response headers. The default is 15 s. */
+  /** How long to wait for the response headers. See {@link timeoutOf} for the defaults. */
   readonly timeoutMillis?: number;
 }
 
@@ -98,11 +98,23 @@ let oldestRevision: number | undefined;
 /** The identity of the cluster that those revisions belong to. */
 let cluster: string | undefined;
 
-/** Fires `change` when the address leads to another cluster, so that all loaded data is void. */
+/**
+ * Fires `change` when the address leads to another cluster, so that all loaded data is void, and
+ * `cutoff` for each response of a node without a quorum, whose data may be stale.
+ */
 export const clusterEvents = new EventTarget();
+
+let wasCutOff = false;
+
+/** Whether the latest response came from a node without a quorum. */
+export function isCutOff(): boolean {
+  return wasCutOff;
+}
 
 /** Records the cluster that has responded, and forgets the revisions of the previous one. */
 function recordCluster(response: Response): void {
+  wasCutOff = response.headers.has("Muster-Cut-Off");
+  if (wasCutOff) clusterEvents.dispatchEvent(new Event("cutoff"));
   const previous = cluster;
   cluster = response.headers.get("Muster-Cluster") ?? previous;
   if (previous === undefined || previous === cluster) return;
@@ -198,8 +210,18 @@ async function problemOf(response: Response): Promise<ApiProblem> {
   }
 }
 
-/** The default timeout of a read. A hung server keeps the connection open indefinitely. */
-const TIMEOUT_MILLIS = 15_000;
+const READ_TIMEOUT_MILLIS = 15_000;
+/** Generous, because only the response reveals whether a write was applied. */
+const WRITE_TIMEOUT_MILLIS = 120_000;
+/** The slowest upload that still completes: 20 kB/s. */
+const UPLOAD_BYTES_PER_MILLI = 20;
+
+/** Every request has a timeout, because a hung server keeps the connection open indefinitely. */
+function timeoutOf({ method }: Request, { timeoutMillis, body }: UncheckedOptions): number {
+  if (timeoutMillis !== undefined) return timeoutMillis;
+  if (method === "GET") return READ_TIMEOUT_MILLIS;
+  return WRITE_TIMEOUT_MILLIS + (body instanceof Blob ? body.size / UPLOAD_BYTES_PER_MILLI : 0);
+}
 
 /** Sends a request. If another cluster refuses a read, sends it once more for that cluster. */
 async function send(request: Request, options: RequestOptions): Promise<Response> {
@@ -214,10 +236,7 @@ async function send(request: Request, options: RequestOptions): Promise<Response
 
 async function sendOnce(request: Request, options: RequestOptions): Promise<Response> {
   const timeout = new AbortController();
-  // Writes have no timeout, because only the response reveals whether they were applied.
-  const timeoutMillis =
-    request.method === "GET" ? (options.timeoutMillis ?? TIMEOUT_MILLIS) : undefined;
-  const timer = timeoutMillis && setTimeout(() => timeout.abort(), timeoutMillis);
+  const timer = setTimeout(() => timeout.abort(), timeoutOf(request, options));
   let response: Response;
   try {
     response = await fetch(request, {
@@ -228,7 +247,11 @@ async function sendOnce(request: Request, options: RequestOptions): Promise<Resp
     });
   } catch (failure) {
     if (options.signal?.aborted) throw failure;
-    throw new ApiProblem(0, "unreachable", "Cannot reach the server. Check that it is running.");
+    const detail =
+      timeout.signal.aborted && request.method !== "GET"
+        ? "The server did not respond in time. It may still carry out the request."
+        : "Cannot reach the server. Check that it is running.";
+    throw new ApiProblem(0, "unreachable", detail);
   } finally {
     clearTimeout(timer);
   }

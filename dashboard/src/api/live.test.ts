@@ -148,3 +148,33 @@ test("starts over when the address leads to another cluster", async () => {
   expect(resets).toBe(1);
   expect(newest().url).toContain("from=3");
 });
+
+test.each([
+  [
+    "has no quorum",
+    () => Promise.resolve(new Response("{}", { headers: { "Muster-Cut-Off": "true" } })),
+  ],
+  ["is unreachable", () => Promise.reject(new Error("offline"))],
+  ["is down behind a proxy", () => Promise.resolve(new Response("", { status: 502 }))],
+])("is not live while the node %s, although the stream is open", async (_, respond) => {
+  const healthy = fetch;
+  newest().emit("bookmark", 8);
+  vi.stubGlobal("fetch", respond);
+  await vi.advanceTimersByTimeAsync(3_000);
+  expect(liveness.map(({ live }) => live)).toEqual([true, false]);
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(sources).toHaveLength(1);
+
+  vi.stubGlobal("fetch", healthy);
+  await vi.advanceTimersByTimeAsync(2_000);
+  expect(newest().url).toContain("from=8");
+  newest().emit("bookmark", 8);
+  expect(liveness.map(({ live }) => live)).toEqual([true, false, true]);
+});
+
+test("stays live if the node only limits the rate of requests", async () => {
+  newest().emit("bookmark", 8);
+  vi.stubGlobal("fetch", () => Promise.resolve(new Response("{}", { status: 429 })));
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(liveness).toEqual([{ live: true }]);
+});

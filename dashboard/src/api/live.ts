@@ -1,7 +1,9 @@
 import {
+  ApiProblem,
   apiUrl,
   call,
   clusterEvents,
+  isCutOff,
   recordRevision,
   resetWatchStart,
   watchStartRevision,
@@ -49,9 +51,28 @@ const RETRY_MILLIS = 2_000;
 /** A browser allows six connections per host, so a hidden tab disconnects after this time. */
 const HIDDEN_MILLIS = 10_000;
 
+const PING_MILLIS = 3_000;
+const PING_TIMEOUT_MILLIS = 5_000;
+
 /**
- * Watches the whole tree over one server-sent event stream. It resumes from the last revision after
- * a disconnect, or when a hidden tab becomes visible.
+ * Checks that the node responds and has a quorum, which every role may learn. The stream cannot
+ * tell: it stays open without a quorum, and an EventSource neither sends nor reads headers.
+ */
+async function isNodeCurrent(): Promise<boolean> {
+  try {
+    await call("GET", "ping", { timeoutMillis: PING_TIMEOUT_MILLIS });
+  } catch (problem) {
+    // A refusal shows that the node responds. The stream reports a refusal of its own.
+    const isRefusal =
+      problem instanceof ApiProblem && problem.status >= 400 && problem.status < 500;
+    if (!isRefusal) return false;
+  }
+  return !isCutOff();
+}
+
+/**
+ * Watches the whole tree over one server-sent event stream. It is live only while its node has a
+ * quorum. It resumes from the last revision after a disconnect, or when a hidden tab becomes visible.
  */
 export class LiveStream {
   private readonly listeners = new Set<Listener>();
@@ -62,6 +83,7 @@ export class LiveStream {
   private pending: TreeEvent[] = [];
   private batchTimer: ReturnType<typeof setTimeout> | undefined;
   private idleTimer: ReturnType<typeof setTimeout> | undefined;
+  private pingTimer: ReturnType<typeof setTimeout> | undefined;
   private retryTimer: ReturnType<typeof setTimeout> | undefined;
   private hiddenTimer: ReturnType<typeof setTimeout> | undefined;
   private current: Liveness = { live: false, sinceMillis: Date.now() };
@@ -90,37 +112,57 @@ export class LiveStream {
   private start(): void {
     document.addEventListener("visibilitychange", this.onVisibilityChange);
     clusterEvents.addEventListener("change", this.onClusterChange);
+    clusterEvents.addEventListener("cutoff", this.onCutOff);
     this.open();
   }
 
   private stop(): void {
     document.removeEventListener("visibilitychange", this.onVisibilityChange);
     clusterEvents.removeEventListener("change", this.onClusterChange);
+    clusterEvents.removeEventListener("cutoff", this.onCutOff);
     clearTimeout(this.hiddenTimer);
-    this.close();
+    this.disconnect();
   }
 
   private readonly onVisibilityChange = (): void => {
     clearTimeout(this.hiddenTimer);
-    if (document.hidden) this.hiddenTimer = setTimeout(() => this.close(), HIDDEN_MILLIS);
+    if (document.hidden) this.hiddenTimer = setTimeout(() => this.disconnect(), HIDDEN_MILLIS);
     else if (this.source === undefined) this.open();
   };
 
   private readonly onClusterChange = (): void => this.reset();
 
+  private readonly onCutOff = (): void => {
+    if (this.source !== undefined) this.reconnect();
+  };
+
   private open(): void {
     this.close();
     const attempt = ++this.attempt;
-    // An EventSource cannot name its cluster, so a plain read detects that it has changed.
-    if (this.lastRevision > 0) call("GET", "ping").catch(() => undefined);
     const from = this.lastRevision > 0 ? Promise.resolve(this.lastRevision) : watchStartRevision();
     from.then(
       (revision) => {
-        if (attempt === this.attempt) this.connect(revision);
+        if (attempt === this.attempt) void this.ifNodeCurrent(() => this.connect(revision));
       },
       () => {
         if (attempt === this.attempt) this.reconnect();
       },
+    );
+  }
+
+  /** Continues or reconnects, unless the stream has been closed meanwhile. */
+  private async ifNodeCurrent(next: () => void): Promise<void> {
+    const attempt = this.attempt;
+    const isCurrent = await isNodeCurrent();
+    if (attempt !== this.attempt) return;
+    if (isCurrent) next();
+    else this.reconnect();
+  }
+
+  private keepPinging(): void {
+    this.pingTimer = setTimeout(
+      () => void this.ifNodeCurrent(() => this.keepPinging()),
+      PING_MILLIS,
     );
   }
 
@@ -141,11 +183,13 @@ export class LiveStream {
       else this.reconnect();
     };
     this.restartIdleTimer();
+    this.keepPinging();
   }
 
   private close(): void {
     this.attempt++;
     clearTimeout(this.idleTimer);
+    clearTimeout(this.pingTimer);
     clearTimeout(this.retryTimer);
     this.source?.close();
     this.source = undefined;
@@ -187,10 +231,14 @@ export class LiveStream {
     this.reconnect();
   }
 
-  private reconnect(): void {
+  private disconnect(): void {
     this.setLiveness({ live: false, sinceMillis: Date.now() });
     this.pending = this.pending.filter((event) => event.revision <= this.lastRevision);
     this.close();
+  }
+
+  private reconnect(): void {
+    this.disconnect();
     this.retryTimer = setTimeout(() => this.open(), RETRY_MILLIS);
   }
 

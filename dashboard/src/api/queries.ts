@@ -1,5 +1,5 @@
 import { notifyManager, QueryCache, QueryClient, type Query } from "@tanstack/react-query";
-import { ApiProblem } from "./http";
+import { ApiProblem, isCutOff } from "./http";
 import type { Listener, LiveStream, TreeEvent } from "./live";
 import { ME } from "./me";
 
@@ -68,8 +68,9 @@ export function pollEvery(millis: number): (query: QueryWithError) => number | f
   return (query) => !isForbidden(query) && millis;
 }
 
+/** A lost quorum outlasts the retries. {@link refetchOnChanges} repeats the query when it returns. */
 function isTransient(problem: ApiProblem): boolean {
-  return problem.status === 0 || problem.status === 503;
+  return problem.status === 0 || (problem.status === 503 && !isCutOff());
 }
 
 function touches(event: TreeEvent, watched: string): boolean {

@@ -19,7 +19,7 @@ const VARIANTS = {
  * Compares the members' state digests on demand. The members also do this continuously themselves.
  */
 export function ConsistencyCheck({ status }: { status: ClusterStatus }) {
-  const digests = useDigests(status.dataBytes <= AUTO_COMPARE_BYTES_MAX);
+  const digests = useDigests(status, status.dataBytes <= AUTO_COMPARE_BYTES_MAX);
   const isRequested = digests.isFetching || digests.data !== undefined || digests.isError;
   return (
     <section>

@@ -1,5 +1,5 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import type { AllNodes } from "../api/cluster";
+import type { AllNodes, ClusterStatus } from "../api/cluster";
 import { call, get, type Schemas } from "../api/http";
 import { pollEvery } from "../api/queries";
 import { verdictOf } from "./compare";
@@ -51,11 +51,12 @@ const TIMEOUT_MILLIS = 40_000;
 
 /**
  * Fetches the state digests of all members. Each hashes the whole state, so this runs only on
- * `refetch`, or on mount if `isAutomatic` is set.
+ * `refetch`, or on mount if `isAutomatic` is set. A result is discarded when a member is lost or
+ * returns.
  */
-export function useDigests(isAutomatic: boolean) {
+export function useDigests({ members }: ClusterStatus, isAutomatic: boolean) {
   return useQuery({
-    queryKey: ["digests"],
+    queryKey: ["digests", members.map(({ name, reachable }) => [name, reachable])],
     queryFn: async ({ signal }) => {
       const fetchDigests = () =>
         get("cluster/nodes", {

@@ -143,3 +143,14 @@ test("a change aborts a running rollout only once the user has confirmed that", 
   await userEvent.click(abort);
   await expect.poll(() => action().disabled).toBe(false);
 });
+
+test("says that nothing was published without a quorum, and can try again", async () => {
+  let response = () =>
+    Response.json({ code: "unavailable", detail: "No leader." }, { status: 503 });
+  open(() => response());
+  await screen.findByText("Nothing was published");
+  response = () => Response.json(DELETION);
+  await userEvent.click(screen.getByRole("button", { name: "Try again" }));
+  const publish = await screen.findByRole("button", { name: "Change 2 items" });
+  expect(publish).toHaveProperty("disabled", false);
+});

@@ -34,3 +34,23 @@ export function PlanError({ problem }: { problem: ApiProblem }) {
     </>
   );
 }
+
+/**
+ * Explains why a dry run has failed, and offers to repeat it if the server was unavailable.
+ *
+ * @param hasTriedToWrite whether a write has failed before, which may have been applied
+ */
+export function PreviewError({
+  problem,
+  hasTriedToWrite,
+  onRetry,
+}: {
+  problem: ApiProblem;
+  hasTriedToWrite: boolean;
+  onRetry: () => void;
+}) {
+  const isUnavailable = problem.status === 0 || problem.status === 429 || problem.status >= 500;
+  if (!isUnavailable) return <PlanError problem={problem} />;
+  const title = hasTriedToWrite ? "Could not check what was published" : "Nothing was published";
+  return <ProblemAlert title={title} problem={problem} onRetry={onRetry} />;
+}

@@ -25,7 +25,7 @@ import { useSaveKey } from "../useSaveKey";
 import { countChanges, usePreview, type Operation, type Transfer } from "./api";
 import { fieldErrorOf, NO_CANARY, useCanary } from "./canary";
 import { CanaryFields } from "./CanaryFields";
-import { PlanError } from "./PlanError";
+import { PlanError, PreviewError } from "./PlanError";
 import { TransferView } from "./TransferView";
 import { useApply } from "./useApply";
 
@@ -226,7 +226,13 @@ export function PlanModal(props: Props) {
           />
         )}
         {mutation.error && !canaryError && <PlanError problem={mutation.error} />}
-        {preview.isError && !canaryError && <PlanError problem={preview.error} />}
+        {preview.isError && !canaryError && (
+          <PreviewError
+            problem={preview.error}
+            hasTriedToWrite={mutation.error !== null}
+            onRetry={() => void preview.refetch()}
+          />
+        )}
         {preview.isLoading && <Skeleton height="6rem" screenreaderText="Comparing" />}
         {aborted.length > 0 && (
           <Checkbox

@@ -131,7 +131,8 @@ export function usePreview(operation: Operation | undefined, choices: Choices) {
     queryKey: ["plan", operation?.key, choices],
     queryFn: operation ? () => operation.preview(choices) : skipToken,
     placeholderData: keepPreviousData,
-    staleTime: "static",
+    // A dry run that has failed is repeated when the server recovers.
+    staleTime: ({ state }) => (state.status === "error" ? 0 : "static"),
     gcTime: 0,
   });
 }
