@@ -43,6 +43,8 @@ public final class AccessNodes {
         || other == null
         || !one.data().equals(other.data())
         || !accessAttributes(one).equals(accessAttributes(other))
+        // A token that was created and deleted in between may have opened a long poll.
+        || one.stat().childrenRevision() != other.stat().childrenRevision()
         || !one.children().keySet().equals(other.children().keySet())) {
       return false;
     }

@@ -234,6 +234,19 @@ public class BatchPollService {
     }
 
     @Override
+    protected void accessChanged() {
+      then(
+          Workers.run(
+              list.size() > INLINE_ITEMS_MAX,
+              () -> {
+                call.reauthorize();
+                list.items().forEach(this::requireRead);
+                return list;
+              }),
+          stillAllowed -> {});
+    }
+
+    @Override
     protected Versioned<Batch<R>> timedOut() {
       return Versioned.at(checkedRevision, new Batch<>(List.of(), false));
     }

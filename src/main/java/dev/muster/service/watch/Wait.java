@@ -89,7 +89,7 @@ public abstract class Wait<T> {
 
   private void park(WaitingCalls.Ticket registration, Duration timeout) {
     await();
-    registration.whenAccessChanges(() -> onLoop(this::expireIfDenied));
+    registration.whenAccessChanges(() -> onLoop(this::accessChanged));
     Runnable timeOut = () -> onLoop(this::timeOut);
     // A wait with watches first handles the changes that are already queued for it.
     call.whenGroupWaitsEnd(watches.isEmpty() ? () -> nowOrOnLoop(this::expire) : timeOut);
@@ -186,8 +186,8 @@ public abstract class Wait<T> {
     }
   }
 
-  /** Ends the wait as its timeout would. {@link #complete} then reports the denial. */
-  private void expireIfDenied() {
+  /** Ends a wait that is now denied, as its timeout would. Its result is then the denial. */
+  protected void accessChanged() {
     try {
       call.reauthorize();
     } catch (MusterException denied) {

@@ -8,10 +8,13 @@ import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.access.token.Tokens;
 import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
 import dev.muster.service.watch.WaitingCalls;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.core.Command;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import jakarta.inject.Inject;
@@ -29,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RevokedAccessTest extends AccessFixture {
 
   @Inject WaitingCalls waitingCalls;
+  @Inject ReplicatedStore store;
 
   @Test
   void rejectsDeletedTokenImmediately() {
@@ -118,8 +122,7 @@ class RevokedAccessTest extends AccessFixture {
 
   @ParameterizedTest
   @CsvSource({"item, true", "item, false", "poll, true", "poll, false"})
-  void deniesLongPollAfterPermissionIsRevoked(String endpoint, boolean changes)
-      throws IOException {
+  void deniesLongPollAfterPermissionIsRevoked(String endpoint, boolean changes) throws IOException {
     String namespace = uniqueName("waiting");
     as(admin).put("/api/v1/namespaces/" + namespace);
     String item = "/api/v1/namespaces/" + namespace + "/configs/a";
@@ -190,7 +193,9 @@ class RevokedAccessTest extends AccessFixture {
   /** Gives up long before the polls time out. */
   private void awaitWaitingCalls(int count) {
     Await.until(
-        Duration.ofSeconds(30), () -> "the denied poll has ended", () -> waitingCalls.count() == count);
+        Duration.ofSeconds(30),
+        () -> "the denied poll has ended",
+        () -> waitingCalls.count() == count);
   }
 
   @Test
@@ -211,12 +216,13 @@ class RevokedAccessTest extends AccessFixture {
 
   @Test
   void anExpiredTokenIsAllowedNothing() {
-    String name = uniqueName("expiring");
-    createToken("{\"name\":\"%s\",\"roles\":[\"reader\"],\"expiresInSeconds\":1}".formatted(name))
+    String name = uniqueName("expired");
+    var creation = Tokens.changesToCreate(name, "00", List.of("reader"), "admin", 1L);
+    store.submit(new Command.Transact(List.of(), creation)).join();
+    as(admin)
+        .get(ACCESS + "/can?verb=read&on=/&token=" + name)
         .then()
-        .statusCode(201);
-    String can = ACCESS + "/can?verb=read&on=/&token=" + name;
-    Await.until("the token is denied", () -> !as(admin).get(can).<Boolean>path("allowed"));
-    as(admin).get(can).then().body("why", containsString("has expired"));
+        .body("allowed", equalTo(false))
+        .body("why", containsString("has expired"));
   }
 }
