@@ -118,6 +118,10 @@ async function openTeamWindow(): Promise<BrowserWindow> {
     data: { name: "mary", password },
   });
   expect(response.status()).toBe(200);
+  // These nodes require no authentication, so they ignore the cookie but not a header.
+  const cookies = await browser.page.context().cookies();
+  const secret = cookies.find(({ name }) => name === "muster-token")?.value;
+  await browser.page.setExtraHTTPHeaders({ Authorization: `Bearer ${String(secret)}` });
   return browser;
 }
 
