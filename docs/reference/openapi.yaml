@@ -398,10 +398,16 @@ components:
           type: integer
           format: int32
           description: How many of them are serving
+        missing:
+          type: integer
+          format: int32
+          description: "The number of further instances that have crashed in the last\
+            \ hour, and for which no other has registered"
       required:
       - service
       - instances
       - serving
+      - missing
     ApplicationList:
       type: object
       properties:
@@ -5083,8 +5089,8 @@ components:
         harm:
           type: string
           description: "`now` if the problem is critical or hurts users already, `soon`\
-            \ for any other warning, and otherwise `none`. It orders the list, before\
-            \ the severity"
+            \ for any other warning and for an impaired service, and otherwise `none`.\
+            \ It orders the list, before the severity"
         scope:
           type: string
           description: "What the subject is: `cluster`, `member`, `token`, `zone`,\
@@ -6025,6 +6031,7 @@ components:
       required:
       - namespace
       - name
+      - status
       - instances
       - serving
       - passing
@@ -6052,8 +6059,8 @@ components:
         lostMillis:
           type: integer
           format: int64
-          description: "When its last instance was removed after a crash, in Unix\
-            \ milliseconds; absent if it has instances, and after a day or a dismissal"
+          description: "When its last instance was lost, in Unix milliseconds; absent\
+            \ unless it is down and has no instance left"
         kept:
           type: integer
           format: int64
@@ -6086,11 +6093,22 @@ components:
         name:
           type: string
           description: The service's name
+        missing:
+          type: integer
+          format: int64
+          description: "The number of crashed instances of the last hour that have\
+            \ been removed, and for which no other has registered; absent if there\
+            \ are none"
         passing:
           type: integer
           format: int64
           description: "The number of instances that `health=passing` lists, which\
             \ includes kept ones and those of weight 0"
+        status:
+          $ref: "#/components/schemas/ServiceStatus"
+          description: '`up`; `impaired` if at least a third of its expected instances
+            do not serve; `degraded`; `down` if none serves; or `empty` if it has
+            no instance and no outage'
         namespace:
           type: string
           description: The namespace's name
@@ -9104,6 +9122,11 @@ components:
         service:
           type: string
           description: The service's name
+        status:
+          $ref: "#/components/schemas/ServiceStatus"
+          description: '`up`; `impaired` if at least a third of its expected instances
+            do not serve; `degraded`; `down` if none serves; or `empty` if it has
+            no instance and no outage'
         serving:
           type: integer
           format: int32
@@ -9121,9 +9144,8 @@ components:
         lostMillis:
           type: integer
           format: int64
-          description: "When the last instance was removed after a crash, in Unix\
-            \ milliseconds; absent once another has registered, and after a day or\
-            \ a dismissal"
+          description: "When its last instance was lost, in Unix milliseconds; absent\
+            \ unless it is down and has no instance left"
         missing:
           type: boolean
           description: Whether `expected` includes instances that have been removed
@@ -9141,6 +9163,7 @@ components:
             \ them about a second after they happen"
       required:
       - service
+      - status
       - serving
       - expected
       - degraded
@@ -9342,6 +9365,14 @@ components:
       - atMillis
       - serving
       - expected
+    ServiceStatus:
+      type: string
+      enum:
+      - up
+      - impaired
+      - degraded
+      - down
+      - empty
     ServiceSummary:
       type: object
       properties:
@@ -9354,6 +9385,11 @@ components:
         description:
           type: string
           description: "A free-text description of the service, if set"
+        status:
+          $ref: "#/components/schemas/ServiceStatus"
+          description: '`up`; `impaired` if at least a third of its expected instances
+            do not serve; `degraded`; `down` if none serves; or `empty` if it has
+            no instance and no outage'
         instances:
           type: integer
           format: int64
@@ -9387,6 +9423,12 @@ components:
           format: int64
           description: "The number of instances in other regions, which no other count\
             \ includes"
+        missing:
+          type: integer
+          format: int64
+          description: "The number of crashed instances of the last hour that have\
+            \ been removed, and for which no other has registered; absent if there\
+            \ are none"
         protected:
           $ref: "#/components/schemas/Protection"
           description: The service's active mass-failure protection; absent if there
@@ -9398,8 +9440,8 @@ components:
         lostMillis:
           type: integer
           format: int64
-          description: "When its last instance was removed after a crash, in Unix\
-            \ milliseconds; absent if it has instances, and after a day or a dismissal"
+          description: "When its last instance was lost, in Unix milliseconds; absent\
+            \ unless it is down and has no instance left"
         revision:
           type: integer
           format: int64
@@ -9407,6 +9449,7 @@ components:
             0 if it has neither instances nor settings
       required:
       - name
+      - status
       - instances
       - serving
       - passing
@@ -11206,7 +11249,7 @@ components:
         disabled:
           type: boolean
           description: "Whether the receiver has responded with 410, so that it gets\
-            \ no requests until the webhook is saved again"
+            \ no requests until the webhook is retried or saved again"
         pending:
           type: integer
           format: int32
@@ -11261,11 +11304,11 @@ components:
           type: integer
           format: int64
           description: "The revision that last changed the webhook, or that queued\
-            \ the test event"
+            \ the event"
         result:
           type: string
-          description: "`created`, `replaced` or `unchanged`, or `queued` for a test\
-            \ event"
+          description: "`created`, `replaced` or `unchanged`; `queued` for an event,\
+            \ or `resumed` for a retry"
       required:
       - namespace
       - name
@@ -11489,6 +11532,7 @@ components:
           - unknown-role
           - unknown-bridge
           - unknown-webhook
+          - unknown-delivery
           - queue-empty
           - method-not-allowed
           - revision-gone
@@ -26462,6 +26506,109 @@ paths:
           $ref: "#/components/responses/Status500"
         "503":
           $ref: "#/components/responses/Status503"
+  /api/v1/namespaces/{namespace}/webhooks/{webhook}/deliveries/{id}/resend:
+    post:
+      summary: Queue a failed event again
+      description: "The event keeps its id and its body, and follows the pending events."
+      operationId: resendWebhookDelivery
+      tags:
+      - Namespaces
+      parameters:
+      - name: namespace
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: webhook
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: id
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/WebhookWritten"
+          headers:
+            Muster-Revision:
+              $ref: "#/components/headers/Muster-Revision"
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Status400"
+        "401":
+          $ref: "#/components/responses/Status401"
+        "403":
+          $ref: "#/components/responses/Status403"
+        "404":
+          $ref: "#/components/responses/Status404"
+        "409":
+          $ref: "#/components/responses/Status409"
+        "422":
+          $ref: "#/components/responses/Status422"
+        "429":
+          $ref: "#/components/responses/Status429"
+        "500":
+          $ref: "#/components/responses/Status500"
+        "503":
+          $ref: "#/components/responses/Status503"
+        "507":
+          $ref: "#/components/responses/Status507"
+  /api/v1/namespaces/{namespace}/webhooks/{webhook}/retry:
+    post:
+      summary: Send a webhook's pending events now
+      description: Also resumes a disabled webhook. The webhook gets a new `revision`.
+      operationId: retryWebhook
+      tags:
+      - Namespaces
+      parameters:
+      - name: namespace
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: webhook
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/WebhookWritten"
+          headers:
+            Muster-Revision:
+              $ref: "#/components/headers/Muster-Revision"
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/Status400"
+        "401":
+          $ref: "#/components/responses/Status401"
+        "403":
+          $ref: "#/components/responses/Status403"
+        "404":
+          $ref: "#/components/responses/Status404"
+        "409":
+          $ref: "#/components/responses/Status409"
+        "429":
+          $ref: "#/components/responses/Status429"
+        "500":
+          $ref: "#/components/responses/Status500"
+        "503":
+          $ref: "#/components/responses/Status503"
+        "507":
+          $ref: "#/components/responses/Status507"
   /api/v1/namespaces/{namespace}/webhooks/{webhook}/test:
     post:
       summary: Queue a test event
@@ -27238,6 +27385,8 @@ paths:
           $ref: "#/components/responses/Status503"
     delete:
       summary: End a session and delete its ephemeral nodes
+      description: "`force=true` requires `admin` on `/sessions` instead of the session's\
+        \ secret, and records `author` and `message` in the audit log."
       operationId: closeSession
       tags:
       - Sessions
@@ -27247,7 +27396,22 @@ paths:
         required: true
         schema:
           type: string
-      - $ref: "#/components/parameters/SESSION_SECRET"
+      - description: "The author of the change, recorded in the history"
+        name: author
+        in: query
+        schema:
+          type: string
+      - description: Ends the session without its secret
+        name: force
+        in: query
+        schema:
+          type: boolean
+      - description: "The reason for the change, recorded in the history"
+        name: message
+        in: query
+        schema:
+          type: string
+      - $ref: "#/components/parameters/SESSION_SECRET_UNLESS_FORCED"
       responses:
         "200":
           description: OK

@@ -2506,6 +2506,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
+        /**
+         * Queue a failed event again
+         * @description The event keeps its id and its body, and follows the pending events.
+         */
         post: operations["resendWebhookDelivery"];
         delete?: never;
         options?: never;
@@ -2522,6 +2526,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
+        /**
+         * Send a webhook's pending events now
+         * @description Also resumes a disabled webhook. The webhook gets a new `revision`.
+         */
         post: operations["retryWebhook"];
         delete?: never;
         options?: never;
@@ -2727,7 +2735,10 @@ export interface paths {
         /** Renew a session's TTL */
         put: operations["keepSession"];
         post?: never;
-        /** End a session and delete its ephemeral nodes */
+        /**
+         * End a session and delete its ephemeral nodes
+         * @description `force=true` requires `admin` on `/sessions` instead of the session's secret, and records `author` and `message` in the audit log.
+         */
         delete: operations["closeSession"];
         options?: never;
         head?: never;
@@ -3015,6 +3026,11 @@ export interface components {
              * @description The number of its instances in this region
              */
             instances: number;
+            /**
+             * Format: int32
+             * @description The number of further instances that have crashed in the last hour, and for which no other has registered
+             */
+            missing: number;
             /** @description The service's name */
             service: string;
             /**
@@ -3022,7 +3038,6 @@ export interface components {
              * @description How many of them are serving
              */
             serving: number;
-            missing: number;
         };
         ApplicationList: {
             /** @description The applications that have items of their own or have read any */
@@ -5684,7 +5699,7 @@ export interface components {
             applications: string[];
             /** @description The check that has found it */
             check: string;
-            /** @description `now` if the problem is critical or hurts users already, `soon` for any other warning, and otherwise `none`. It orders the list, before the severity */
+            /** @description `now` if the problem is critical or hurts users already, `soon` for any other warning and for an impaired service, and otherwise `none`. It orders the list, before the severity */
             harm: string;
             /** @description What is wrong, such as `application-denied`. See docs/reference/problems.md */
             kind: string;
@@ -6229,9 +6244,14 @@ export interface components {
             kept?: number;
             /**
              * Format: int64
-             * @description When its last instance was removed after a crash, in Unix milliseconds; absent if it has instances, and after a day or a dismissal
+             * @description When its last instance was lost, in Unix milliseconds; absent unless it is down and has no instance left
              */
             lostMillis?: number;
+            /**
+             * Format: int64
+             * @description The number of crashed instances of the last hour that have been removed, and for which no other has registered; absent if there are none
+             */
+            missing?: number;
             /** @description The service's name */
             name: string;
             /** @description The namespace's name */
@@ -6260,13 +6280,13 @@ export interface components {
              * @description The number of healthy instances that get traffic. The service is down while this is 0
              */
             serving: number;
+            /** @description `up`; `impaired` if at least a third of its expected instances do not serve; `degraded`; `down` if none serves; or `empty` if it has no instance and no outage */
+            status: components["schemas"]["ServiceStatus"];
             /**
              * Format: int64
              * @description The number of instances that warn, fail or are kept, and that nobody has taken out
              */
             unhealthy?: number;
-            missing?: number;
-            status: "up" | "impaired" | "degraded" | "down" | "empty";
         };
         NamespacePage: {
             /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
@@ -6742,7 +6762,7 @@ export interface components {
              * @description The stable error code, for programs to match on
              * @enum {string}
              */
-            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "last-administrator" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-application" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "canary-needed" | "harmful-change" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "instance-taken-over" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "wrong-cluster" | "invalid-secret" | "revision-not-reached" | "check-incomplete" | "unavailable" | "internal-error";
+            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "last-administrator" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-application" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "unknown-delivery" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "canary-needed" | "harmful-change" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "instance-taken-over" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "wrong-cluster" | "invalid-secret" | "revision-not-reached" | "check-incomplete" | "unavailable" | "internal-error";
             /** @description An explanation of this occurrence; the wording may change */
             detail: string;
             /**
@@ -8150,7 +8170,7 @@ export interface components {
             expected: number;
             /**
              * Format: int64
-             * @description When the last instance was removed after a crash, in Unix milliseconds; absent once another has registered, and after a day or a dismissal
+             * @description When its last instance was lost, in Unix milliseconds; absent unless it is down and has no instance left
              */
             lostMillis?: number;
             /** @description Whether `expected` includes instances that have been removed */
@@ -8164,7 +8184,8 @@ export interface components {
              * @description The number of serving instances
              */
             serving: number;
-            status: "up" | "impaired" | "degraded" | "down" | "empty";
+            /** @description `up`; `impaired` if at least a third of its expected instances do not serve; `degraded`; `down` if none serves; or `empty` if it has no instance and no outage */
+            status: components["schemas"]["ServiceStatus"];
         };
         ServiceInstance: {
             /** @description The IP address or host name at which consumers reach the instance */
@@ -8291,6 +8312,8 @@ export interface components {
              */
             serving: number;
         };
+        /** @enum {string} */
+        ServiceStatus: "up" | "impaired" | "degraded" | "down" | "empty";
         ServiceSummary: {
             /** @description True if fewer than half of its expected instances have been serving for 20 seconds; otherwise absent */
             degraded?: boolean;
@@ -8313,9 +8336,14 @@ export interface components {
             kept?: number;
             /**
              * Format: int64
-             * @description When its last instance was removed after a crash, in Unix milliseconds; absent if it has instances, and after a day or a dismissal
+             * @description When its last instance was lost, in Unix milliseconds; absent unless it is down and has no instance left
              */
             lostMillis?: number;
+            /**
+             * Format: int64
+             * @description The number of crashed instances of the last hour that have been removed, and for which no other has registered; absent if there are none
+             */
+            missing?: number;
             /** @description The service's name */
             name: string;
             /** @description The team or person responsible for the service, if set */
@@ -8342,13 +8370,13 @@ export interface components {
              * @description The number of healthy instances that get traffic. The service is down while this is 0
              */
             serving: number;
+            /** @description `up`; `impaired` if at least a third of its expected instances do not serve; `degraded`; `down` if none serves; or `empty` if it has no instance and no outage */
+            status: components["schemas"]["ServiceStatus"];
             /**
              * Format: int64
              * @description The number of instances that warn, fail or are kept, and that nobody has taken out
              */
             unhealthy?: number;
-            missing?: number;
-            status: "up" | "impaired" | "degraded" | "down" | "empty";
         };
         SessionBody: {
             /** @description A free-text name for the client, up to 256 bytes, shown with the session's claims */
@@ -9354,7 +9382,7 @@ export interface components {
             next?: string;
         };
         WebhookInfo: {
-            /** @description Whether the receiver has responded with 410, so that it gets no requests until the webhook is saved again */
+            /** @description Whether the receiver has responded with 410, so that it gets no requests until the webhook is retried or saved again */
             disabled: boolean;
             /**
              * Format: int64
@@ -9397,11 +9425,11 @@ export interface components {
             name: string;
             /** @description The namespace */
             namespace: string;
-            /** @description `created`, `replaced` or `unchanged`, or `queued` for a test event */
+            /** @description `created`, `replaced` or `unchanged`; `queued` for an event, or `resumed` for a retry */
             result: string;
             /**
              * Format: int64
-             * @description The revision that last changed the webhook, or that queued the test event
+             * @description The revision that last changed the webhook, or that queued the event
              */
             revision: number;
         };
@@ -19459,11 +19487,12 @@ export interface operations {
             503: components["responses"]["Status503"];
         };
     };
-    testWebhook: {
+    resendWebhookDelivery: {
         parameters: {
             query?: never;
             header?: never;
             path: {
+                id: string;
                 namespace: string;
                 webhook: string;
             };
@@ -19487,6 +19516,7 @@ export interface operations {
             403: components["responses"]["Status403"];
             404: components["responses"]["Status404"];
             409: components["responses"]["Status409"];
+            422: components["responses"]["Status422"];
             429: components["responses"]["Status429"];
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
@@ -19527,12 +19557,11 @@ export interface operations {
             507: components["responses"]["Status507"];
         };
     };
-    resendWebhookDelivery: {
+    testWebhook: {
         parameters: {
             query?: never;
             header?: never;
             path: {
-                id: string;
                 namespace: string;
                 webhook: string;
             };
@@ -20111,13 +20140,16 @@ export interface operations {
     closeSession: {
         parameters: {
             query?: {
+                /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description Ends the session without its secret */
                 force?: boolean;
+                /** @description The reason for the change, recorded in the history */
                 message?: string;
             };
             header?: {
-                /** @description The secret returned when the session was created */
-                "Muster-Session-Secret"?: components["parameters"]["SESSION_SECRET"];
+                /** @description The session's secret; not needed with `force` */
+                "Muster-Session-Secret"?: components["parameters"]["SESSION_SECRET_UNLESS_FORCED"];
             };
             path: {
                 id: string;

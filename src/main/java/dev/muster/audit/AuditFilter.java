@@ -82,7 +82,9 @@ public record AuditFilter(long sinceMillis, long untilMillis, Map<String, String
    * A path selects that resource and those below it: {@code namespaces/shop} is not {@code shop2}.
    */
   private static boolean matchesResource(String resource, String part) {
-    return (resource.startsWith(part) && part.contains("/") && !part.endsWith("/")) ? (resource.length() == part.length() || resource.charAt(part.length()) == '/') : resource.contains(part);
+    return (resource.startsWith(part) && part.contains("/") && !part.endsWith("/"))
+        ? (resource.length() == part.length() || resource.charAt(part.length()) == '/')
+        : resource.contains(part);
   }
 
   private static Stream<JsonNode> stream(JsonNode array) {
