@@ -8,7 +8,6 @@ import dev.muster.store.replicated.WhenFull;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AuditedStore extends ForwardingStore {
   private final LateWrites lateWrites;
-  private final SortedSet<String> items = new TreeSet<>();
+  private final Set<String> items = new TreeSet<>();
   private final List<Set<String>> inFlight = new ArrayList<>(1);
   private boolean hasCommitted;
   private boolean isRecorded;

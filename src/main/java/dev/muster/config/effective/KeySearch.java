@@ -254,12 +254,14 @@ public final class KeySearch {
           ? null
           : new AffectedApplication(app, profile, null, null, null, through, null);
     }
+    Property property = winner.property();
     List<String> secrets = effective.layers().withheld();
     if (!secrets.isEmpty()) {
+      // An edit of that definition may still concern the application.
       String problem = "The value may come from a secret: " + String.join(", ", secrets) + ".";
-      return new AffectedApplication(app, profile, null, null, null, through, problem);
+      return new AffectedApplication(
+          app, profile, winner.layer().item(), property.line(), null, through, problem);
     }
-    Property property = winner.property();
     return new AffectedApplication(
         app, profile, winner.layer().item(), property.line(), property.value(), through, null);
   }

@@ -89,7 +89,7 @@ class PlantedPasswordIT {
 
   @TempDir Path folder;
 
-  private final StringBuffer events = new StringBuffer();
+  private final ByteArrayOutputStream events = new ByteArrayOutputStream();
   private HttpServer receiver;
   private MusterProcess node;
   private String adminToken;
@@ -102,7 +102,9 @@ class PlantedPasswordIT {
         exchange -> {
           String path = exchange.getRequestURI().getPath();
           boolean isEvent = path.equals("/events");
-          events.append(isEvent ? new String(exchange.getRequestBody().readAllBytes(), UTF_8) : "");
+          if (isEvent) {
+            events.writeBytes(exchange.getRequestBody().readAllBytes());
+          }
           // The other requests fail, because the text of a failure may quote a credential.
           exchange.sendResponseHeaders(isEvent ? 204 : 500, -1);
           exchange.close();
@@ -171,8 +173,8 @@ class PlantedPasswordIT {
     ask(found, editor, sweep.requests("DELETE"));
 
     found.search("metrics", get(adminToken, "/q/metrics").body());
-    Await.until("the events have arrived", () -> events.indexOf("cart/db.yaml") >= 0);
-    found.search("events", events.toString());
+    Await.until("the events have arrived", () -> events.toString(UTF_8).contains("cart/db.yaml"));
+    found.search("events", events.toByteArray());
     node.kill();
     found.search("log", node.output());
     assertTrue(found.searchFiles(node.data().resolve("audit")) > 0);
@@ -328,22 +330,22 @@ class PlantedPasswordIT {
 
   /** Opens every stream, and changes the secret while they are open. */
   private void searchStreams(PlantedPassword search, String token, RouteSweep sweep) {
-    StringBuffer received = new StringBuffer();
+    var received = new ByteArrayOutputStream();
     List<CompletableFuture<?>> streams = new ArrayList<>();
     for (Request each : sweep.requests("GET")) {
       if (each.streams() && !each.target().contains("/tree/muster")) {
         streams.add(
             CLIENT.sendAsync(
                 request(token, each.target()).header("Accept", "text/event-stream").build(),
-                BodyHandlers.ofByteArrayConsumer(
-                    bytes -> bytes.ifPresent(part -> received.append(new String(part, UTF_8))))));
+                BodyHandlers.ofByteArrayConsumer(bytes -> bytes.ifPresent(received::writeBytes))));
       }
     }
     story.inShop("PUT", "/configs/cart.yaml", story.nextFile());
     story.inShop("PUT", "/configs/last.txt", "the last event");
-    Await.until("the streams are complete", () -> received.indexOf("the last event") >= 0);
+    Await.until(
+        "the streams are complete", () -> received.toString(UTF_8).contains("the last event"));
     streams.forEach(stream -> stream.cancel(true));
-    search.search("streams", received.toString());
+    search.search("streams", received.toByteArray());
   }
 
   private void searchCache(PlantedPassword search, String token, Path cache) throws Exception {

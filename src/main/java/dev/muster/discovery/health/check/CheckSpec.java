@@ -1,6 +1,7 @@
 package dev.muster.discovery.health.check;
 
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.health.check.CheckCredentials.Encrypted;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +48,7 @@ public sealed interface CheckSpec {
       @Nullable CheckTlsSettings tls,
       @Nullable String body,
       boolean followRedirects,
-      CheckCredentials.@Nullable Encrypted encrypted)
+      @Nullable Encrypted encrypted)
       implements CheckSpec {
     public static final Set<String> METHODS =
         Set.of("GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE");
@@ -135,7 +136,7 @@ public sealed interface CheckSpec {
         String newPath,
         SortedMap<String, String> newHeaders,
         @Nullable String newBody,
-        CheckCredentials.@Nullable Encrypted ciphertext) {
+        @Nullable Encrypted ciphertext) {
       return new Http(
           settings,
           newPath,

@@ -16,6 +16,7 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.restassured.RestAssured;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -45,7 +46,8 @@ record AuditProbe(ReplicatedStore store, String adminToken) {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   /** The log also has the records of earlier test runs, with the same names and addresses. */
-  private static final Instant START = Instant.now();
+  private static final Instant START =
+      Instant.ofEpochMilli(ManagementFactory.getRuntimeMXBean().getStartTime());
 
   private static final AtomicInteger ADDRESSES = new AtomicInteger();
 
