@@ -44,6 +44,7 @@ final class CanarySelection {
     this.restarts = trial.restarts();
     this.nowMillis = nowMillis;
     // One that awaits a restart for an earlier change would report the same for this one.
+    // One without an instance may have stopped, which only 30 seconds of silence will show.
     // A new process comes before old ones, which a deployment is about to replace.
     this.bestFirst =
         Comparator.comparing(Observed::hasMissedChange)
@@ -51,6 +52,7 @@ final class CanarySelection {
             .thenComparing(each -> !mayBeCured(each))
             .thenComparing(each -> !each.isWell())
             .thenComparing(each -> !isRetested(each.member()))
+            .thenComparing(each -> !each.member().run().isRegistered())
             .thenComparing(each -> !restarts.manages(each.member()))
             .thenComparing(each -> each.member().exposure().awaitsRestart())
             .thenComparing(each -> !each.isNew())
