@@ -136,11 +136,15 @@ final class ServicesCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns a copy of the instances in which each one's traffic is a text such as "out (drained)".
+   * Returns a copy of the instances in which each one's traffic is a text such as "out (drained)",
+   * and its health says if no node can check it.
    */
   private static JsonNode withTrafficAsText(JsonNode instances) {
     JsonNode rows = instances.deepCopy();
     for (JsonNode row : rows) {
+      if (row.has("unchecked")) {
+        ((ObjectNode) row).put("health", row.path("health").asText() + " (unchecked)");
+      }
       JsonNode reason = row.at("/traffic/reason");
       ((ObjectNode) row)
           .put(
