@@ -1,14 +1,16 @@
-import { Nav, NavExpandable, NavItem, NavList } from "@patternfly/react-core";
-import { useState } from "react";
+import { Nav, NavExpandable, NavItem, NavList, PageContext } from "@patternfly/react-core";
+import { use, useState } from "react";
 import { Link, matchPath, useLocation } from "react-router";
 import { InboxCount } from "./InboxCount";
 import { navPath, useNavGroups, type NavEntry } from "./navigation";
 
 /**
  * The main navigation. One group is open at a time, so that it fits a laptop's screen: the current
- * page's group, until the user opens another.
+ * page's group, until the user opens another. In a narrow window it covers the page, so a choice
+ * closes it.
  */
-export function Menu({ namespace, onSelect }: { namespace: string; onSelect: () => void }) {
+export function Menu({ namespace }: { namespace: string }) {
+  const { isMobile, onSidebarToggle } = use(PageContext);
   const { pathname } = useLocation();
   const groups = useNavGroups(namespace).filter(([, entries]) => entries.length > 0);
   const isActive = ({ path }: NavEntry) =>
@@ -30,7 +32,7 @@ export function Menu({ namespace, onSelect }: { namespace: string; onSelect: () 
     </NavItem>
   );
   return (
-    <Nav className="muster-menu" aria-label="Main" onSelect={onSelect}>
+    <Nav className="muster-menu" aria-label="Main" onSelect={() => isMobile && onSidebarToggle()}>
       <NavList>
         {groups.flatMap(([title, entries]) =>
           title === "" ? (

@@ -39,8 +39,6 @@ const SignIn = lazy(async () => ({ default: (await import("./SignIn")).SignIn })
 /** Loaded lazily, because its dialog would make the first load too large. */
 const Palette = lazy(async () => ({ default: (await import("./Palette")).Palette }));
 
-const NARROW = matchMedia("(max-width: 1199px)");
-
 /** The layout around every page, or the sign-in form if authentication is required. */
 export function Shell() {
   const me = useMe();
@@ -69,7 +67,6 @@ function Frame() {
   const isUnknown = useIsUnknownNamespace()(requested);
   const namespace = isUnknown ? "" : requested;
   const [isPaletteOpen, setPaletteOpen] = useState(false);
-  const [menu, setMenu] = useState(!NARROW.matches);
 
   useEffect(() => {
     if (namespace !== "") NAMESPACE.set(namespace);
@@ -102,18 +99,13 @@ function Frame() {
 
   return (
     <Page
-      masthead={
-        <TopBar
-          namespace={namespace}
-          menu={menu}
-          onMenu={setMenu}
-          onFind={() => setPaletteOpen(true)}
-        />
-      }
+      // PatternFly shows the menu below 1,200 pixels only if it manages the menu's state itself.
+      isManagedSidebar
+      masthead={<TopBar namespace={namespace} onFind={() => setPaletteOpen(true)} />}
       sidebar={
-        <PageSidebar isSidebarOpen={menu}>
+        <PageSidebar>
           <PageSidebarBody>
-            <Menu namespace={namespace} onSelect={() => NARROW.matches && setMenu(false)} />
+            <Menu namespace={namespace} />
           </PageSidebarBody>
         </PageSidebar>
       }
@@ -144,29 +136,14 @@ function Frame() {
   );
 }
 
-function TopBar({
-  namespace,
-  menu,
-  onMenu,
-  onFind,
-}: {
-  namespace: string;
-  menu: boolean;
-  onMenu: (open: boolean) => void;
-  onFind: () => void;
-}) {
+function TopBar({ namespace, onFind }: { namespace: string; onFind: () => void }) {
   useStored(THEME);
   const dark = isDark();
   return (
     <Masthead>
       <MastheadMain>
         <MastheadToggle>
-          <PageToggleButton
-            variant="plain"
-            aria-label="Navigation"
-            isSidebarOpen={menu}
-            onSidebarToggle={() => onMenu(!menu)}
-          >
+          <PageToggleButton variant="plain" aria-label="Navigation">
             <BarsIcon />
           </PageToggleButton>
         </MastheadToggle>
