@@ -105,6 +105,28 @@ test("the menu fits a laptop's screen with either group open", async () => {
   browser.expectNoErrors();
 });
 
+test("the menu follows the window's width, and closes on a click beside it", async () => {
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const toggle = (expanded: boolean) => page.getByRole("button", { name: "Navigation", expanded });
+  const entry = (name: string) =>
+    page.getByRole("navigation", { name: "Main" }).getByRole("link", { name });
+  await browser.go("/");
+  await page.setViewportSize({ width: 1199, height: 800 });
+  await toggle(false).click();
+  await entry("Inbox").click();
+  await page.getByRole("heading", { level: 1, name: "Inbox" }).waitFor();
+  await toggle(false).click();
+  await page.mouse.click(1000, 700);
+  await toggle(false).waitFor();
+
+  await page.setViewportSize({ width: 1200, height: 800 });
+  await entry("Search").click();
+  await page.getByRole("heading", { level: 1, name: "Search" }).waitFor();
+  await toggle(true).waitFor();
+  browser.expectNoErrors();
+});
+
 test("the namespace picker marks frozen and review-required namespaces", async () => {
   const freezeFrom = (from: string) => [{ from, until: "2100-01-01T00:00:00Z", reason: "sale" }];
   await env.muster.call("PUT", "namespaces/prod", {
