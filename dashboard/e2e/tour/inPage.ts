@@ -96,7 +96,10 @@ export function interceptWrites(refusal: string): void {
     const { dataset } = document.documentElement;
     dataset[name] = String(Number(dataset[name] ?? 0) + 1);
   };
-  navigator.clipboard.writeText = () => Promise.resolve(count("copied"));
+  navigator.clipboard.writeText = () => {
+    count("copied");
+    return Promise.resolve();
+  };
   const send = window.fetch.bind(window);
   const preview = /[?&]dryRun=true|\/(diff|effective)\/|\/source\/preview/;
   window.fetch = (input, init) => {
