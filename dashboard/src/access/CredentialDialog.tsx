@@ -7,6 +7,7 @@ import {
   ModalFooter,
   ModalHeader,
 } from "@patternfly/react-core";
+import { copyTips } from "../ui/copyTips";
 
 /** Shows a new token or password. The server returns it only once. */
 export function CredentialDialog({
@@ -30,8 +31,7 @@ export function CredentialDialog({
         <ClipboardCopy
           isReadOnly
           isCode
-          hoverTip="Copy"
-          clickTip="Copied"
+          {...copyTips()}
           textAriaLabel={kind === "token" ? "Token" : "Password"}
         >
           {secret}

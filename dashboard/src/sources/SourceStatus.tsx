@@ -19,6 +19,7 @@ import { itemAddress, requestAddress, sourceAddress } from "../ui/addresses";
 import { RelativeTime } from "../ui/time";
 import type { Commit, Source } from "./api";
 import { WaitingCommit } from "./WaitingCommit";
+import { copyTips } from "../ui/copyTips";
 
 const COLORS: Readonly<Record<string, LabelProps["color"]>> = {
   synced: "green",
@@ -209,7 +210,7 @@ export function SourceStatus({ source }: { source: Source }) {
         {source.rollout && <Fact term="Canary steps">{source.rollout.steps}</Fact>}
         <Fact term="Push webhook">
           {source.hasWebhookSecret ? (
-            <ClipboardCopy isReadOnly hoverTip="Copy" clickTip="Copied" textAriaLabel="Webhook URL">
+            <ClipboardCopy isReadOnly {...copyTips()} textAriaLabel="Webhook URL">
               {apiUrl("POST", "namespaces/{namespace}/source/webhook", { path: { namespace } })}
             </ClipboardCopy>
           ) : (

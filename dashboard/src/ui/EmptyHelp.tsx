@@ -4,6 +4,7 @@ import { useParams } from "react-router";
 import { API, encodePath } from "../api/http";
 import { useSignedIn } from "../api/me";
 import { useDefaultNamespace } from "./useDefaultNamespace";
+import { copyTips } from "./copyTips";
 
 /** Encodes a name for the URL in a command, so that a shell interprets none of its characters. */
 export function inCommand(name: string): string {
@@ -19,7 +20,7 @@ export function CurlLine({ command }: { command: string }) {
   const { namespace = fallback } = useParams();
   const curl = useSignedIn() ? 'curl -H "Authorization: Bearer $MUSTER_TOKEN" ' : "curl ";
   return (
-    <ClipboardCopy isReadOnly isCode hoverTip="Copy" clickTip="Copied" textAriaLabel="Command">
+    <ClipboardCopy isReadOnly isCode {...copyTips()} textAriaLabel="Command">
       {command
         .replace(/(?<=^|; |\$\()curl /g, () => curl)
         .replaceAll("$ns", `$api/namespaces/${inCommand(namespace)}`)

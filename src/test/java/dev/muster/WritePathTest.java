@@ -25,7 +25,8 @@ class WritePathTest {
   /** Every write of an item or of its canary stores a release or a part of a rollout. */
   @ParameterizedTest
   @CsvSource({
-    "Releases.create, PlanTransaction",
+    // The migration only declares the charset that an item was read in.
+"Releases.create, DeclareItemCharsets PlanTransaction",
     "Rollouts.add, PlanTransaction",
     "Rollouts.addItem, PlanTransaction",
     // A plan only measures its transaction.
