@@ -166,14 +166,14 @@ export class Visitor {
   /** Waits until the page has drawn all responses, and has asked for nothing more. */
   private async settle(): Promise<void> {
     const isSettled = async () => {
-      const wasIdle = this.loading.size === 0;
+      const loadingBefore = this.loading.size;
       const isDrawn = await this.page.evaluate(async () => {
         await new Promise((done) => requestAnimationFrame(done));
         // React draws a new page in several tasks, and the browser is idle only after the last.
         await new Promise((done) => requestIdleCallback(done));
         return document.querySelector("h1") && !document.querySelector(".pf-v6-c-skeleton");
       });
-      return wasIdle && Boolean(isDrawn) && this.loading.size === 0;
+      return loadingBefore + this.loading.size === 0 && Boolean(isDrawn);
     };
     await this.eventually("it does not finish loading", isSettled, CLICK_MILLIS);
   }

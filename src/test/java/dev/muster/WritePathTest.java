@@ -26,7 +26,7 @@ class WritePathTest {
   @ParameterizedTest
   @CsvSource({
     // The migration only declares the charset that an item was read in.
-"Releases.create, DeclareItemCharsets PlanTransaction",
+    "Releases.create, DeclareItemCharsets PlanTransaction",
     "Rollouts.add, PlanTransaction",
     "Rollouts.addItem, PlanTransaction",
     // A plan only measures its transaction.

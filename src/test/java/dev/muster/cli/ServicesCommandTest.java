@@ -116,8 +116,9 @@ class ServicesCommandTest extends CliFixture {
         .join();
 
     assertContains("passing (unchecked)", ok("services", "cart").out());
-    assertEquals("not allowed", ok("services", "cart", "--json").json().at("/0/unchecked").asText());
-    assertEquals(List.of("instances-unchecked"), problems());
+    assertEquals(
+        "not allowed", ok("services", "cart", "--json").json().at("/0/unchecked").asText());
+    assertEquals(List.of("instances-unchecked"), problems("kind"));
     given().delete(api("/services/cart/instances/cart-1")).then().statusCode(200);
   }
 

@@ -99,8 +99,8 @@ public final class CriticalReaper implements LeaderTask {
   }
 
   /**
-   * Returns whether a component has been critical for so long that its instance is removed. A
-   * check that no node can run removes nothing, because the instance may have recovered.
+   * Returns whether a component has been critical for so long that its instance is removed. A check
+   * that no node can run removes nothing, because the instance may have recovered.
    *
    * @param ageMillis returns the time that has passed since a timestamp
    */

@@ -104,7 +104,9 @@ public record DocumentChoice(@Nullable String name, @Nullable Integer line) {
   private static FormatException ambiguous(String subject, List<Flattened> choices) {
     boolean haveOwnNames =
         choices.stream().map(Flattened::name).distinct().count() == choices.size();
-    return new FormatException(choices.get(1).document().root().span(), "%s: %s. %s"
+    return new FormatException(
+        choices.get(1).document().root().span(),
+        "%s: %s. %s"
             .formatted(
                 subject,
                 describe(choices),

@@ -13,7 +13,8 @@ public interface Prober {
   /** Skips every probe, for a node on which active checks are disabled. */
   Prober NONE =
       (target, spec) ->
-          CompletableFuture.completedFuture(new ProbeResult.Skipped(AddressPolicy.SETTING + " allows no address"));
+          CompletableFuture.completedFuture(
+              new ProbeResult.Skipped(AddressPolicy.SETTING + " allows no address"));
 
   /**
    * Starts a probe without blocking. The future completes on any thread, at most shortly after the

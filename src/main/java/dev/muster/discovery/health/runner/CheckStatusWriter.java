@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a check's health when it differs from the stored one. Flap damping can delay a recovery. A
- * check that no node can run keeps its health, and its output says why. Confined to the runner's thread.
+ * check that no node can run keeps its health, and its output says why. Confined to the runner's
+ * thread.
  */
 final class CheckStatusWriter {
   static final long RETRY_MILLIS = 1_000;
@@ -150,7 +151,8 @@ final class CheckStatusWriter {
   private static boolean isFirstResult(OwnedCheck check, Node node, Health health) {
     return check.lastResult == health
         && !check.output.isEmpty()
-        && (findStoredHealth(check, node) == null || InstanceStatus.of(node).isUnchecked(component(check)));
+        && (findStoredHealth(check, node) == null
+            || InstanceStatus.of(node).isUnchecked(component(check)));
   }
 
   /** Returns whether flap damping still delays a recovery. */

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param hasNacosCheck whether its only check is the {@link NacosCheck}
  * @param hashes the placement hash of each check, in order
  */
-record CheckedInstance(InstanceKey key, long createdRevision, Bytes stored, boolean hasNacosCheck, List<Long> hashes) {
+record CheckedInstance(
+    InstanceKey key, long createdRevision, Bytes stored, boolean hasNacosCheck, List<Long> hashes) {
 
   static boolean hasChecks(Node node) {
     return StoredInstance.hasChecks(node.data()) || NacosCheck.appliesTo(node);
@@ -26,7 +27,8 @@ record CheckedInstance(InstanceKey key, long createdRevision, Bytes stored, bool
     boolean hasNacosCheck = NacosCheck.appliesTo(node);
     List<CheckSpec> checks = checks(node.data(), hasNacosCheck);
     var hashes = checks.stream().map(check -> CheckPlacement.hash(key, check.id())).toList();
-    return new CheckedInstance(key, node.stat().createdRevision(), node.data(), hasNacosCheck, hashes);
+    return new CheckedInstance(
+        key, node.stat().createdRevision(), node.data(), hasNacosCheck, hashes);
   }
 
   List<CheckSpec> checks() {

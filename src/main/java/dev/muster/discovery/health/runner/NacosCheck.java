@@ -23,7 +23,8 @@ public final class NacosCheck {
   private NacosCheck() {}
 
   public static boolean appliesTo(Node instance) {
-    Registrant registrant = instance.stat().lifetime().isEphemeral() ? null : Registrant.of(instance);
+    Registrant registrant =
+        instance.stat().lifetime().isEphemeral() ? null : Registrant.of(instance);
     return registrant != null
         && registrant.protocol().equals("nacos")
         && !StoredInstance.hasChecks(instance.data());

@@ -124,7 +124,8 @@ class UncheckedInstancesTest extends CheckRunnerFixture {
   void aCheckThatStartsAsPassingHasNoComponentUntilItsFirstPass() {
     startNodes(1);
     var settings =
-        new CheckSettings("port", new TargetPort.Main(), INTERVAL, 500, 1, 3, Health.PASSING, false);
+        new CheckSettings(
+            "port", new TargetPort.Main(), INTERVAL, 500, 1, 3, Health.PASSING, false);
     register("a", persistent(ADDRESS, null, new CheckSpec.Tcp(settings)));
     advance(200);
     assertEquals(Map.of(), status("a").components());
