@@ -86,7 +86,7 @@ test("the page updates as instances register and their leases expire", async () 
     instance("payment", 1),
   ]);
   await page.getByRole("row", { name: /cart 3\/3/ }).waitFor();
-  await page.getByRole("row", { name: /cart 2\/3/ }).waitFor();
+  await page.getByRole("row", { name: /cart impaired 2\/3/ }).waitFor();
   await page.getByText("Unhealthy only").click();
   await expect.poll(() => page.getByRole("row", { name: /payment/ }).count()).toBe(0);
 
@@ -101,7 +101,7 @@ test("a service that loses most of its instances is marked as protected", async 
   const browser = await env.openWindow();
   const { page } = browser;
   await browser.go("/ns/shop/services");
-  await page.getByRole("row", { name: /search protected/ }).waitFor();
+  await page.getByRole("row", { name: /search .*protected/ }).waitFor();
   await page.getByRole("row", { name: /cart .*team-cart/ }).waitFor();
   await browser.checkMainView("services");
   await page.keyboard.press("/");

@@ -13,7 +13,7 @@ export function columnsOf(name: ServiceName, selected: string): readonly Column<
   const always: readonly Column<Instance>[] = [
     {
       name: "Instance",
-      width: "minmax(min(14rem, 48vw), 3fr)",
+      width: "minmax(min(13rem, 45vw), 3fr)",
       cell: ({ id, remote, unreachable }) => (
         <span className="services-instance">
           <InstanceLink id={id} isSelected={id === selected} />{" "}

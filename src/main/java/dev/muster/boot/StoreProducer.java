@@ -192,9 +192,7 @@ class StoreProducer {
                         // The audit log reports its own failures.
                         var unused = auditLog.get().record(withItems(entry));
                       },
-                      metrics,
-                      requests,
-                      rollbacks,
+                      metrics, requests, contacts, rollbacks,
                       worker),
                   new RestartProgress(
                       taskStore,

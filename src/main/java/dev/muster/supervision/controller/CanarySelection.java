@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import dev.muster.supervision.run.Run;
 
 /**
  * Selects the canaries of a step: its share of each cohort's running processes, at least one, and
@@ -33,18 +35,17 @@ final class CanarySelection {
   private final RolloutPlan plan;
   private final Roster before;
   private final TrialRestarts restarts;
-  private final long nowMillis;
+  private final long nowMillis; private final Predicate<Run> hasStopped;
   private final Comparator<Observed> bestFirst;
   private final SortedMap<String, Roster.Entry> canaries = new TreeMap<>();
   private final SortedMap<Cohort, Integer> seats = new TreeMap<>();
 
-  private CanarySelection(Trial trial, long seed, long nowMillis) {
-    this.plan = trial.plan();
+  private CanarySelection(Trial trial, long seed, long nowMillis, Predicate<Run> hasStopped) { this.hasStopped = hasStopped; this.plan = trial.plan();
     this.before = trial.roster();
     this.restarts = trial.restarts();
     this.nowMillis = nowMillis;
     // One that awaits a restart for an earlier change would report the same for this one.
-    // One without an instance may have stopped, which only 30 seconds of silence will show.
+    // One without an instance may have stopped since the leader last collected its contacts.
     // A new process comes before old ones, which a deployment is about to replace.
     this.bestFirst =
         Comparator.comparing(Observed::hasMissedChange)
@@ -74,10 +75,9 @@ final class CanarySelection {
   }
 
   /** Returns the roster that replaces the trial's. */
-  static Roster next(Trial trial, Findings findings, long seed, long nowMillis) {
-    RolloutPlan plan = trial.plan();
+  static Roster next(Trial trial, Findings findings, long seed, long nowMillis, Predicate<Run> hasStopped) { RolloutPlan plan = trial.plan();
     Roster before = trial.roster();
-    var selection = new CanarySelection(trial, seed, nowMillis);
+    var selection = new CanarySelection(trial, seed, nowMillis, hasStopped);
     // A rollout that selects by a hash keeps its clients, unless its promotion lacks a canary.
     boolean isStuck = plan.promotesNext() && findings.stepMillis() >= plan.stepMillis();
     boolean selects =
@@ -134,7 +134,7 @@ final class CanarySelection {
         pool.stream()
             .filter(each -> !each.member().isCanary() && !each.member().readsOnce())
             .filter(each -> each.standing() != Standing.STARTING || each.member().isRegistered())
-            .sorted(bestFirst)
+            .filter(each -> !hasStopped.test(each.member().run())).sorted(bestFirst)
             .toList();
     Set<String> started =
         cohort.startedWithChange().stream().map(Observed::client).collect(Collectors.toSet());

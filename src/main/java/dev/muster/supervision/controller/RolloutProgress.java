@@ -12,7 +12,10 @@ import dev.muster.config.delivery.DeliveryQuota;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.application.process.Contacts;
+import dev.muster.config.application.process.ProcessReaper;
 import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.supervision.run.Run;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
@@ -66,7 +69,7 @@ public final class RolloutProgress implements LeaderTask {
   private final RolloutUpdates updates;
   private final RegisteredInstance.Decoder registry;
   private final ClusterClock clock;
-  private final Signals signals;
+  private final Signals signals; private final Contacts contacts;
   private final Executor worker;
   private final AutomaticRollback rollback;
   private Term term;
@@ -85,7 +88,7 @@ public final class RolloutProgress implements LeaderTask {
         clock,
         auditLog,
         (namespace, check, query) -> CompletableFuture.completedFuture(OptionalDouble.empty()),
-        RequestHistory.NONE,
+        RequestHistory.NONE, new Contacts(clock::monotonicMillis),
         new AutomaticRollback(store, new Secrets(MasterKeys.NONE)),
         Runnable::run);
   }
@@ -101,8 +104,7 @@ public final class RolloutProgress implements LeaderTask {
       ClusterClock clock,
       Consumer<AuditEntry> auditLog,
       MetricSource metrics,
-      RequestHistory requests,
-      AutomaticRollback rollback,
+      RequestHistory requests, Contacts contacts, AutomaticRollback rollback,
       Executor worker) {
     this.rollback = rollback;
     this.store = store;
@@ -110,7 +112,7 @@ public final class RolloutProgress implements LeaderTask {
     this.registry = registry;
     this.clock = clock;
     this.signals = new Signals(metrics, requests, clock);
-    this.worker = worker;
+    this.contacts = contacts; this.worker = worker;
     this.term = new Term(new LeaderTerm(0));
   }
 
@@ -127,6 +129,13 @@ public final class RolloutProgress implements LeaderTask {
   @Override
   public void tick(long termMillis) {
     term.tick(termMillis);
+  }
+
+  /** Returns whether a process without an instance has closed its poll. Its record ends much later. */
+  private boolean hasStopped(String namespace, Run run) {
+    return !run.isRegistered() && run.process() != null
+        && clock.ageMillis(run.start().millis()) >= 2 * ProcessReaper.ROUND_MILLIS
+        && contacts.isDisconnected(namespace, run.process());
   }
 
   /** Returns the latest round, which completes with its writes. */
@@ -285,7 +294,7 @@ public final class RolloutProgress implements LeaderTask {
       } else if (decision instanceof Decision.Step step) {
         return updates.step(fence, state, rollout, step.percent());
       } else if (decision instanceof Decision.Wait wait) {
-        Roster roster = CanarySelection.next(trial, findings, seed, clock.millis()).storable();
+        Roster roster = CanarySelection.next(trial, findings, seed, clock.millis(), run -> hasStopped(rollout.namespace(), run)).storable();
         queuedRevision = pace == Pace.QUEUED ? queuedRevision : state.revision();
         pace = wait.pace();
 

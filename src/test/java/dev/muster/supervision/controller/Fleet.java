@@ -131,8 +131,7 @@ final class Fleet implements AutoCloseable {
           () -> now,
           event -> {},
           this::query,
-          (namespace, application, client) -> traffic.of(namespace, application, client),
-          rollbacks,
+          (namespace, application, client) -> traffic.of(namespace, application, client), processes.contacts, rollbacks,
           Runnable::run);
 
   Fleet(long tickMillis) {

@@ -9,7 +9,10 @@ import dev.muster.service.config.rollout.RegisteredInstances;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.rollout.Roster;
 
 /** A process whose last poll outlasts its instance counts as running for another 30 seconds. */
 class StoppedProcessTest {
@@ -35,6 +38,25 @@ class StoppedProcessTest {
       fleet.author.commit(Fleet.plan("10:2m,100"), Pod.Effect.GOOD, "cart.yml");
       fleet.run(3_000);
       assertEquals(Set.of(pods.get(survivor)), fleet.exposed);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"JOB, 0", "JOB, 1", "JOB, 2", "OWN, 0"})
+  void noStoppedProcessFillsAStepThatWantsMoreThanAreRunning(Pod.Style style, int survivor) {
+    try (var fleet = new Fleet(1_000)) {
+      List<Pod> pods = fleet.deploy("cart", style, 4);
+      fleet.run(60_000);
+      pods.stream().filter(pod -> !pod.equals(pods.get(survivor))).forEach(pod -> { fleet.stop(pod); fleet.openPolls.add(pod.client()); });
+      fleet.run(3_000);
+      fleet.openPolls.clear();
+      fleet.run(4_000);
+
+      fleet.author.commit(Fleet.plan("75:2m,100"), Pod.Effect.GOOD, "cart.yml");
+      fleet.run(3_000);
+
+      Roster roster = Rollouts.find(fleet.store.local(), Fleet.NS, "cart.yml").roster();
+      assertEquals(Set.of(pods.get(survivor).client()), roster.canaries().keySet());
     }
   }
 }

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -85,12 +86,7 @@ class DiscoveryTest extends ClientFixture {
     assertEquals(State.PENDING, registration.state());
 
     server.enqueue(unknown()).always(registered(60));
-    Await.until(
-        "registered again",
-        () -> {
-          timer.advance(1_000);
-          return registration.state() == State.REGISTERED;
-        });
+    advanceUntil("registered again", () -> registration.state() == State.REGISTERED);
   }
 
   @Test
@@ -112,18 +108,29 @@ class DiscoveryTest extends ClientFixture {
     advanceToNextHeartbeat();
     Await.until("the replacement is detected", () -> registration.state() == State.REPLACED);
 
-    server.enqueue(FakeServer.problem(403, "not-allowed", "")).enqueue(unknown());
+    // The clock may time an attempt out before its response arrives, so each response is repeated.
+    server.always(FakeServer.problem(403, "not-allowed", ""));
+    advanceUntil("it has been refused repeatedly", () -> server.requests().size() >= 5);
+    assertEquals(State.REPLACED, registration.state());
+    assertEquals(1, registrations());
+
+    server.always(unknown());
+    advanceUntil("it tries to register", () -> registrations() > 1);
     server.always(registered(40));
+    advanceUntil("it is registered again", () -> registration.state() == State.REGISTERED);
+  }
+
+  private long registrations() {
+    return server.requests().stream().filter(sent -> sent.path().endsWith("/cart-1")).count();
+  }
+
+  private void advanceUntil(String goal, BooleanSupplier isReached) throws InterruptedException {
     Await.until(
-        "registered again",
+        goal,
         () -> {
           timer.advance(1_000);
-          return registration.state() == State.REGISTERED;
+          return isReached.getAsBoolean();
         });
-
-    assertTrue(server.awaitRequest(2).path().endsWith("/lease"));
-    assertTrue(server.awaitRequest(3).path().endsWith("/lease"));
-    assertTrue(server.awaitRequest(4).path().endsWith("/cart-1"));
   }
 
   @Test

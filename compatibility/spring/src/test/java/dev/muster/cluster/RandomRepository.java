@@ -74,7 +74,8 @@ final class RandomRepository {
 
   /** ASCII only: Config Server garbles UTF-8 in a properties file, and Muster does not. */
   private static final List<String> PROPERTIES_VALUES =
-      List.of("off", "010", "", "a b ", "\\u4e0a", "\\u00fc", "a\\\n  b", "${shop.region}", "a:b=c");
+      List.of(
+          "off", "010", "", "a b ", "\\u4e0a", "\\u00fc", "a\\\n  b", "${shop.region}", "a:b=c");
 
   private final Random random;
   private final List<String> encrypted;
