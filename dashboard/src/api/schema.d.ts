@@ -5334,8 +5334,6 @@ export interface components {
             traffic: components["schemas"]["InstanceTraffic"];
             /** @description The seconds within which the next heartbeat must arrive; absent if the instance needs none */
             ttlSeconds?: number;
-            /** @description Why no node can run one of the instance's checks, so that its health may be out of date; otherwise absent */
-            unchecked?: string;
             /** @description True if the instance's region or Kubernetes API server cannot be reached, so that it may be out of date; otherwise absent. Consumers get such an instance of another region only as a last resort */
             unreachable?: boolean;
             /** @description The version of the instance's software, if any */
@@ -8254,8 +8252,6 @@ export interface components {
             traffic: components["schemas"]["InstanceTraffic"];
             /** @description The seconds within which the next heartbeat must arrive; absent if the instance needs none */
             ttlSeconds?: number;
-            /** @description Why no node can run one of the instance's checks, so that its health may be out of date; otherwise absent */
-            unchecked?: string;
             /** @description True if the instance's region or Kubernetes API server cannot be reached, so that it may be out of date; otherwise absent. Consumers get such an instance of another region only as a last resort */
             unreachable?: boolean;
             /** @description The version of the instance's software, if any */

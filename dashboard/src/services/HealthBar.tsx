@@ -11,7 +11,7 @@ export function HealthBar({ service }: { service: ServiceSummary }) {
   const notes = [
     [missing, "crashed"],
     [kept, "kept"],
-    [drained, "drained or in maintenance"],
+    [drained, "drained"],
     [takenOut - drained, "offline or weight 0"],
     [remote, "in other regions"],
   ] as const;

@@ -1,13 +1,13 @@
 import { Button } from "@patternfly/react-core";
-import { useState } from "react";
 import type { ServiceName } from "../api/instances";
 import { Loaded } from "../ui/Loaded";
 import { formatNumber } from "../ui/numbers";
 import { SearchField } from "../ui/SearchField";
 import { useUrlState } from "../ui/useUrlState";
-import { useHistory } from "./api";
-import { idsOf, instanceFilter, type Event } from "./history";
+import { useHistory, type History } from "./api";
 import { SizeChart } from "./SizeChart";
+
+type Event = History["events"][number];
 
 const NAMED_INSTANCES_MAX = 4;
 const TIME = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "medium" });
@@ -16,13 +16,12 @@ const TIME = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle
 export function HistoryTab({ name }: { name: ServiceName }) {
   const history = useHistory(name);
   const [search, setSearch] = useUrlState("about");
-  const isFiltered = search.trim() !== "";
+  const needle = search.trim().toLowerCase();
   return (
     <Loaded query={history}>
       {(found) => {
-        const filter = instanceFilter(found.events, search);
         const events = found.events.filter(
-          (event) => !isFiltered || !event.complete || idsOf(event, filter).length > 0,
+          (event) => needle === "" || !event.complete || idsOf(event, needle).length > 0,
         );
         return (
           <>
@@ -38,7 +37,7 @@ export function HistoryTab({ name }: { name: ServiceName }) {
                   <EventRow
                     key={events.length - index}
                     event={event}
-                    ids={idsOf(event, filter)}
+                    needle={needle}
                     onSelect={setSearch}
                   />
                 ))}
@@ -51,17 +50,24 @@ export function HistoryTab({ name }: { name: ServiceName }) {
   );
 }
 
+/** Returns the IDs of an event's instances whose ID or address contains a lower-case text. */
+function idsOf(event: Event, needle: string): string[] {
+  return Object.entries(event.instances)
+    .filter(([id, address]) => `${id} ${address}`.toLowerCase().includes(needle))
+    .map(([id]) => id);
+}
+
 function EventRow({
   event,
-  ids,
+  needle,
   onSelect,
 }: {
   event: Event;
-  ids: readonly string[];
+  needle: string;
   onSelect: (id: string) => void;
 }) {
-  const [isOpen, setOpen] = useState(false);
-  const shown = isOpen ? ids : ids.slice(0, NAMED_INSTANCES_MAX);
+  const ids = idsOf(event, needle);
+  const hasMore = ids.length > NAMED_INSTANCES_MAX || !event.complete;
   const [from, until] = [TIME.format(event.atMillis), TIME.format(event.untilMillis)];
   return (
     <li>
@@ -69,7 +75,7 @@ function EventRow({
         {from}
       </time>
       <span className="services-event-instances">
-        {shown.map((id) => (
+        {ids.slice(0, NAMED_INSTANCES_MAX).map((id) => (
           <Button
             key={id}
             variant="link"
@@ -80,12 +86,8 @@ function EventRow({
             {id}
           </Button>
         ))}
-        {shown.length < ids.length ? (
-          <Button variant="link" isInline onClick={() => setOpen(true)}>
-            and {formatNumber(ids.length - shown.length)} more
-          </Button>
-        ) : (
-          !event.complete && <span className="muster-subtle">not all named</span>
+        {hasMore && (
+          <span className="muster-subtle">{ids.length === 0 ? "not all named" : "and others"}</span>
         )}
       </span>
       <span>

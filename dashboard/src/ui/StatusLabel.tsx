@@ -1,17 +1,15 @@
 import { Label } from "@patternfly/react-core";
-import { statusOf, type Instance } from "../api/instances";
+import { statusOf, type Instance, type InstanceStatus } from "../api/instances";
 
-const COLORS = {
+const COLORS: Readonly<Record<InstanceStatus, "green" | "orange" | "red" | "blue" | "purple">> = {
   passing: "green",
   warning: "orange",
   critical: "red",
   draining: "blue",
   maintenance: "purple",
-  pending: "grey",
-  unchecked: "orange",
-} as const;
+};
 
-export function StatusLabel({ status }: { status: keyof typeof COLORS }) {
+export function StatusLabel({ status }: { status: InstanceStatus }) {
   return (
     <Label isCompact color={COLORS[status]}>
       {status}
@@ -36,11 +34,9 @@ export function InstanceStatusLabel({ instance }: { instance: Instance }) {
       </Label>
     );
   }
-  const status = statusOf(instance);
-  const isPresumed = status === "passing" && instance.unchecked !== undefined;
   return (
     <>
-      <StatusLabel status={isPresumed ? "unchecked" : status} />
+      <StatusLabel status={statusOf(instance)} />
       {instance.traffic.result === "kept" && (
         <span className="muster-subtle" title={`The ${instance.keptBy ?? "service"} is protected`}>
           {" "}

@@ -192,7 +192,9 @@ class StoreProducer {
                         // The audit log reports its own failures.
                         var unused = auditLog.get().record(withItems(entry));
                       },
-                      metrics, requests, contacts, rollbacks,
+                      metrics,
+                      requests,
+                      rollbacks,
                       worker),
                   new RestartProgress(
                       taskStore,

@@ -136,15 +136,11 @@ final class ServicesCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns a copy of the instances in which each one's traffic is a text such as "out (drained)",
-   * and its health says if no node can check it.
+   * Returns a copy of the instances in which each one's traffic is a text such as "out (drained)".
    */
   private static JsonNode withTrafficAsText(JsonNode instances) {
     JsonNode rows = instances.deepCopy();
     for (JsonNode row : rows) {
-      if (row.has("unchecked")) {
-        ((ObjectNode) row).put("health", row.path("health").asText() + " (unchecked)");
-      }
       JsonNode reason = row.at("/traffic/reason");
       ((ObjectNode) row)
           .put(

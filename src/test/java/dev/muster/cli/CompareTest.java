@@ -241,7 +241,6 @@ class CompareTest {
         """,
         exits(1, "nacos", "--nacos-namespace=dev").out.split("\nValues that ", -1)[0]);
     assertEquals("Bearer jwt", header(config.formatted("OPS", "b.yaml"), "Authorization"));
-    assertEquals(200, send("DELETE", "/ns/" + namespace + instance + "&ip=127.0.0.2&port=80", ""));
   }
 
   @Test

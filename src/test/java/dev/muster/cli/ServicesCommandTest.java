@@ -6,12 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.muster.cluster.Await;
-import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.history.HistoryRecorder;
 import dev.muster.discovery.history.ServiceRecord;
 import dev.muster.discovery.instance.Actor;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -21,7 +19,6 @@ import dev.muster.store.replicated.LocalStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -99,27 +96,6 @@ class ServicesCommandTest extends CliFixture {
     Await.until("the problem has gone", () -> problems("kind").isEmpty());
     assertContains("0 of 0 expected", ok("services", "cart", "--history").out());
     assertContains("need the name of a service", exits(1, "services", "--dismiss").err());
-  }
-
-  @Test
-  void anInstanceThatNoNodeCanCheckIsMarkedAndIsAProblem() throws IOException {
-    register("cart-1");
-    record();
-    assertFalse(ok("services", "cart").out().contains("unchecked"));
-    var key = new InstanceKey(namespace, "cart", "cart-1");
-    String output = InstanceStatus.CANNOT_CHECK + "not allowed";
-    new InstanceStatusWriter(store, () -> 0)
-        .update(
-            key,
-            store.local().tree().find(key.path()).stat().createdRevision(),
-            status -> status.withComponentOutput("check:web", output, 0))
-        .join();
-
-    assertContains("passing (unchecked)", ok("services", "cart").out());
-    assertEquals(
-        "not allowed", ok("services", "cart", "--json").json().at("/0/unchecked").asText());
-    assertEquals(List.of("instances-unchecked"), problems("kind"));
-    given().delete(api("/services/cart/instances/cart-1")).then().statusCode(200);
   }
 
   @Test

@@ -99,8 +99,7 @@ public final class CriticalReaper implements LeaderTask {
   }
 
   /**
-   * Returns whether a component has been critical for so long that its instance is removed. A check
-   * that no node can run removes nothing, because the instance may have recovered.
+   * Returns whether a component has been critical for so long that its instance is removed.
    *
    * @param ageMillis returns the time that has passed since a timestamp
    */
@@ -110,7 +109,6 @@ public final class CriticalReaper implements LeaderTask {
     return delayMillis != null
         && status != null
         && status.health() == Health.CRITICAL
-        && !status.cannotBeChecked()
         && ageMillis.applyAsLong(status.sinceMillis()) >= delayMillis;
   }
 

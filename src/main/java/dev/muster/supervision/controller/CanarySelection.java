@@ -23,9 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import dev.muster.supervision.run.Run;
 
 /**
  * Selects the canaries of a step: its share of each cohort's running processes, at least one, and
@@ -35,17 +33,17 @@ final class CanarySelection {
   private final RolloutPlan plan;
   private final Roster before;
   private final TrialRestarts restarts;
-  private final long nowMillis; private final Predicate<Run> hasStopped;
+  private final long nowMillis;
   private final Comparator<Observed> bestFirst;
   private final SortedMap<String, Roster.Entry> canaries = new TreeMap<>();
   private final SortedMap<Cohort, Integer> seats = new TreeMap<>();
 
-  private CanarySelection(Trial trial, long seed, long nowMillis, Predicate<Run> hasStopped) { this.hasStopped = hasStopped; this.plan = trial.plan();
+  private CanarySelection(Trial trial, long seed, long nowMillis) {
+    this.plan = trial.plan();
     this.before = trial.roster();
     this.restarts = trial.restarts();
     this.nowMillis = nowMillis;
     // One that awaits a restart for an earlier change would report the same for this one.
-    // One without an instance may have stopped since the leader last collected its contacts.
     // A new process comes before old ones, which a deployment is about to replace.
     this.bestFirst =
         Comparator.comparing(Observed::hasMissedChange)
@@ -53,7 +51,6 @@ final class CanarySelection {
             .thenComparing(each -> !mayBeCured(each))
             .thenComparing(each -> !each.isWell())
             .thenComparing(each -> !isRetested(each.member()))
-            .thenComparing(each -> !each.member().run().isRegistered())
             .thenComparing(each -> !restarts.manages(each.member()))
             .thenComparing(each -> each.member().exposure().awaitsRestart())
             .thenComparing(each -> !each.isNew())
@@ -75,9 +72,10 @@ final class CanarySelection {
   }
 
   /** Returns the roster that replaces the trial's. */
-  static Roster next(Trial trial, Findings findings, long seed, long nowMillis, Predicate<Run> hasStopped) { RolloutPlan plan = trial.plan();
+  static Roster next(Trial trial, Findings findings, long seed, long nowMillis) {
+    RolloutPlan plan = trial.plan();
     Roster before = trial.roster();
-    var selection = new CanarySelection(trial, seed, nowMillis, hasStopped);
+    var selection = new CanarySelection(trial, seed, nowMillis);
     // A rollout that selects by a hash keeps its clients, unless its promotion lacks a canary.
     boolean isStuck = plan.promotesNext() && findings.stepMillis() >= plan.stepMillis();
     boolean selects =
@@ -134,7 +132,7 @@ final class CanarySelection {
         pool.stream()
             .filter(each -> !each.member().isCanary() && !each.member().readsOnce())
             .filter(each -> each.standing() != Standing.STARTING || each.member().isRegistered())
-            .filter(each -> !hasStopped.test(each.member().run())).sorted(bestFirst)
+            .sorted(bestFirst)
             .toList();
     Set<String> started =
         cohort.startedWithChange().stream().map(Observed::client).collect(Collectors.toSet());

@@ -12,10 +12,7 @@ import dev.muster.config.delivery.DeliveryQuota;
 import dev.muster.config.reason.Reason;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.config.review.ChangeRule;
-import dev.muster.config.application.process.Contacts;
-import dev.muster.config.application.process.ProcessReaper;
 import dev.muster.config.rollout.ChangeRollout;
-import dev.muster.supervision.run.Run;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
@@ -69,7 +66,7 @@ public final class RolloutProgress implements LeaderTask {
   private final RolloutUpdates updates;
   private final RegisteredInstance.Decoder registry;
   private final ClusterClock clock;
-  private final Signals signals; private final Contacts contacts;
+  private final Signals signals;
   private final Executor worker;
   private final AutomaticRollback rollback;
   private Term term;
@@ -88,7 +85,7 @@ public final class RolloutProgress implements LeaderTask {
         clock,
         auditLog,
         (namespace, check, query) -> CompletableFuture.completedFuture(OptionalDouble.empty()),
-        RequestHistory.NONE, new Contacts(clock::monotonicMillis),
+        RequestHistory.NONE,
         new AutomaticRollback(store, new Secrets(MasterKeys.NONE)),
         Runnable::run);
   }
@@ -104,7 +101,8 @@ public final class RolloutProgress implements LeaderTask {
       ClusterClock clock,
       Consumer<AuditEntry> auditLog,
       MetricSource metrics,
-      RequestHistory requests, Contacts contacts, AutomaticRollback rollback,
+      RequestHistory requests,
+      AutomaticRollback rollback,
       Executor worker) {
     this.rollback = rollback;
     this.store = store;
@@ -112,7 +110,7 @@ public final class RolloutProgress implements LeaderTask {
     this.registry = registry;
     this.clock = clock;
     this.signals = new Signals(metrics, requests, clock);
-    this.contacts = contacts; this.worker = worker;
+    this.worker = worker;
     this.term = new Term(new LeaderTerm(0));
   }
 
@@ -129,13 +127,6 @@ public final class RolloutProgress implements LeaderTask {
   @Override
   public void tick(long termMillis) {
     term.tick(termMillis);
-  }
-
-  /** Returns whether a process without an instance has closed its poll. Its record ends much later. */
-  private boolean hasStopped(String namespace, Run run) {
-    return !run.isRegistered() && run.process() != null
-        && clock.ageMillis(run.start().millis()) >= 2 * ProcessReaper.ROUND_MILLIS
-        && contacts.isDisconnected(namespace, run.process());
   }
 
   /** Returns the latest round, which completes with its writes. */
@@ -294,7 +285,7 @@ public final class RolloutProgress implements LeaderTask {
       } else if (decision instanceof Decision.Step step) {
         return updates.step(fence, state, rollout, step.percent());
       } else if (decision instanceof Decision.Wait wait) {
-        Roster roster = CanarySelection.next(trial, findings, seed, clock.millis(), run -> hasStopped(rollout.namespace(), run)).storable();
+        Roster roster = CanarySelection.next(trial, findings, seed, clock.millis()).storable();
         queuedRevision = pace == Pace.QUEUED ? queuedRevision : state.revision();
         pace = wait.pace();
 

@@ -182,17 +182,12 @@ class NacosGrpcTest {
   void auditsARegistrationThatDisablesOrEnables(boolean ephemeral) {
     for (boolean enabled : List.of(true, false, true)) {
       var instance =
-          Map.of("ip", "192.0.2.1", "port", 80, "enabled", enabled, "ephemeral", ephemeral);
+          Map.of("ip", "127.0.0.1", "port", 80, "enabled", enabled, "ephemeral", ephemeral);
       client.request(
           "Instance",
           Map.of("serviceName", "cart", "type", "registerInstance", "instance", instance));
     }
     assertEquals(List.of("false", "true"), NacosHttpTest.auditedEnabled(namespace));
-    // A persistent instance would become a problem of the shared server, which may not probe it.
-    var instance = Map.of("ip", "192.0.2.1", "port", 80, "ephemeral", ephemeral);
-    client.request(
-        "Instance",
-        Map.of("serviceName", "cart", "type", "deregisterInstance", "instance", instance));
   }
 
   @Test

@@ -209,14 +209,11 @@ class NacosHttpTest {
 
   @Test
   void setsTheHealthOfAPersistentInstance() {
-    // The server may not probe this address.
-    String cart = "serviceName=cart&ip=192.0.2.1&port=80&ephemeral=false";
-    ok("POST", "v1/ns/instance", cart + "&weight=4");
-    ok("PUT", "v1/ns/health/instance", cart + "&healthy=false");
+    ok("POST", "v1/ns/instance", CART + "&ephemeral=false&weight=4");
+    ok("PUT", "v1/ns/health/instance", CART + "&healthy=false");
     assertEquals(List.of(false), hosts().getList("hosts.healthy"));
-    ok("PUT", "v1/ns/health/instance", cart + "&healthy=true");
+    ok("PUT", "v1/ns/health/instance", CART + "&healthy=true");
     assertEquals(List.of(4f), hosts().getList("hosts.findAll { it.healthy }.weight"));
-    ok("DELETE", "v1/ns/instance?" + cart, "");
   }
 
   @Test

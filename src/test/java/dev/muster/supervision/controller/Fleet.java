@@ -131,7 +131,8 @@ final class Fleet implements AutoCloseable {
           () -> now,
           event -> {},
           this::query,
-          (namespace, application, client) -> traffic.of(namespace, application, client), processes.contacts, rollbacks,
+          (namespace, application, client) -> traffic.of(namespace, application, client),
+          rollbacks,
           Runnable::run);
 
   Fleet(long tickMillis) {

@@ -75,9 +75,7 @@ public record HealthCheck(
         label,
         type,
         status.health(component),
-        result == null || result.output().equals(InstanceStatus.NOT_CHECKED)
-            ? ""
-            : result.output());
+        result == null || status.isUnchecked(component) ? "" : result.output());
   }
 
   private static HealthCheck of(CheckLabel label, String type, Health status, String output) {

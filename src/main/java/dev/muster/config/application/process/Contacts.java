@@ -45,14 +45,6 @@ public final class Contacts {
     return !all.isEmpty() && has(all.get(0), namespace, process);
   }
 
-  /**
-   * Returns whether one of Muster's own clients, which always has a poll open, had none on any node at the latest collection. A process that started after that has none either.
-   */
-  public boolean isDisconnected(String namespace, ClientProcess process) {
-    List<Sample> all = samples;
-    return process.identity().kind() == ProcessRecord.Kind.OWN && !all.isEmpty() && all.get(0).presence.isComplete() && !has(all.get(0), namespace, process);
-  }
-
   /** Returns whether no node has been in contact with a process for {@link #SILENCE_MILLIS}. */
   public boolean isSilent(String namespace, ClientProcess process) {
     List<Sample> all = samples;

@@ -17,14 +17,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a check's health when it differs from the stored one. Flap damping can delay a recovery. A
- * check that no node can run keeps its health, and its output says why. Confined to the runner's
- * thread.
+ * Writes a check's health when it differs from the stored one. Flap damping can delay a recovery.
+ * Confined to the runner's thread.
  */
 final class CheckStatusWriter {
   static final long RETRY_MILLIS = 1_000;
@@ -103,10 +101,6 @@ final class CheckStatusWriter {
     if (check.reporting || node == null || !node.data().equals(check.instance.stored())) {
       return;
     }
-    if (check.obstacle != null) {
-      writeObstacle(check, node, InstanceStatus.CANNOT_CHECK + check.obstacle);
-      return;
-    }
     Health stored = findStoredHealth(check, node);
     Health health = check.thresholds.health();
     Health storedHealth = stored == null ? Health.PASSING : stored;
@@ -121,38 +115,18 @@ final class CheckStatusWriter {
       damped.add(check);
       return;
     }
-    String component = component(check);
-    String output = check.output.isEmpty() ? InstanceStatus.NOT_CHECKED : check.output;
-    write(
-        check,
-        node,
-        status -> {
-          long nowMillis = clockMillis.getAsLong();
-          // A missing component counts as passing, so a first pass changes only the output.
-          return status
-              .withComponentHealth(component, health, output, nowMillis)
-              .withComponentOutput(component, output, nowMillis);
-        });
-  }
-
-  private void writeObstacle(OwnedCheck check, Node node, String output) {
-    UnaryOperator<InstanceStatus> change =
-        status -> status.withComponentOutput(component(check), output, clockMillis.getAsLong());
-    InstanceStatus stored = InstanceStatus.of(node);
-    if (!change.apply(stored).equals(stored)) {
-      write(check, node, change);
-    }
+    check.reporting = true;
+    write(check, node, health);
   }
 
   /**
-   * Returns whether a probe has confirmed a health that was only presumed, so that its output is
-   * worth storing.
+   * Returns whether the first probe confirmed the initial health, so that its output is worth
+   * storing.
    */
   private static boolean isFirstResult(OwnedCheck check, Node node, Health health) {
     return check.lastResult == health
         && !check.output.isEmpty()
-        && (findStoredHealth(check, node) == null
-            || InstanceStatus.of(node).isUnchecked(component(check)));
+        && InstanceStatus.of(node).isUnchecked(component(check));
   }
 
   /** Returns whether flap damping still delays a recovery. */
@@ -169,16 +143,18 @@ final class CheckStatusWriter {
   }
 
   /** Writes a result, unless the registration changes first and may then have another target. */
-  private void write(OwnedCheck check, Node node, UnaryOperator<InstanceStatus> change) {
+  private void write(OwnedCheck check, Node node, Health health) {
     InstanceKey key = check.instance.key();
-    check.reporting = true;
+    String component = component(check);
+    String output = check.output.isEmpty() ? InstanceStatus.NOT_CHECKED : check.output;
     var unused =
         statusWriter
             .update(
                 key,
                 check.instance.createdRevision(),
                 List.of(new Guard.Version(key.path(), node.stat().version())),
-                change)
+                status ->
+                    status.withComponentHealth(component, health, output, clockMillis.getAsLong()))
             .whenComplete(
                 (outcome, failed) ->
                     runnerThread.accept(

@@ -1,6 +1,7 @@
 package dev.muster.discovery.health.runner;
 
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
@@ -106,7 +107,7 @@ final class CheckedInstances implements AutoCloseable {
     for (var service : InstanceKey.allServices(state).entrySet()) {
       for (var instance : InstanceKey.instances(service.getValue()).entrySet()) {
         // Validating a key costs more than this test, and most instances have no checks.
-        if (CheckedInstance.hasChecks(instance.getValue())) {
+        if (StoredInstance.hasChecks(instance.getValue().data())) {
           InstanceKey key = InstanceKey.of(service.getKey().child(instance.getKey()));
           set(key, instance.getValue());
           removed.remove(key);
@@ -122,7 +123,6 @@ final class CheckedInstances implements AutoCloseable {
     if (before != null
         && node != null
         && before.createdRevision() == node.stat().createdRevision()
-        && before.hasNacosCheck() == NacosCheck.appliesTo(node)
         && before.stored().equals(node.data())) {
       return; // The registration is unchanged.
     }
@@ -138,11 +138,11 @@ final class CheckedInstances implements AutoCloseable {
   }
 
   private static @Nullable CheckedInstance decode(InstanceKey key, Node node) {
-    if (!CheckedInstance.hasChecks(node)) {
+    if (!StoredInstance.hasChecks(node.data())) {
       return null;
     }
     try {
-      return CheckedInstance.of(key, node);
+      return CheckedInstance.of(key, node.stat().createdRevision(), node.data());
     } catch (InvalidInstanceException | UncheckedIOException e) {
       LOG.warnf("Skipping the checks of %s, written by an incompatible version: %s", key, e);
       return null;

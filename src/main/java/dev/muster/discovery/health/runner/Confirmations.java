@@ -25,9 +25,6 @@ final class Confirmations {
   /** How often the failures of a critical check are confirmed. */
   static final long REPEAT_MILLIS = 60_000;
 
-  /** How long no node must have a result before that is stored. One stall is no problem. */
-  static final long NO_RESULT_MILLIS = 15_000;
-
   /** One dispute means little, because the target may have started between the two probes. */
   private static final int DISPUTES_MIN = 2;
 
@@ -63,11 +60,11 @@ final class Confirmations {
     opinions.add(self, own);
     if (opinions.isDecided()) {
       forget(check);
-      count(check, own, opinions, 1);
+      count(check, opinions, 1);
     } else if (check.confirmation != null) {
       check.confirmation.probes += opinions.hasFailure() ? 1 : 0;
     } else if (reachableNodes.size() == 1 || (opinions.hasFailure() && isKnownToFail(check))) {
-      count(check, own, opinions, 1);
+      count(check, opinions, 1);
     } else {
       List<String> peers = CheckPlacement.backups(reachableNodes, check.hash);
       check.confirmation = new Confirmation(check, own, opinions, peers);
@@ -94,25 +91,16 @@ final class Confirmations {
     return check.elapsedMillis > defaultMillis ? slow : quick;
   }
 
-  private void count(OwnedCheck check, ProbeResult own, Opinions opinions, int probes) {
+  private void count(OwnedCheck check, Opinions opinions, int probes) {
     ProbeResult.Completed result = opinions.result();
     if (result != null) {
-      check.noResultSinceMillis = null;
-      check.obstacle = null;
       check.output = result.output();
       check.lastResult = result.health();
       for (int i = 0; i < probes; i++) {
         check.thresholds.observe(result.health());
       }
-    } else if (check.noResultSinceMillis == null) {
-      check.noResultSinceMillis = clock.nowMillis();
-      return;
-    } else if (clock.nowMillis() - check.noResultSinceMillis < NO_RESULT_MILLIS) {
-      return;
-    } else if (check.obstacle == null) {
-      check.obstacle = own.output();
+      statusWriter.writeIfChanged(check);
     }
-    statusWriter.writeIfChanged(check);
   }
 
   /** Discards what the other nodes have said about a check, and what they are yet to say. */
@@ -193,7 +181,7 @@ final class Confirmations {
         check.confirmation = null;
         // If this node has stalled, that may be why the others seem not to respond.
         if (clock.stalledMillis() == stalledBeforeMillis) {
-          count(check, own, opinions, probes);
+          count(check, opinions, probes);
         }
       }
     }
@@ -203,11 +191,11 @@ final class Confirmations {
           && response.health() != Health.CRITICAL) {
         check.confirmedMillis = null;
         onDisputed(peer, response.health());
-        count(check, own, opinions, 1);
+        count(check, opinions, 1);
       } else {
         check.confirmedMillis = clock.nowMillis();
         endDispute(check);
-        count(check, own, opinions, probes);
+        count(check, opinions, probes);
       }
     }
 

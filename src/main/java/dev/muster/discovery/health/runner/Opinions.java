@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A response of the target decides. With {@code secondOpinion}, a critical one is a failure.
  *   <li>A failure decides once a second node has failed too.
- *   <li>If no node is left to ask, the first failure stands. A node that cannot or may not probe
- *       says nothing about the instance.
+ *   <li>If no node is left to ask, the first failure stands, or else the first refusal.
  * </ul>
  */
 final class Opinions {
@@ -21,6 +20,7 @@ final class Opinions {
   private final boolean doubtsResponses;
   private @Nullable Opinion decision;
   private @Nullable Opinion failure;
+  private @Nullable Opinion refusal;
 
   Opinions(boolean doubtsResponses) {
     this.doubtsResponses = doubtsResponses;
@@ -35,6 +35,8 @@ final class Opinions {
       }
     } else if (result instanceof ProbeResult.Unanswered) {
       addFailure(node, result.output());
+    } else if (result instanceof ProbeResult.Refused && refusal == null) {
+      refusal = new Opinion(node, Health.CRITICAL, result.output());
     }
   }
 
@@ -57,7 +59,7 @@ final class Opinions {
 
   /** Returns the result that stands if no further node is asked, or null if there is none. */
   ProbeResult.@Nullable Completed result() {
-    Opinion stands = decision != null ? decision : failure;
+    Opinion stands = decision != null ? decision : failure != null ? failure : refusal;
     return stands == null
         ? null
         : new ProbeResult.Completed(stands.health, stands.nodes + ": " + stands.output);

@@ -67,7 +67,6 @@ final class InstanceSchemas {
       @Nullable Number ttlSeconds,
       Health health,
       @Nullable String reason,
-      @Nullable String unchecked,
       InstanceTraffic traffic,
       @Nullable Boolean kept,
       @Schema(enumeration = {"service", "zone"}) @Nullable String keptBy,

@@ -142,15 +142,24 @@ class ConfirmationsTest extends CheckRunnerFixture {
         owner("a", "port").name + " and " + backups.get(3).name + ": no route", output("a"));
   }
 
-  @Test
-  void theFirstFailureStandsIfNoOtherNodeHasAResult() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theFirstFailureOrRefusalStandsIfNoOtherNodeHasAResult(boolean refuses) {
     startWithPassingInstance(3, tcp("port"));
     NodeUnderTest owner = owner("a", "port");
-    owner.fault = NO_ROUTE;
+    owner.fault = refuses ? REFUSED : NO_ROUTE;
     backups("a", "port").get(0).fault = REFUSED;
     backups("a", "port").get(1).isFrozen = true;
     millisUntil(Health.CRITICAL, "a");
     assertEquals(owner.name + ": " + owner.fault.output(), output("a"));
+  }
+
+  @Test
+  void theHealthStaysIfNoNodeCanProbe() {
+    startWithPassingInstance(3, tcp("port"));
+    results.put(ADDRESS, NO_DNS);
+    advance(10 * INTERVAL);
+    assertEquals(Health.PASSING, status("a").health());
   }
 
   @ParameterizedTest
