@@ -186,7 +186,9 @@ test(
       await openTeamWindow(),
       await env.openWindow(),
     ];
-    const live = ({ page }: BrowserWindow) => page.getByText("Live", { exact: true });
+    // The page Events has a tab of that name.
+    const live = ({ page }: BrowserWindow) =>
+      page.getByText("Live", { exact: true }).and(page.locator(":not([role=tab] *)"));
     const calm = team.page.getByText("Nothing needs attention");
     const agreement = admin.page.getByText("n1, n2 and n3 have the same state");
     await admin.go("/cluster");

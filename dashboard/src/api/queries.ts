@@ -70,6 +70,8 @@ export function pollEvery(millis: number): (query: QueryWithError) => number | f
 
 /** A lost quorum outlasts the retries. {@link refetchOnChanges} repeats the query when it returns. */
 function isTransient(problem: ApiProblem): boolean {
+  // The dry run of a dialog's previous options may still be running.
+  if (problem.code === "too-many-transfers") return true;
   return problem.status === 0 || (problem.status === 503 && !isCutOff());
 }
 
