@@ -82,7 +82,7 @@ class AuditCoverageTest {
           putBridge previewBridge syncBridge deleteBridge supersedeNamespace resumeNamespace \
           putSource previewSource syncSource notifySource deleteSource testWebhook \
           endBake dismissOutage endProtection endProtectionOfZone changePassword \
-          continueApplicationRestarts"""
+          continueApplicationRestarts resendWebhookDelivery"""
               .split(" ", -1));
 
   /**
@@ -136,6 +136,7 @@ class AuditCoverageTest {
     deletePrometheus | | | putPrometheus
     putWebhook | | {"url":"{url}"} |
     deleteWebhook | | | putWebhook
+    retryWebhook | | | putWebhook
     putService | | {"owner":"a"} |
     deleteService | | | putService
     putWeights | | {"weights":[]} | putService

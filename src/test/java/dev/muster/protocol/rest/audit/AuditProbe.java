@@ -40,7 +40,7 @@ record AuditProbe(ReplicatedStore store, String adminToken) {
   /** The item that most requests address, and its content where it is a secret. */
   static final String ITEM = "web/application.yml";
 
-  static final String SECRET = "a: hunter2";
+  static final String SECRET = "a: probed7";
 
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -169,7 +169,7 @@ record AuditProbe(ReplicatedStore store, String adminToken) {
         .filter(version -> before.contains(version) != after.contains(version))
         .forEach(version -> changed.add(resource(namespace, version.item)));
     boolean hasSecret =
-        Stream.of("hunter2", Base64.getEncoder().encodeToString(SECRET.getBytes(UTF_8)))
+        Stream.of("probed7", Base64.getEncoder().encodeToString(SECRET.getBytes(UTF_8)))
             .anyMatch(response.body()::contains);
     return new Effects(
         response,
