@@ -147,7 +147,7 @@ final class PasswordStory {
     admin(
         "PUT",
         base + "/services/cart/instances/cart-1",
-        Map.of("address", "127.0.0.1", "port", port, "checks", List.of(check)));
+        Map.of("address", "127.0.0.1", "port", port, "ttlSeconds", 600, "checks", List.of(check)));
     admin(
         "PUT",
         "/access/users/" + shop,
