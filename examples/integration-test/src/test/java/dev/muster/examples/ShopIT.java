@@ -96,7 +96,7 @@ class ShopIT {
     Process stand = shop.startKiosk("stand", port);
     try {
       await()
-          .atMost(Duration.ofSeconds(120))
+          .atMost(Duration.ofMinutes(2))
           .ignoreExceptions()
           .untilAsserted(
               () -> Shop.at(port).get("/").then().body("greeting", equalTo(TextJourney.TEXT)));
