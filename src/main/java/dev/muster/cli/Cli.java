@@ -1,12 +1,43 @@
 package dev.muster.cli;
 
+import dev.muster.cli.access.RoleCommands;
+import dev.muster.cli.access.TokenCommands;
+import dev.muster.cli.access.UserCommands;
+import dev.muster.cli.api.CliException;
+import dev.muster.cli.api.ConnectionOptions;
+import dev.muster.cli.api.ExitCodes;
+import dev.muster.cli.app.AppCommands;
+import dev.muster.cli.app.RestartCommands;
+import dev.muster.cli.change.ChangesCommand;
+import dev.muster.cli.change.RequestCommands;
+import dev.muster.cli.change.RollbackCommand;
+import dev.muster.cli.change.RolloutCommands;
+import dev.muster.cli.cluster.BackupCommands;
+import dev.muster.cli.cluster.ClusterCommand;
+import dev.muster.cli.cluster.DoctorCommand;
+import dev.muster.cli.cluster.RestoreCommands;
+import dev.muster.cli.cluster.ServerCommand;
+import dev.muster.cli.cluster.SetupCommand;
+import dev.muster.cli.config.ApplyCommand;
+import dev.muster.cli.config.ConfigCommands;
+import dev.muster.cli.config.NamespaceCommands;
+import dev.muster.cli.config.PromoteCommand;
+import dev.muster.cli.discovery.DrainCommand;
+import dev.muster.cli.discovery.ServicesCommand;
+import dev.muster.cli.lock.LockCommand;
+import dev.muster.cli.migrate.BridgeCommands;
+import dev.muster.cli.migrate.CompareCommands;
+import dev.muster.cli.migrate.MigrateCommands;
+import dev.muster.cli.migrate.ZooKeeperCommands;
+import dev.muster.cli.output.Terminal;
+import dev.muster.cli.plan.PlanText;
+import dev.muster.cli.run.RunCommand;
+import dev.muster.cli.source.SourceCommands;
+import dev.muster.cli.sync.SyncCommand;
 import dev.muster.file.Platform;
 import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,9 +57,6 @@ import picocli.CommandLine.ScopeType;
     description = "Runs and manages Muster.",
     synopsisSubcommandLabel = "COMMAND")
 public final class Cli {
-  /** The exit code of a command that ran but found a harm, a difference, a timeout or a fault. */
-  static final int EXIT_CHECK_FAILED = 3;
-
   @Mixin final ConnectionOptions connection;
   @Mixin final Terminal terminal;
 
@@ -48,7 +76,7 @@ public final class Cli {
   private final List<Object> subcommands;
 
   /** Creates the commands. {@code server} runs a node until it stops. */
-  Cli(
+  public Cli(
       Map<String, String> environment,
       PrintStream out,
       PrintStream err,
@@ -117,14 +145,14 @@ public final class Cli {
         .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))
         .setExecutionExceptionHandler(
             (failure, command, parsed) -> {
-              CliException error = describe(failure);
+              CliException error = CliException.of(failure);
               if (error.problem().has("transfer")) {
                 PlanText.print(terminal, error.problem().path("transfer"));
               }
               terminal.error(error);
               NameSuggestion.show(connection, terminal, command.getParseResult(), error);
               return error.hasCode("harmful-change")
-                  ? EXIT_CHECK_FAILED
+                  ? ExitCodes.CHECK_FAILED
                   : CommandLine.ExitCode.SOFTWARE;
             });
     commands
@@ -178,7 +206,7 @@ public final class Cli {
     return new Cli(System.getenv(), out, System.err, attached, server).execute(arguments);
   }
 
-  int execute(String... arguments) {
+  public int execute(String... arguments) {
     configure(List.of(arguments));
     int code = commands.execute(arguments);
     if (code == 0 && terminal.isClosed()) {
@@ -191,20 +219,5 @@ public final class Cli {
   @Command(description = "Print a completion script for bash and zsh.")
   void completion() {
     terminal.content(AutoComplete.bash("muster", commands).getBytes(StandardCharsets.UTF_8));
-  }
-
-  static CliException describe(Throwable failure) {
-    if (failure instanceof CliException known) {
-      return known;
-    }
-    if (failure instanceof UncheckedIOException && failure.getCause() != null) {
-      return describe(failure.getCause());
-    }
-    String kind =
-        failure instanceof NoSuchFileException
-            ? "No such file or directory: "
-            : failure instanceof AccessDeniedException ? "Permission denied: " : "";
-    return new CliException(
-        kind + Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
   }
 }

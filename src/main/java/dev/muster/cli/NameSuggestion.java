@@ -1,6 +1,11 @@
 package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.cli.api.ApiClient;
+import dev.muster.cli.api.ApiRequest;
+import dev.muster.cli.api.CliException;
+import dev.muster.cli.api.ConnectionOptions;
+import dev.muster.cli.output.Terminal;
 import dev.muster.error.EditDistance;
 import java.io.IOException;
 import java.util.Comparator;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.cli.api.ApiClient;
+import dev.muster.cli.output.Terminal;
 import io.restassured.RestAssured;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,41 +21,41 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs commands against the test server, in a new namespace for each test. */
-abstract class CliFixture {
+public abstract class CliFixture {
   private static final AtomicInteger NAMESPACES = new AtomicInteger();
 
-  final Map<String, String> environment = new HashMap<>();
-  String namespace;
-  Path directory;
-  Terminal.Attached attached = new Terminal.Attached(false, true);
+  public final Map<String, String> environment = new HashMap<>();
+  public String namespace;
+  public Path directory;
+  public Terminal.Attached attached = new Terminal.Attached(false, true);
 
-  record Run(int exit, String out, String err) {
-    JsonNode json() throws IOException {
+  public record Run(int exit, String out, String err) {
+    public JsonNode json() throws IOException {
       return ApiClient.JSON.readTree(out);
     }
   }
 
   @BeforeEach
-  void createNamespace(@TempDir Path temporary) {
+  protected void createNamespace(@TempDir Path temporary) {
     directory = temporary;
     namespace = "cli-" + NAMESPACES.incrementAndGet();
     environment.putAll(Map.of("MUSTER_URL", url(), "MUSTER_NAMESPACE", namespace));
     ok("namespace", "create", namespace);
   }
 
-  static String url() {
+  public static String url() {
     return "http://127.0.0.1:" + RestAssured.port;
   }
 
-  String api(String path) {
+  protected String api(String path) {
     return "/api/v1/namespaces/" + namespace + path;
   }
 
-  Run run(ByteArrayOutputStream out, String... arguments) {
+  protected Run run(ByteArrayOutputStream out, String... arguments) {
     return run(out, new ByteArrayOutputStream(), arguments);
   }
 
-  Run run(ByteArrayOutputStream out, ByteArrayOutputStream err, String... arguments) {
+  protected Run run(ByteArrayOutputStream out, ByteArrayOutputStream err, String... arguments) {
     int exit =
         new Cli(
                 environment,
@@ -65,27 +67,27 @@ abstract class CliFixture {
     return new Run(exit, out.toString(UTF_8), err.toString(UTF_8));
   }
 
-  Run exits(int code, String... arguments) {
+  protected Run exits(int code, String... arguments) {
     Run run = run(new ByteArrayOutputStream(), arguments);
     assertEquals(code, run.exit, run::toString);
     return run;
   }
 
-  Run ok(String... arguments) {
+  protected Run ok(String... arguments) {
     return exits(0, arguments);
   }
 
-  CompletableFuture<Run> background(ByteArrayOutputStream out, String... arguments) {
+  protected CompletableFuture<Run> background(ByteArrayOutputStream out, String... arguments) {
     return CompletableFuture.supplyAsync(
         () -> run(out, arguments), task -> new Thread(task).start());
   }
 
-  String file(String name, String content) throws IOException {
+  protected String file(String name, String content) throws IOException {
     Files.createDirectories(directory.resolve(name).getParent());
     return Files.writeString(directory.resolve(name), content).toString();
   }
 
-  static void assertContains(String expected, String actual) {
+  public static void assertContains(String expected, String actual) {
     assertTrue(actual.contains(expected), actual);
   }
 }

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.CliFixture.Run;
+import dev.muster.cli.api.ApiClient;
+import dev.muster.cli.cluster.DoctorCommand;
 import dev.muster.cluster.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.ByteArrayOutputStream;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.CliFixture.Run;
+import dev.muster.cli.output.Terminal;
 import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterCluster;
 import dev.muster.cluster.MusterProcess;

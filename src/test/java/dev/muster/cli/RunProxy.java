@@ -3,6 +3,7 @@ package dev.muster.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.muster.cli.api.ApiClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,24 +24,24 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Relays requests to a node, but lets a test decide on permits, health checks and outages. */
-final class RunProxy implements AutoCloseable {
+public final class RunProxy implements AutoCloseable {
   private static final Set<String> HOP_HEADERS =
       Set.of("host", "connection", "content-length", "transfer-encoding");
 
   /** The method and the last path segment of each relayed request. */
-  final List<String> requests = new CopyOnWriteArrayList<>();
+  public final List<String> requests = new CopyOnWriteArrayList<>();
 
-  final List<JsonNode> consents = new CopyOnWriteArrayList<>();
-  volatile Predicate<JsonNode> permits = consent -> false;
-  volatile BooleanSupplier isHealthy = () -> true;
-  volatile boolean isDown;
+  public final List<JsonNode> consents = new CopyOnWriteArrayList<>();
+  public volatile Predicate<JsonNode> permits = consent -> false;
+  public volatile BooleanSupplier isHealthy = () -> true;
+  public volatile boolean isDown;
 
   private final HttpServer server =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final HttpClient http = ApiClient.client(null);
 
-  RunProxy(URI node) throws IOException {
+  public RunProxy(URI node) throws IOException {
     server.setExecutor(threads);
     server.createContext(
         "/healthz", exchange -> respond(exchange, isHealthy.getAsBoolean() ? 200 : 500, ""));
@@ -60,7 +61,7 @@ final class RunProxy implements AutoCloseable {
     server.start();
   }
 
-  int port() {
+  public int port() {
     return server.getAddress().getPort();
   }
 

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
+import dev.muster.cli.output.RestartText;
+import dev.muster.cli.wait.ProgressText;
 import dev.muster.config.reason.ReasonKind;
 import dev.muster.service.problem.ProblemKind;
 import dev.muster.service.problem.ProblemKind.Scope;

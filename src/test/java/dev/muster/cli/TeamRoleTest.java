@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.muster.cli.output.Terminal;
 import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
@@ -37,7 +38,7 @@ class TeamRoleTest extends CliFixture {
   private String files;
 
   @Override
-  Run run(ByteArrayOutputStream out, String... arguments) {
+  protected Run run(ByteArrayOutputStream out, String... arguments) {
     if (admin == null) {
       Path file = data.resolve("admin-token");
       Await.until("the first token exists", () -> Files.exists(file));

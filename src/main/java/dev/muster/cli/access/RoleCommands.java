@@ -1,0 +1,83 @@
+package dev.muster.cli.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.cli.api.ApiRequest;
+import dev.muster.cli.api.CliException;
+import dev.muster.cli.api.ConnectionOptions;
+import dev.muster.cli.output.Terminal;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "role", description = "Manage roles and their grants.")
+public record RoleCommands(ConnectionOptions connection, Terminal terminal) {
+  @Command(description = "List roles.")
+  void list() throws IOException {
+    JsonNode all = connection.open().json(new ApiRequest("GET", "access", "roles")).path("roles");
+    terminal.result(all, Terminal.table(all, "name", "builtIn", "holders", "description"));
+  }
+
+  @Command(description = "Show a role's grants.")
+  void get(@Parameters(paramLabel = "NAME") String name) throws IOException {
+    send(role("GET", name));
+  }
+
+  @Command(description = "Create a role, or replace its grants, holders and description.")
+  void put(
+      @Parameters(paramLabel = "NAME") String name,
+      @Option(
+              names = "--grant",
+              required = true,
+              paramLabel = "VERBS:ADDRESS",
+              description = "For example read,publish:/namespaces/shop. Can be repeated.")
+          List<String> grants,
+      @Option(
+              names = "--holder",
+              paramLabel = "PRINCIPAL",
+              description = "An external identity, such as group:shop-devs. Can be repeated.")
+          @Nullable List<String> holders,
+      @Option(names = "--description", defaultValue = "", paramLabel = "TEXT") String description)
+      throws IOException {
+    send(
+        role("PUT", name)
+            .json(
+                Map.of(
+                    "description",
+                    description,
+                    "grants",
+                    grants.stream().map(RoleCommands::grant).toList(),
+                    "holders",
+                    holders == null ? List.of() : holders)));
+  }
+
+  @Command(description = "Delete a role that no token or user has.")
+  void delete(@Parameters(paramLabel = "NAME") String name) throws IOException {
+    terminal.result(connection.open().json(role("DELETE", name)), "Deleted role " + name + ".");
+  }
+
+  private static Map<String, Object> grant(String text) {
+    String[] parts = text.split(":", 2);
+    if (parts.length < 2) {
+      throw new CliException(
+          "'" + text + "' is not a grant such as read,publish:/namespaces/shop.");
+    }
+    return Map.of("verbs", List.of(parts[0].split(",", -1)), "on", parts[1]);
+  }
+
+  private static ApiRequest role(String method, String name) {
+    return new ApiRequest(method, "access", "roles", name);
+  }
+
+  private void send(ApiRequest request) throws IOException {
+    JsonNode role = connection.open().json(request);
+    terminal.result(
+        role,
+        Terminal.details(role, "name", "description", "holders")
+            + "\n"
+            + Terminal.table(role.path("grants"), "verbs", "on"));
+  }
+}

@@ -1,0 +1,134 @@
+package dev.muster.cli.config;
+
+import dev.muster.cli.api.ApiRequest;
+import dev.muster.cli.api.CliException;
+import dev.muster.cli.api.ConnectionOptions;
+import dev.muster.cli.output.Terminal;
+import dev.muster.cli.plan.AttributionOptions;
+import dev.muster.cli.plan.PlanOptions;
+import dev.muster.store.core.Limits;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "apply",
+    description = "Publish a directory's files as items, after validating all of them.")
+public final class ApplyCommand implements Callable<Integer> {
+  private static final Pattern METADATA_FILE = Pattern.compile("\\.muster\\.ya?ml");
+
+  @Parameters(paramLabel = "DIR")
+  Path directory = Path.of(".");
+
+  @Option(names = "--prune", description = "Delete items that have no file, except secrets.")
+  boolean prune;
+
+  @Option(names = "--under", paramLabel = "FOLDER", description = "Apply to this folder only.")
+  @Nullable String under;
+
+  @Option(
+      names = "--invalid",
+      paramLabel = "reject|keep",
+      description = "With keep, store files that do not parse and skip oversized ones.")
+  String invalid = "reject";
+
+  @Mixin CharsetOption charset = new CharsetOption();
+  @Mixin PlanOptions plan = new PlanOptions();
+  @Mixin AttributionOptions attribution = new AttributionOptions();
+
+  private final ConnectionOptions connection;
+  private final Terminal terminal;
+
+  public ApplyCommand(ConnectionOptions connection, Terminal terminal) {
+    this.connection = connection;
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    if (!Files.isDirectory(directory)) {
+      throw new CliException(directory + " is not a directory.");
+    }
+    var archive = new ByteArrayOutputStream();
+    try (var zip = new ZipOutputStream(archive)) {
+      // With --prune, the server refuses the deletions instead.
+      if (add(zip, directory, "") == 0 && !prune) {
+        throw new CliException(directory + " has no files.");
+      }
+    }
+    byte[] bytes = archive.toByteArray();
+    BodyPublisher upload =
+        BodyPublishers.ofInputStream(
+            () ->
+                terminal.withProgress("Uploading", bytes.length, new ByteArrayInputStream(bytes)));
+    ApiRequest request =
+        attribution
+            .applyTo(connection.request("POST", "import"))
+            .param("format", "directory")
+            .param("mode", prune ? "mirror" : "merge")
+            .param("under", under)
+            // Always sent: a server that would ignore the secret flags in the metadata rejects it.
+            .param("invalid", invalid)
+            .header("Content-Type", "application/zip")
+            .body(BodyPublishers.fromPublisher(upload, bytes.length));
+    return plan.runWithNotice(connection, terminal, charset.applyTo(request));
+  }
+
+  /** Adds the files in a folder, of the hidden ones only metadata, and counts the items. */
+  private int add(ZipOutputStream zip, Path folder, String prefix) throws IOException {
+    int count = 0;
+    try (Stream<Path> entries = Files.list(folder)) {
+      for (Path entry : entries.sorted().toList()) {
+        String name = entry.getFileName().toString();
+        boolean isMetadata = METADATA_FILE.matcher(name).matches();
+        if (name.startsWith(".") && !isMetadata && !isInExport(prefix)) {
+          continue;
+        }
+        if (name.contains("\uFFFD")) {
+          throw new CliException("Cannot decode the name of " + entry + ". Use a UTF-8 locale.");
+        }
+        if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+          count += add(zip, entry, prefix + name + "/");
+        } else if (!Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)) {
+          // Following a link could publish any local file, and skipping it could prune its item.
+          throw new CliException(
+              entry + " is a link or a special file. Replace it with a regular file.");
+        } else if (Files.size(entry) > Limits.NODE_DATA_BYTES_MAX && !"keep".equals(invalid)) {
+          throw new CliException(
+              "%s exceeds the item limit of %d bytes. Use --invalid=keep to skip it."
+                  .formatted(entry, Limits.NODE_DATA_BYTES_MAX));
+        } else {
+          zip.putNextEntry(new ZipEntry(prefix + name));
+          try (var content = Files.newInputStream(entry)) {
+            // One byte over the limit is enough for the server to skip the file.
+            zip.write(content.readNBytes(Limits.NODE_DATA_BYTES_MAX + 1));
+          }
+          count += isMetadata ? 0 : 1;
+        }
+      }
+    }
+    return count;
+  }
+
+  /** Returns whether a folder has the items of an unpacked export, some of which may be hidden. */
+  private boolean isInExport(String prefix) {
+    int items = ('/' + prefix).indexOf("/items/");
+    return items >= 0
+        && Files.exists(directory.resolve(prefix.substring(0, items) + "muster.json"));
+  }
+}

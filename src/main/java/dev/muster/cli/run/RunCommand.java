@@ -1,0 +1,199 @@
+package dev.muster.cli.run;
+
+import dev.muster.cli.api.ApiClient;
+import dev.muster.cli.api.ApiRequest;
+import dev.muster.cli.api.CliException;
+import dev.muster.cli.api.ConnectionOptions;
+import dev.muster.cli.output.Terminal;
+import dev.muster.cli.reader.ApplicationTypo;
+import dev.muster.concurrent.ExponentialBackoff;
+import dev.muster.config.effective.layer.LayerName;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Chooses the values for each start of a program: the served ones, or else the last that ran. */
+@Command(
+    name = "run",
+    description = "Run a program with its configuration in environment variables.",
+    showEndOfOptionsDelimiterInUsageHelp = true)
+public final class RunCommand implements Callable<Integer> {
+  private static final String PROTECTION = "encrypt the cache";
+
+  @Mixin final RunOptions options = new RunOptions();
+
+  private final ConnectionOptions connection;
+  private final Terminal terminal;
+
+  /** The variables with which starts have failed since the last permit, and how. */
+  private final Map<Map<String, String>, String> failures = new HashMap<>();
+
+  /** The last values that ran. */
+  private @Nullable RunValues proven;
+
+  public RunCommand(ConnectionOptions connection, Terminal terminal) {
+    this.connection = connection;
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    options.validate();
+    ApiClient api = connection.open();
+    RunCache cache = new RunCache(connection, options, terminal);
+    proven =
+        cache
+            .read()
+            .map(saved -> RunVariables.of(saved, options, connection))
+            .filter(values -> values.problem() == null)
+            .orElse(null);
+    try (var signals = new RunSignals(options.forwardsSighup, terminal)) {
+      OptionalInt exitCode = OptionalInt.empty();
+      for (boolean isSuccessor = false; exitCode.isEmpty(); isSuccessor = true) {
+        RunClient client = new RunClient(api, connection, options, terminal);
+        if (!isSuccessor) {
+          checkPort(client, signals);
+        }
+        exitCode = runOnce(client, read(client, isSuccessor), cache, signals);
+      }
+      return exitCode.getAsInt();
+    }
+  }
+
+  /**
+   * Fails if the program of a killed wrapper may still have the port. This precedes the first read,
+   * so no change is blamed. Where programs end with their wrappers, the other process may well be a
+   * proxy, and causes only a warning.
+   */
+  private void checkPort(RunClient client, RunSignals signals) throws InterruptedException {
+    if (new RunHealth(client).passesWithoutProgram()) {
+      String problem =
+          "Another process already answers the health check of "
+              + (options.port == null ? options.health : "port " + options.port);
+      if (!signals.preventsOrphans()) {
+        throw new CliException(problem + ". Stop it first.");
+      }
+      client.note("Warning: " + problem + ".");
+    }
+  }
+
+  /**
+   * Reads the values for a start, or returns null to use the last that ran. Without those, it waits
+   * through an outage.
+   *
+   * @param isSuccessor whether the program was stopped for this start, so that no error may keep it
+   *     down
+   */
+  private @Nullable RunValues read(RunClient client, boolean isSuccessor)
+      throws InterruptedException {
+    for (int attempt = 0; ; attempt++) {
+      try {
+        // A node without a quorum can still serve its last state.
+        ApiRequest request = client.effective();
+        RunValues values = client.read(attempt == 0 ? request.linearizable() : request.local());
+        if (!isSuccessor) {
+          ApplicationTypo.check(
+              client.api, connection, options.app, values.response().revisions().keySet());
+        }
+        return values;
+      } catch (CliException e) {
+        boolean isOutage = e.isTransient() || e.hasStatus(500);
+        // An election must not turn a permitted restart into one on the old values.
+        boolean triesAgain = isSuccessor && isOutage && attempt == 0;
+        if (proven != null && !triesAgain && (isSuccessor || isOutage || e.hasStatus(404))) {
+          client.note("Starting with the last values that ran. " + e.getMessage());
+          return null;
+        } else if (!isOutage) {
+          throw e;
+        }
+        client.note("Waiting for the configuration: " + e.getMessage());
+        Thread.sleep(ExponentialBackoff.pauseMillis(attempt + 1, 1_000, 16_000));
+      }
+    }
+  }
+
+  /** Runs the program, and returns its exit code unless it is to be started again. */
+  private OptionalInt runOnce(
+      RunClient client, @Nullable RunValues served, RunCache cache, RunSignals signals)
+      throws InterruptedException {
+    RunValues values = choose(client, served);
+    announce(client, values);
+    boolean hasFallback = options.restarts && proven != null && !values.hasVariablesOf(proven);
+    var watch =
+        new RunWatch(
+            client, values, served, served == null ? null : failures.get(served.variables()));
+    RunClient.Task protection = () -> cache.protect(watch.latest().response());
+    RunProcess.Outcome outcome;
+    client.repeat(PROTECTION, protection);
+    try {
+      outcome =
+          new RunProcess(client, watch, hasFallback, ran -> remember(client, cache, ran))
+              .run(signals);
+    } finally {
+      client.close();
+      client.attempt(PROTECTION, protection);
+    }
+    String failure = outcome.failure();
+    if (failure != null) {
+      client.note(failure);
+      failures.put(values.variables(), failure);
+      if (values == served) {
+        reportFailure(client, values, failure);
+      }
+    } else if (outcome.isRestart()) {
+      client.note("Restarting the program.");
+      failures.clear();
+    }
+    return (failure == null ? outcome.isRestart() : hasFallback)
+        ? OptionalInt.empty()
+        : OptionalInt.of(outcome.exitCode());
+  }
+
+  /** Names the items in use, and warns if all are shared. */
+  private void announce(RunClient client, RunValues values) {
+    Set<String> items = values.response().revisions().keySet();
+    client.note("Using " + String.join(", ", items) + ".");
+    if (options.envFiles.isEmpty()
+        && items.stream().noneMatch(item -> LayerName.isNamedAfter(item, options.app))) {
+      client.note(
+          "Warning: '" + options.app + "' has no item of its own. Check --app, or add --env-file.");
+    }
+  }
+
+  private RunValues choose(RunClient client, @Nullable RunValues served) {
+    if (served == null) {
+      return Objects.requireNonNull(proven);
+    }
+    String problem = served.problem() != null ? served.problem() : failures.get(served.variables());
+    if (problem == null) {
+      return served;
+    } else if (proven == null || !options.restarts) {
+      reportFailure(client, served, RunWatch.UNUSABLE);
+      throw new CliException(problem);
+    }
+    client.note(
+        "Starting with the last values that ran. "
+            + Objects.toString(served.problem(), "The new ones have failed."));
+    return proven;
+  }
+
+  private void reportFailure(RunClient client, RunValues values, String reason) {
+    client.attempt(
+        "report", () -> client.report(values, RunReport.ofFailure(values, proven, reason)));
+  }
+
+  /** A canary stays out of the cache, where it would outlast its rollout and reach other copies. */
+  private void remember(RunClient client, RunCache cache, RunValues values) {
+    if (values != proven && !values.response().isCanary()) {
+      client.attempt("write the cache", () -> cache.write(values.response()));
+    }
+    proven = values;
+  }
+}

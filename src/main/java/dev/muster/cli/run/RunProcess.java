@@ -1,0 +1,170 @@
+package dev.muster.cli.run;
+
+import dev.muster.cli.process.ChildProcess;
+import dev.muster.cli.process.StopSignal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Supervises one start of a program. Requests to Muster run on other threads until it ends. */
+final class RunProcess {
+  /** The server recognizes a failed start by these words. */
+  private static final String FAILED_START = "The application failed to start: ";
+
+  /**
+   * How long a program must be healthy on new values before a crash is no longer blamed on them.
+   */
+  private static final Duration PROBATION = Duration.ofSeconds(30);
+
+  /** A terminal sends Ctrl-C to the program too, and SIGTERM would cut its response short. */
+  private static final Duration CTRL_C_GRACE = Duration.ofSeconds(5);
+
+  private static final Duration TICK = Duration.ofMillis(100);
+  private static final int TICKS_PER_SCAN = 20;
+
+  private final RunClient client;
+  private final RunOptions options;
+  private final RunWatch watch;
+  private final RunHealth health;
+  private final RunInstance instance;
+  private final RunConsent consent;
+  private final StopSignal signal = new StopSignal();
+  private final Consumer<RunValues> onProven;
+  private boolean isOnProbation;
+  private boolean isUp;
+  private boolean isOverdue;
+
+  /**
+   * How a start has ended.
+   *
+   * @param failure null unless the values may be the cause
+   */
+  record Outcome(int exitCode, boolean isRestart, @Nullable String failure) {}
+
+  /**
+   * Prepares a start.
+   *
+   * @param isOnProbation whether older values can replace these if the program fails
+   * @param onProven is called repeatedly with the latest version whose variables are known to run
+   */
+  RunProcess(
+      RunClient client, RunWatch watch, boolean isOnProbation, Consumer<RunValues> onProven) {
+    this.client = client;
+    this.options = client.options;
+    this.watch = watch;
+    this.health = new RunHealth(client);
+    this.instance = new RunInstance(client, health);
+    this.consent = new RunConsent(client, watch, health, instance);
+
+    this.isOnProbation = isOnProbation;
+    this.onProven = onProven;
+  }
+
+  /**
+   * Runs the program, and returns once it and its descendants have ended. After a signal, the
+   * wrapper exits instead.
+   */
+  Outcome run(RunSignals signals) throws InterruptedException {
+    int exitCode = 1;
+    signal.hold();
+    try {
+      Outcome outcome = runChild(signals);
+      exitCode = outcome.exitCode;
+      return outcome;
+    } finally {
+      signal.release(exitCode);
+    }
+  }
+
+  private Outcome runChild(RunSignals signals) throws InterruptedException {
+    ProcessBuilder builder = new ProcessBuilder(options.command);
+    builder.environment().keySet().removeIf(name -> !options.passesOn(name));
+    builder.environment().putAll(watch.running.variables());
+    ChildProcess child;
+    try {
+      child = signals.start(builder);
+    } catch (IOException e) {
+      return new Outcome(1, false, FAILED_START + e.getMessage() + ".");
+    }
+    String failure;
+    try {
+      watch.start();
+      health.start();
+      instance.start();
+      consent.start();
+      failure = supervise(child);
+      if (signal.isReceived() && child.isAlive()) {
+        instance.leave(child::isAlive);
+        child.awaitExit(client.terminal.isAttended() ? CTRL_C_GRACE : Duration.ZERO);
+      }
+    } finally {
+      client.close();
+      instance.deregister();
+      Duration timeout = Duration.ofSeconds(options.stopSeconds);
+      child.stop(timeout, timeout.dividedBy(2));
+    }
+    return new Outcome(child.exitCode(), consent.isCommitted(), failure);
+  }
+
+  /**
+   * Waits until the program has exited or must stop. Returns how it has failed on its values, if
+   * so.
+   */
+  private @Nullable String supervise(ChildProcess child) throws InterruptedException {
+    long unhealthyNanos = System.nanoTime();
+    long deadline = unhealthyNanos + TimeUnit.SECONDS.toNanos(options.startSeconds);
+    for (long tick = 0; !child.awaitExit(TICK); tick++) {
+      if (tick % (isUp ? TICKS_PER_SCAN : 2) == 0) {
+        child.trackDescendants();
+      }
+      String unhealthy = health.failure();
+      if (signal.isReceived() || consent.isCommitted()) {
+        return null;
+      } else if (unhealthy == null) {
+        markHealthy(child, Duration.ofNanos(System.nanoTime() - unhealthyNanos));
+        continue;
+      }
+      unhealthyNanos = System.nanoTime();
+      if (!isUp && !isOverdue && options.hasHealthCheck() && unhealthyNanos - deadline >= 0) {
+        String failure =
+            FAILED_START + "it was not healthy within " + options.startSeconds + " s. " + unhealthy;
+        if (isOnProbation) {
+          return failure;
+        }
+        isOverdue = true;
+        client.note(failure);
+        watch.markOverdue(failure);
+      }
+    }
+    return judgeExit(child.exitCode());
+  }
+
+  private void markHealthy(ChildProcess child, Duration duration) {
+    if (!isUp) {
+      isUp = true;
+      child.trackDescendants();
+      watch.markUp();
+    }
+    isOnProbation &= duration.compareTo(PROBATION) < 0;
+    if (!isOnProbation) {
+      onProven.accept(watch.inUse());
+    }
+  }
+
+  private @Nullable String judgeExit(int code) {
+    if (isUp) {
+      return isOnProbation ? "The program exited with " + code + " soon after its start." : null;
+    }
+    if (code == 0 && !options.restarts) {
+      onProven.accept(watch.inUse());
+      return null;
+    }
+    // A short job fails for many reasons, so it can only count against a canary.
+    boolean isService = options.restarts || options.hasHealthCheck();
+    return isService || watch.running.response().isCanary()
+        ? FAILED_START + "it exited with " + code + "."
+        : null;
+  }
+}
