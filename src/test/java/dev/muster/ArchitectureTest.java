@@ -96,7 +96,7 @@ class ArchitectureTest {
       store.memory
       store.codec store.core store.hash
       store.namespace store.core
-      store.watch store.core store.memory
+      store.watch store.core store.memory store.namespace
       store.replicated store.core store.watch
       store.raft certificate store.codec store.core store.memory store.replicated store.watch
       store.leader store.core store.replicated

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * runs short. A page's expiry creates a revision, so watchers are notified.
  */
 public final class Deliveries {
-  public static final Path ALL = Path.of("/muster/deliveries");
+  public static final Path ALL = NamespaceNodes.DELIVERIES;
 
   private Deliveries() {}
 
@@ -172,7 +172,13 @@ public final class Deliveries {
     }
 
     DeliveryRecord withMillis(long otherMillis) {
-      return new DeliveryRecord(client, revision, result, failureKind, failure, keys, otherMillis);
+      return at(client, otherMillis);
+    }
+
+    /** Returns the same outcome at another client and time. */
+    DeliveryRecord at(String otherClient, long otherMillis) {
+      return new DeliveryRecord(
+          otherClient, revision, result, failureKind, failure, keys, otherMillis);
     }
   }
 

@@ -12,13 +12,15 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /**
  * Chooses which of an item's records on one node to drop. The records that show the status of a
  * running process are never chosen. Of the others, those of superseded revisions go first, then the
- * oldest, and those of the canary last.
+ * oldest, and those of the canary last. Superseded revisions that a client's status no longer lists
+ * all go at once, so that many publishes pass before the records have to be read again.
  */
 final class Eviction {
   /**
@@ -30,6 +32,7 @@ final class Eviction {
   private Eviction() {}
 
   private enum Worth {
+    UNLISTED,
     SUPERSEDED,
     HISTORY,
     CANARY
@@ -41,18 +44,18 @@ final class Eviction {
   private record Kind(String client, long revision, boolean isReport) {}
 
   /**
-   * Returns records that take up about {@code bytes}, or fewer if no more may be dropped. The set
-   * compares by identity, because a repeated report can equal the one that must stay.
+   * Returns records that take up at least {@code bytes}, or fewer if no more may be dropped. The
+   * set compares by identity, because a repeated report can equal the one that must stay.
    *
    * @param canary the revision of the item's canary, or 0
    * @param isRunning tests a client's name
    */
   static Set<DeliveryRecord> choose(
       List<DeliveryRecord> records, long bytes, long canary, Predicate<String> isRunning) {
-    Map<String, Long> lastRevisions = new HashMap<>();
+    Map<String, Recipient> recipients = new HashMap<>();
     Set<Kind> needed = new HashSet<>();
     for (Recipient each : Deliveries.groupByClient(records)) {
-      lastRevisions.put(each.client(), each.last().revision());
+      recipients.put(each.client(), each);
       if (isRunning.test(each.client())) {
         for (long revision : List.of(each.last().revision(), lastReported(each), canary)) {
           needed.add(new Kind(each.client(), revision, true));
@@ -68,8 +71,8 @@ final class Eviction {
     for (DeliveryRecord each : newestFirst) {
       if (!needed.remove(
           new Kind(each.client(), each.revision(), each.result() != Result.RECEIVED))) {
-        long last = lastRevisions.getOrDefault(each.client(), 0L);
-        candidates.add(new Candidate(each, worth(each, last, canary)));
+        Recipient recipient = Objects.requireNonNull(recipients.get(each.client()));
+        candidates.add(new Candidate(each, worth(each, recipient, canary)));
       }
     }
     Collections.reverse(candidates);
@@ -78,9 +81,11 @@ final class Eviction {
     long historyBytes = candidates.stream().mapToLong(each -> each.record.bytes()).sum();
     long missingBytes = Math.min(bytes, historyBytes - HISTORY_BYTES_MIN);
     Set<DeliveryRecord> chosen = Collections.newSetFromMap(new IdentityHashMap<>());
-    for (int i = 0; missingBytes > 0; i++) {
-      chosen.add(candidates.get(i).record);
-      missingBytes -= candidates.get(i).record.bytes();
+    for (Candidate each : candidates) {
+      if (missingBytes > 0 || each.worth == Worth.UNLISTED) {
+        chosen.add(each.record);
+        missingBytes -= each.record.bytes();
+      }
     }
     return chosen;
   }
@@ -94,12 +99,15 @@ final class Eviction {
         .orElse(0);
   }
 
-  private static Worth worth(DeliveryRecord record, long lastRevision, long canary) {
+  private static Worth worth(DeliveryRecord record, Recipient recipient, long canary) {
     if (record.revision() == canary) {
       return Worth.CANARY;
     }
-    return record.revision() == lastRevision || record.result() == Result.FAILED
-        ? Worth.HISTORY
-        : Worth.SUPERSEDED;
+    if (record.revision() == recipient.last().revision() || record.result() == Result.FAILED) {
+      return Worth.HISTORY;
+    }
+    return recipient.records().stream().anyMatch(listed -> listed.revision() == record.revision())
+        ? Worth.SUPERSEDED
+        : Worth.UNLISTED;
   }
 }

@@ -25,7 +25,7 @@ public final class ItemDeliveries {
 
   public ItemDeliveries(State state, String namespace, String item) {
     pages = Deliveries.pages(state, namespace, item, 0);
-    lookupsLeft = pages.stream().mapToInt(page -> page.records().size()).sum() / LOOKUP_RECORDS;
+    lookupsLeft = pages.stream().mapToInt(ParsedPage::size).sum() / LOOKUP_RECORDS;
   }
 
   /** Returns one client's records, newest first. */

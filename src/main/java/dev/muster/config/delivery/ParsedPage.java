@@ -7,18 +7,25 @@ import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.store.core.Node;
 import dev.muster.store.memory.Heap;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * A page of delivery records, sorted by client and otherwise in page order. Pages never change, so
  * each is parsed once, and looking up a client does not depend on how many others there are.
+ *
+ * <p>A page has no object for each record, because the garbage collector would copy thousands of
+ * them after every publish. Records that agree share their outcome, and all pages share the names.
  */
-record ParsedPage(List<DeliveryRecord> records, List<DeliveryRecord> failures) {
-  /** The heap that a parsed record needs in addition to its text. */
-  private static final int RECORD_OVERHEAD_BYTES = 80;
+final class ParsedPage {
+  /** The heap that a parsed record needs at least. The page's text stands for the rest. */
+  private static final int RECORD_BYTES = 16;
 
   private static final LoadingCache<Node, ParsedPage> CACHE =
       Caffeine.newBuilder()
@@ -27,11 +34,37 @@ record ParsedPage(List<DeliveryRecord> records, List<DeliveryRecord> failures) {
           .maximumWeight(Heap.DELIVERY_CACHE_BYTES)
           .weigher(
               (Node page, ParsedPage parsed) ->
-                  (int) page.subtreeBytes() + parsed.records.size() * RECORD_OVERHEAD_BYTES)
-          .build(ParsedPage::parse);
+                  (int) page.subtreeBytes() + parsed.size() * RECORD_BYTES)
+          .build(ParsedPage::new);
 
   private static final NodeCache<Set<Result>> MENTIONED =
       new NodeCache<>(Heap.scaled(10_000), ParsedPage::findMentioned);
+
+  private final String[] clients;
+  private final long[] millis;
+
+  /** The records without their clients and times. */
+  private final DeliveryRecord[] outcomes;
+
+  private final List<DeliveryRecord> failures;
+
+  private ParsedPage(Node page) {
+    List<DeliveryRecord> records =
+        page.data()
+            .utf8()
+            .lines()
+            .map(DeliveryRecord::parse)
+            .sorted(Comparator.comparing(DeliveryRecord::client))
+            .toList();
+    Map<DeliveryRecord, DeliveryRecord> distinct = new HashMap<>();
+    clients = records.stream().map(record -> record.client().intern()).toArray(String[]::new);
+    millis = records.stream().mapToLong(DeliveryRecord::millis).toArray();
+    outcomes =
+        records.stream()
+            .map(record -> distinct.computeIfAbsent(record.at("", 0), first -> first))
+            .toArray(DeliveryRecord[]::new);
+    failures = records.stream().filter(record -> record.result() == Result.FAILED).toList();
+  }
 
   /** Returns false if no page at or below a node has a record with the result. Parses no page. */
   static boolean mayHave(Node node, Result result) {
@@ -50,32 +83,35 @@ record ParsedPage(List<DeliveryRecord> records, List<DeliveryRecord> failures) {
     return CACHE.get(page);
   }
 
-  private static ParsedPage parse(Node page) {
-    List<DeliveryRecord> records =
-        page.data()
-            .utf8()
-            .lines()
-            .map(DeliveryRecord::parse)
-            .sorted(Comparator.comparing(DeliveryRecord::client))
-            .toList();
-    return new ParsedPage(
-        records, records.stream().filter(record -> record.result() == Result.FAILED).toList());
+  int size() {
+    return clients.length;
+  }
+
+  /** Returns new objects for all records. */
+  List<DeliveryRecord> records() {
+    return records(0, size());
+  }
+
+  private List<DeliveryRecord> records(int from, int to) {
+    return IntStream.range(from, to).mapToObj(i -> outcomes[i].at(clients[i], millis[i])).toList();
+  }
+
+  List<DeliveryRecord> failures() {
+    return failures;
   }
 
   List<DeliveryRecord> recordsOf(String client) {
-    int from = 0;
-    int to = records.size();
-    while (from < to) {
-      int middle = (from + to) >>> 1;
-      if (records.get(middle).client().compareTo(client) < 0) {
-        from = middle + 1;
-      } else {
-        to = middle;
-      }
+    int from = Arrays.binarySearch(clients, client);
+    if (from < 0) {
+      return List.of();
     }
-    while (to < records.size() && records.get(to).client().equals(client)) {
+    int to = from + 1;
+    while (from > 0 && clients[from - 1].equals(client)) {
+      from--;
+    }
+    while (to < size() && clients[to].equals(client)) {
       to++;
     }
-    return records.subList(from, to);
+    return records(from, to);
   }
 }

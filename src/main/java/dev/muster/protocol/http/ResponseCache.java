@@ -27,6 +27,9 @@ public class ResponseCache {
 
   private static final Duration LARGE_SHARED_FOR = Duration.ofSeconds(10);
 
+  /** A key may name a version, whose response nobody asks for after the next publish. */
+  private static final Duration UNUSED_KEPT_FOR = Duration.ofMinutes(1);
+
   private record Entry(
       Predicate<Object> isSource,
       long variant,
@@ -36,6 +39,7 @@ public class ResponseCache {
   private final Cache<String, Entry> entries =
       Caffeine.newBuilder()
           .executor(Runnable::run)
+          .expireAfterAccess(UNUSED_KEPT_FOR)
           .maximumWeight(Math.min(RequestLimits.ENCODED_BYTES_MAX, Heap.RESPONSE_CACHE_BYTES))
           .weigher(
               (String key, Entry entry) -> ENTRY_OVERHEAD_BYTES + key.length() + entry.weightBytes)

@@ -118,7 +118,7 @@ public final class TreeViews {
               event.path().toString(),
               event.revision(),
               deleted ? null : node.stat().version(),
-              deleted ? null : node.data().length(),
+              deleted ? null : event.dataBytes(),
               LifetimeView.of(node.stat().lifetime())));
     }
   }

@@ -23,4 +23,14 @@ public record Event(long revision, Type type, Path path, Node node) {
       return number;
     }
   }
+
+  /** Returns a copy without the node's data, of which {@link #dataBytes} still has the length. */
+  public Event withoutData() {
+    return new Event(revision, type, path, node.withoutData());
+  }
+
+  /** Returns the length of the node's data. */
+  public int dataBytes() {
+    return node.children().isEmpty() ? (int) node.subtreeDataBytes() : node.data().length();
+  }
 }

@@ -71,6 +71,14 @@ public record Node(
     return children.get(name);
   }
 
+  /** Returns a leaf without its data, and with the totals that it had. */
+  Node withoutData() {
+    return children.isEmpty()
+        ? new Node(
+            Bytes.EMPTY, attributes, stat, children, subtreeNodes, subtreeBytes, subtreeDataBytes)
+        : this;
+  }
+
   Node withContent(Bytes newData, PSortedMap<String, String> newAttributes, Stat newStat) {
     long difference =
         newAttributes == attributes

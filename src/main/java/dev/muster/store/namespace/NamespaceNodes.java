@@ -20,6 +20,7 @@ public final class NamespaceNodes {
   public static final Path WEBHOOKS = Path.of("/muster/webhooks");
   public static final Path BRIDGES = Path.of("/muster/bridges");
   public static final Path PROCESSES = Path.of("/muster/processes");
+  public static final Path DELIVERIES = Path.of("/muster/deliveries");
   public static final Path READS = Path.of("/muster/reads");
 
   /** The parent of the leases under which other regions export instances, by namespace. */

@@ -5,6 +5,7 @@ import dev.muster.error.MusterException;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Path;
 import dev.muster.store.memory.Heap;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -109,12 +110,22 @@ public final class EventLog implements AutoCloseable {
                 + " and at most "
                 + revision);
       }
-      wake(history.append(eventRevision, List.copyOf(events.subList(from, to))));
+      wake(
+          history.append(
+              eventRevision, events.subList(from, to).stream().map(EventLog::toRetain).toList()));
       from = to;
     }
     if (revision > history.window().last()) {
       history.skipTo(revision);
     }
+  }
+
+  /**
+   * Pages of delivery records are read only from the state. Every publish writes and replaces many,
+   * so their data would fill the history, and displace the events that clients resume from.
+   */
+  private static Event toRetain(Event event) {
+    return event.path().isAtOrUnder(NamespaceNodes.DELIVERIES) ? event.withoutData() : event;
   }
 
   /**

@@ -35,23 +35,30 @@ class DeliveryRetentionTest extends DeliveryFixture {
     String reason = "x".repeat(ConfigLimits.REPORT_REASON_CHARS_MAX);
     one.recordReport("n", "a/x", "stuck", 1, reason);
     runScheduled();
-    Node pages = null;
+    long largestBytes = 0;
+    int shrinks = 0;
+    long previousBytes = 0;
     for (int revision = 2; revision <= 40; revision++) {
       clockMillis++;
       for (int i = 0; i < 2_000; i++) {
         one.recordSent("n", "a/x", "a-rather-long-name-of-a-client-" + i, 0, revision);
       }
       runScheduled();
-      pages = store.local().tree().find(Deliveries.of("n", "a/x").child("one"));
-      assertTrue(pages.subtreeBytes() < 1.2 * ConfigLimits.DELIVERIES_BYTES_MAX);
+      largestBytes = Math.max(largestBytes, deliveriesBytes());
+      shrinks += deliveriesBytes() < previousBytes ? 1 : 0;
+      previousBytes = deliveriesBytes();
     }
+    assertTrue(largestBytes < 1.2 * ConfigLimits.DELIVERIES_BYTES_MAX);
     assertTrue(
-        pages.subtreeBytes() > ConfigLimits.DELIVERIES_BYTES_MAX / 2,
-        "the records approached the limit");
+        largestBytes > ConfigLimits.DELIVERIES_BYTES_MAX / 2, "the records approached the limit");
+    assertTrue(shrinks >= 1 && shrinks <= 4, "each of " + shrinks + " shrinks must free much");
     List<Recipient> statuses = Deliveries.recipients(store.local(), "n", "a/x");
     assertEquals(2_001, statuses.size());
     statuses.forEach(
-        each -> assertEquals(each.client().equals("stuck") ? 1 : 40, each.last().revision()));
+        each ->
+            assertEquals(
+                each.client().equals("stuck") ? List.of(1L) : List.of(40L, 39L, 38L, 37L, 36L),
+                each.records().stream().map(record -> record.revision()).toList()));
   }
 
   @Test

@@ -15,6 +15,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,6 +54,18 @@ class EventLogTest {
 
   private static void append(EventLog log, long revision, Path... paths) {
     log.append(revision, Arrays.stream(paths).map(path -> event(revision, path)).toList());
+  }
+
+  @Test
+  void deliveryRecordsDoNotDisplaceOtherEvents() {
+    var small = new EventLog(1_000, 100_000, 1_000, 10, tasks::add);
+    small.append(1, List.of(event(1, A, 10)));
+    for (int revision = 2; revision < 50; revision++) {
+      small.append(
+          revision, List.of(event(revision, NamespaceNodes.DELIVERIES.child("p"), 50_000)));
+    }
+    assertEquals(10, small.eventsAt(1).get(0).node().data().length());
+    assertEquals(50_000, small.eventsAt(2).get(0).dataBytes());
   }
 
   private void runTasks() {
