@@ -34,7 +34,7 @@ final class FleetServer implements AutoCloseable {
   /** A control run of Muster can turn TLS off. */
   static final boolean USES_TLS = !Boolean.getBoolean("bench.plain");
 
-  private static final String ADMIN = "muster_admin_" + "0".repeat(40);
+  static final String ADMIN = "muster_admin_" + "0".repeat(40);
 
   private static final String CONSUL_SETTINGS =
       """
@@ -283,7 +283,7 @@ final class FleetServer implements AutoCloseable {
     return "build=" + SimulatedProcess.VERSION_PREFIX + version + "\n";
   }
 
-  private static String properties(String prefix, int count) {
+  static String properties(String prefix, int count) {
     Random random = new Random(1);
     return IntStream.range(0, count)
         .mapToObj(

@@ -9,7 +9,10 @@ import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.Comparator;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -159,6 +162,21 @@ public final class ApplicationIndex {
         .filter(entry -> entry.reads(item))
         .map(IndexedApplication::name)
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Like {@link #readers(String)} for each of many items, in one pass over the applications. */
+  public Map<String, Set<String>> readers(Collection<String> items) {
+    Map<String, Set<String>> readers = new HashMap<>();
+    items.forEach(item -> readers.put(item, new TreeSet<>()));
+    for (IndexedApplication entry : entries.values()) {
+      for (String item : entry.footprint() == null ? items : entry.application().files()) {
+        Set<String> names = readers.get(item);
+        if (names != null) {
+          names.add(entry.name());
+        }
+      }
+    }
+    return readers;
   }
 
   /** Returns the names of the services that have instances. */

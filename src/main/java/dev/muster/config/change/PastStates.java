@@ -42,10 +42,13 @@ public final class PastStates {
   }
 
   private Set<String> mixed(Map<String, Set<String>> changedReaders) {
-    Map<String, Set<String>> readers = new HashMap<>(changedReaders);
-    readers.putAll(PlanReaders.of(state, namespace, wantOthersUnchanged()));
-    Map<String, Set<String>> items = PlanReaders.byApplication(readers);
-    items.keySet().retainAll(PlanReaders.names(changedReaders));
+    Map<String, Set<String>> items = PlanReaders.byApplication(changedReaders);
+    PlanReaders.byApplication(PlanReaders.of(state, namespace, changedOthers()))
+        .forEach((application, others) -> {
+          if (items.containsKey(application)) {
+            items.get(application).addAll(others);
+          }
+        });
     items.values().removeIf(own -> lastEnd(own).isPresent());
     return items.keySet();
   }
@@ -62,27 +65,29 @@ public final class PastStates {
     matches.put(item, byRevision);
   }
 
-  /**
-   * Wants the remaining items as they are now. Returns those that have changed late enough to
-   * matter.
-   */
-  List<String> wantOthersUnchanged() {
+  /** Returns the items without a {@linkplain #want wish} that have changed late enough to matter. */
+  List<String> changedOthers() {
     long earliest =
         matches.values().stream()
             .flatMap(byRevision -> byRevision.entrySet().stream().filter(Map.Entry::getValue))
             .mapToLong(Map.Entry::getKey)
             .min()
             .orElse(0);
-    List<String> others =
-        Releases.changedAfter(state, namespace, earliest)
-            .filter(item -> !matches.containsKey(item))
-            .toList();
-    others.forEach(item -> want(item, equalTo(Releases.latest(state, namespace, item))));
-    return others;
+    return Releases.changedAfter(state, namespace, earliest)
+        .filter(item -> !matches.containsKey(item))
+        .toList();
   }
 
-  /** Returns the latest revision that ended a time in which all items were as wanted. */
+  /**
+   * Returns the latest revision that ended a time in which all items were as wanted. An item
+   * without a wish is wanted as it is now.
+   */
   Optional<Long> lastEnd(Set<String> items) {
+    for (String item : items) {
+      if (!matches.containsKey(item)) {
+        want(item, equalTo(Releases.latest(state, namespace, item)));
+      }
+    }
     List<NavigableMap<Long, Boolean>> all = items.stream().map(matches::get).toList();
     return all.stream()
         .flatMap(byRevision -> byRevision.tailMap(0L, false).keySet().stream())

@@ -47,16 +47,16 @@ public final class PlanReaders {
   /** Returns the applications that read each of some items, or would if it had not been deleted. */
   public static Map<String, Set<String>> of(
       State state, String namespace, Collection<String> items) {
-    ApplicationIndex index = ApplicationIndex.of(state, namespace);
-    Map<String, Set<String>> readers = new HashMap<>();
+    List<String> present = new ArrayList<>();
     List<Preview.Edit> absent = new ArrayList<>();
     for (String item : items) {
       if (Configs.find(state, namespace, item) == null) {
         absent.add(emptied(item));
       } else {
-        readers.put(item, index.readers(item));
+        present.add(item);
       }
     }
+    Map<String, Set<String>> readers = ApplicationIndex.of(state, namespace).readers(present);
     if (!absent.isEmpty()) {
       readers.putAll(ChangeAnalysis.of(state, namespace, absent).readers());
     }

@@ -107,7 +107,7 @@ final class Revert {
    * changes, and the other files of a team that reverts one of its own. Edits by hand do not count.
    */
   private Map<String, Set<String>> companions(ChangeScope scope) {
-    List<String> others = past.wantOthersUnchanged();
+    List<String> others = past.changedOthers();
     Map<String, Set<String>> readers = PlanReaders.of(state, namespace, others);
     Map<String, Set<String>> companions = new HashMap<>();
     for (String item : others) {
