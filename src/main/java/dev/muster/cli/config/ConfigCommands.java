@@ -13,6 +13,8 @@ import dev.muster.cli.plan.AttributionOptions;
 import dev.muster.cli.plan.PlanOptions;
 import dev.muster.cli.plan.PlanText;
 import dev.muster.error.SuggestedCommand;
+import dev.muster.file.TextFiles;
+import dev.muster.format.TextEncoding;
 import dev.muster.store.core.Limits;
 import java.io.IOException;
 import java.io.InputStream;
@@ -94,23 +96,71 @@ public record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
           @Nullable Long revision,
       @Mixin ItemWrite.Options options)
       throws IOException {
-    byte[] content = bytes(file);
-    ApiRequest direct =
-        request("PUT", "configs", item)
-            .param("secret", secret ? true : null)
-            .header("Content-Type", type)
-            .ifMatch(revision)
-            .body(BodyPublishers.ofByteArray(content));
-    ObjectNode change =
-        ApiClient.JSON
-            .createObjectNode()
-            .put("item", item)
-            .put("contentBase64", content)
-            .put("contentType", type)
-            .put("secret", secret ? true : null)
-            .put("base", revision);
     return new ItemWrite(connection, terminal, options)
-        .run(charset.applyTo(direct), charset.applyTo(change));
+        .put(item, bytes(file), type, charset, secret, revision);
+  }
+
+  @Command(description = "Edit an item in VISUAL or EDITOR. Fails if it has changed meanwhile.")
+  int edit(
+      @Parameters(paramLabel = "ITEM") String item,
+      @Option(
+              names = "--resume",
+              paramLabel = "FILE",
+              description = "Continue with the text that a failed edit has saved.")
+          @Nullable Path resumed,
+      @Option(
+              names = "--if-revision",
+              description = "Require this revision, instead of the one at the start of the edit.")
+          @Nullable Long revision,
+      @Mixin ItemWrite.Options options)
+      throws IOException, InterruptedException {
+    return new ItemEditing(connection, terminal, item, resumed, revision).run(options);
+  }
+
+  @Command(description = "Set one value of a YAML, JSON or properties item, and keep the rest.")
+  int set(
+      @Parameters(paramLabel = "ITEM") String item,
+      @Parameters(paramLabel = "KEY", description = "Such as db.url or hosts[0].") String key,
+      @Parameters(paramLabel = "VALUE", description = "The value, or - for standard input.")
+          String argument,
+      @Option(
+              names = "--document",
+              paramLabel = "PROFILES",
+              description = "The document for these profiles, or * for the one without any.")
+          @Nullable String document,
+      @Option(names = "--line", description = "The document with this line. Needs --if-revision.")
+          @Nullable Integer line,
+      @Option(names = "--if-revision", description = "Require this revision.")
+          @Nullable Long revision,
+      @Mixin ItemWrite.Options options)
+      throws IOException {
+    String value = argument.equals("-") ? valueFromInput() : argument;
+    ApiRequest direct =
+        request("PUT", "properties", item)
+            .param("key", key)
+            .param("document", document)
+            .param("line", line)
+            .header("Content-Type", "text/plain; charset=utf-8")
+            .ifMatch(revision)
+            .body(BodyPublishers.ofString(value));
+    ObjectNode change = ApiClient.JSON.createObjectNode().put("item", item).put("base", revision);
+    change
+        .putObject("property")
+        .put("key", key)
+        .put("value", value)
+        .put("document", document)
+        .put("line", line);
+    return new ItemWrite(connection, terminal, options).run(direct, change);
+  }
+
+  /** Reads a value without its last line end. No input means that the pipe's source has failed. */
+  private static String valueFromInput() throws IOException {
+    String text = TextEncoding.decode(TextFiles.toPlainUtf8(bytes("-")), StandardCharsets.UTF_8);
+    String value = text.replaceFirst("\r?\n\\z", "");
+    if (value.isEmpty()) {
+      throw new CliException("Standard input is empty. For an empty value, pass '' instead of -.");
+    }
+    return value;
   }
 
   @Command(description = "Delete an item. Its history is kept.")
@@ -285,11 +335,15 @@ public record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
   }
 
   public static byte[] bytes(String file) throws IOException {
+    return bytes(file, "item", Limits.NODE_DATA_BYTES_MAX);
+  }
+
+  /** Reads a file, or standard input for "-". Fails if it exceeds the limit of its kind. */
+  static byte[] bytes(String file, String kind, int bytesMax) throws IOException {
     try (InputStream content = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
-      byte[] bytes = content.readNBytes(Limits.NODE_DATA_BYTES_MAX + 1);
-      if (bytes.length > Limits.NODE_DATA_BYTES_MAX) {
-        throw new CliException(
-            file + " exceeds the item limit of " + Limits.NODE_DATA_BYTES_MAX + " bytes.");
+      byte[] bytes = content.readNBytes(bytesMax + 1);
+      if (bytes.length > bytesMax) {
+        throw new CliException(file + " exceeds the " + kind + " limit of " + bytesMax + " bytes.");
       }
       return bytes;
     }

@@ -2,6 +2,7 @@ package dev.muster.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
@@ -13,14 +14,23 @@ import dev.muster.cli.plan.PlanOptions;
 import dev.muster.cli.plan.PlanText;
 import dev.muster.cli.wait.WaitOptions;
 import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Writes or deletes one item: directly, through a required canary, or as a change request. */
-record ItemWrite(ConnectionOptions connection, Terminal terminal, Options options) {
+/**
+ * Writes or deletes one item: directly, through a required canary, or as a change request.
+ *
+ * @param onAccepted runs once the server has accepted the change, before any wait
+ */
+record ItemWrite(
+    ConnectionOptions connection, Terminal terminal, Options options, Runnable onAccepted) {
+  ItemWrite(ConnectionOptions connection, Terminal terminal, Options options) {
+    this(connection, terminal, options, () -> {});
+  }
 
   static final class Options {
     @Option(names = "--review", description = PlanOptions.REVIEW)
@@ -43,6 +53,38 @@ record ItemWrite(ConnectionOptions connection, Terminal terminal, Options option
     @Mixin WaitOptions wait = new WaitOptions();
 
     @Mixin AttributionOptions attribution = new AttributionOptions();
+  }
+
+  /**
+   * Publishes an item's whole content, and returns the exit code.
+   *
+   * @param secret whether to make the item a secret. A secret stays one in any case
+   * @param revision the revision that the item must have
+   */
+  int put(
+      String item,
+      byte[] content,
+      @Nullable String type,
+      CharsetOption charset,
+      boolean secret,
+      @Nullable Long revision)
+      throws IOException {
+    ApiRequest direct =
+        connection
+            .itemRequest("PUT", "configs", item)
+            .param("secret", secret ? true : null)
+            .header("Content-Type", type)
+            .ifMatch(revision)
+            .body(BodyPublishers.ofByteArray(content));
+    ObjectNode change =
+        ApiClient.JSON
+            .createObjectNode()
+            .put("item", item)
+            .put("contentBase64", content)
+            .put("contentType", type)
+            .put("secret", secret ? true : null)
+            .put("base", revision);
+    return run(charset.applyTo(direct), charset.applyTo(change));
   }
 
   /**
@@ -76,6 +118,7 @@ record ItemWrite(ConnectionOptions connection, Terminal terminal, Options option
       }
       throw failure;
     }
+    onAccepted.run();
     print(terminal, written);
     return options.wait.forRevision(connection, terminal, written.path("revision").asLong());
   }
@@ -102,11 +145,13 @@ record ItemWrite(ConnectionOptions connection, Terminal terminal, Options option
       terminal.note("The change is saved as change request " + number + ".");
       throw failure;
     }
+    onAccepted.run();
     return options.wait.forRequest(connection, terminal, number);
   }
 
   private int propose(ObjectNode change) throws IOException {
     JsonNode opened = connection.open().json(proposal(change));
+    onAccepted.run();
     long number = opened.path("number").asLong();
     terminal.result(opened, PlanText.opened(number));
     try {
