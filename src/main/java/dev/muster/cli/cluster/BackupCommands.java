@@ -5,10 +5,13 @@ import dev.muster.backup.BackupFiles;
 import dev.muster.backup.BackupFormat;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.ApiRequest;
+import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
+import dev.muster.cli.output.OutputFile;
 import dev.muster.cli.output.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -18,14 +21,24 @@ import picocli.CommandLine.Parameters;
 public record BackupCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "Download a backup of the whole cluster and check its checksum.")
   void save(@Parameters(paramLabel = "FILE") Path file) throws IOException {
+    OutputFile target = OutputFile.at(file);
     var response = connection.open().send(new ApiRequest("GET", "cluster", "backup"));
     try (InputStream download = terminal.withProgress("Downloading", -1, response.body())) {
       BackupFiles.save(file, download::transferTo);
+    } catch (FileSystemException local) {
+      throw local;
+    } catch (IOException broken) {
+      throw new CliException(
+          "The download is not a whole backup, so nothing was written: " + broken.getMessage());
     }
     long revision = response.headers().firstValueAsLong("Muster-Revision").orElseThrow();
     terminal.result(
-        ApiClient.JSON.createObjectNode().put("file", file.toString()).put("revision", revision),
-        "Saved revision " + revision + " to " + file + ".");
+        ApiClient.JSON
+            .createObjectNode()
+            .put("file", file.toString())
+            .put("revision", revision)
+            .put("replaced", target.isReplaced()),
+        "Saved revision " + revision + " to " + target.describe() + ".");
   }
 
   @Command(description = "Check a backup offline and show what it contains.")
