@@ -137,7 +137,7 @@ class ArchitectureTest {
       store.replicated store.session store.watch
       migration backup compat store.core
       setup certificate access.token
-      cli certificate backup config.effective config.harm discovery format migration setup store.core
+      cli certificate backup config.effective config.harm config.transfer discovery format migration setup store.core
       boot certificate access audit backup bridge cli compat config coordination discovery gitsource outbound \
       outbox protocol service store subscription supervision upgrade webhook
       """

@@ -1,5 +1,6 @@
 package dev.muster.cli;
 
+import dev.muster.cli.access.AuditCommand;
 import dev.muster.cli.access.RoleCommands;
 import dev.muster.cli.access.TokenCommands;
 import dev.muster.cli.access.UserCommands;
@@ -20,9 +21,15 @@ import dev.muster.cli.cluster.ServerCommand;
 import dev.muster.cli.cluster.SetupCommand;
 import dev.muster.cli.config.ApplyCommand;
 import dev.muster.cli.config.ConfigCommands;
+import dev.muster.cli.config.ExportCommand;
+import dev.muster.cli.config.ImportCommand;
 import dev.muster.cli.config.NamespaceCommands;
 import dev.muster.cli.config.PromoteCommand;
+import dev.muster.cli.config.SearchCommand;
+import dev.muster.cli.discovery.DeregisterCommand;
 import dev.muster.cli.discovery.DrainCommand;
+import dev.muster.cli.discovery.MaintenanceCommands;
+import dev.muster.cli.discovery.RegisterCommand;
 import dev.muster.cli.discovery.ServicesCommand;
 import dev.muster.cli.lock.LockCommand;
 import dev.muster.cli.migrate.BridgeCommands;
@@ -96,6 +103,9 @@ public final class Cli {
             new AppCommands(connection, terminal),
             new RestartCommands(connection, terminal),
             new ApplyCommand(connection, terminal),
+            new ExportCommand(connection, terminal),
+            new ImportCommand(connection, terminal),
+            new SearchCommand(connection, terminal),
             new ChangesCommand(connection, terminal),
             new RollbackCommand(connection, terminal),
             new SourceCommands(connection, terminal),
@@ -106,10 +116,14 @@ public final class Cli {
             new RunCommand(connection, terminal),
             new ServicesCommand(connection, terminal),
             new DrainCommand(connection, terminal),
+            new RegisterCommand(connection, terminal),
+            new DeregisterCommand(connection, terminal),
+            new MaintenanceCommands(connection, terminal),
             new LockCommand(connection, terminal),
             new TokenCommands(connection, terminal),
             new UserCommands(connection, terminal),
             new RoleCommands(connection, terminal),
+            new AuditCommand(connection, terminal),
             new ClusterCommand(connection, terminal),
             new BackupCommands(connection, terminal),
             new RestoreCommands(connection, terminal),

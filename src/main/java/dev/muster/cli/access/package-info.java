@@ -1,4 +1,4 @@
-/** The commands for tokens, users and roles. */
+/** The commands for tokens, users, roles and the audit log. */
 @NullMarked
 package dev.muster.cli.access;
 

@@ -4,14 +4,9 @@ import dev.muster.cli.api.ApiRequest;
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.output.Terminal;
-import dev.muster.cli.plan.AttributionOptions;
-import dev.muster.cli.plan.PlanOptions;
 import dev.muster.store.core.Limits;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -20,10 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -35,21 +28,7 @@ public final class ApplyCommand implements Callable<Integer> {
   @Parameters(paramLabel = "DIR")
   Path directory = Path.of(".");
 
-  @Option(names = "--prune", description = "Delete items that have no file, except secrets.")
-  boolean prune;
-
-  @Option(names = "--under", paramLabel = "FOLDER", description = "Apply to this folder only.")
-  @Nullable String under;
-
-  @Option(
-      names = "--invalid",
-      paramLabel = "reject|keep",
-      description = "With keep, store files that do not parse and skip oversized ones.")
-  String invalid = "reject";
-
-  @Mixin CharsetOption charset = new CharsetOption();
-  @Mixin PlanOptions plan = new PlanOptions();
-  @Mixin AttributionOptions attribution = new AttributionOptions();
+  @Mixin UploadOptions upload = new UploadOptions();
 
   private final ConnectionOptions connection;
   private final Terminal terminal;
@@ -67,26 +46,16 @@ public final class ApplyCommand implements Callable<Integer> {
     var archive = new ByteArrayOutputStream();
     try (var zip = new ZipOutputStream(archive)) {
       // With --prune, the server refuses the deletions instead.
-      if (add(zip, directory, "") == 0 && !prune) {
+      if (add(zip, directory, "") == 0 && !upload.prune) {
         throw new CliException(directory + " has no files.");
       }
     }
-    byte[] bytes = archive.toByteArray();
-    BodyPublisher upload =
-        BodyPublishers.ofInputStream(
-            () ->
-                terminal.withProgress("Uploading", bytes.length, new ByteArrayInputStream(bytes)));
     ApiRequest request =
-        attribution
-            .applyTo(connection.request("POST", "import"))
+        connection
+            .request("POST", "import")
             .param("format", "directory")
-            .param("mode", prune ? "mirror" : "merge")
-            .param("under", under)
-            // Always sent: a server that would ignore the secret flags in the metadata rejects it.
-            .param("invalid", invalid)
-            .header("Content-Type", "application/zip")
-            .body(BodyPublishers.fromPublisher(upload, bytes.length));
-    return plan.runWithNotice(connection, terminal, charset.applyTo(request));
+            .header("Content-Type", "application/zip");
+    return upload.run(connection, terminal, request, archive.toByteArray());
   }
 
   /** Adds the files in a folder, of the hidden ones only metadata, and counts the items. */
@@ -108,7 +77,8 @@ public final class ApplyCommand implements Callable<Integer> {
           // Following a link could publish any local file, and skipping it could prune its item.
           throw new CliException(
               entry + " is a link or a special file. Replace it with a regular file.");
-        } else if (Files.size(entry) > Limits.NODE_DATA_BYTES_MAX && !"keep".equals(invalid)) {
+        } else if (Files.size(entry) > Limits.NODE_DATA_BYTES_MAX
+            && !"keep".equals(upload.invalid)) {
           throw new CliException(
               "%s exceeds the item limit of %d bytes. Use --invalid=keep to skip it."
                   .formatted(entry, Limits.NODE_DATA_BYTES_MAX));

@@ -1,4 +1,4 @@
-/** The commands for services and their instances. */
+/** The commands for services, their instances and hosts. */
 @NullMarked
 package dev.muster.cli.discovery;
 
