@@ -250,17 +250,29 @@ test("an unknown namespace shows a not-found page until it is created", async ()
 });
 
 test("the page shows that it is not live while the server is down", async () => {
+  // The top bar is at its fullest, with the longest names and every label.
+  const namespace = "n".repeat(63);
+  const freezes = [{ from: "2020-01-01T00:00:00Z", until: "2100-01-01T00:00:00Z", reason: "sale" }];
+  await env.muster.call("PUT", `namespaces/${namespace}`, { approvals: 1, freezes });
   const browser = await env.openWindow();
   const { page } = browser;
+  await page.addInitScript(() => localStorage.setItem("muster.author", "W".repeat(64)));
+  await browser.go(`/ns/${namespace}/services`);
+  await page.getByRole("banner").getByText("Frozen").waitFor();
   await browser.go("/cluster");
   await page.getByText("Live", { exact: true }).waitFor();
   await env.muster.node(0).kill();
   await page.getByText(/Not live since/).waitFor();
   await browser.checkAccessibility("not-live");
-  await page.setViewportSize(NARROW);
-  // The last button of the top bar still fits in the window.
-  const theme = await page.getByRole("button", { name: "Dark theme" }).boundingBox();
-  expect((theme?.x ?? Infinity) + (theme?.width ?? 0)).toBeLessThanOrEqual(NARROW.width);
+  // Each control fits at once, as it must when a phone is turned.
+  const controls = page.getByRole("banner").locator("button, [role=status]");
+  for (const width of [NARROW.width, 320, 768, 769, 1200]) {
+    await page.setViewportSize({ ...NARROW, width });
+    const ends = await controls.evaluateAll((all) =>
+      all.map((each) => each.getBoundingClientRect().right),
+    );
+    expect.soft(Math.max(...ends), `at ${width} pixels`).toBeLessThanOrEqual(width);
+  }
   await page.setViewportSize(WIDE);
   // A page whose code was not loaded yet appears once the server is back.
   await page.getByRole("link", { name: "Sessions" }).click();

@@ -140,7 +140,8 @@ function TopBar({ namespace, onFind }: { namespace: string; onFind: () => void }
   useStored(THEME);
   const dark = isDark();
   return (
-    <Masthead>
+    // A media query chooses the layout. The property `display` would follow a resize 250 ms late.
+    <Masthead display={{}} className="pf-m-display-inline-on-md">
       <MastheadMain>
         <MastheadToggle>
           <PageToggleButton variant="plain" aria-label="Navigation">

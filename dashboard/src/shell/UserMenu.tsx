@@ -81,7 +81,7 @@ export function UserMenu() {
             })}
       >
         <Button variant="plain" icon={<UserIcon />} aria-label={name}>
-          <span className="muster-wide">{name}</span>
+          <span className="muster-user muster-wide">{name}</span>
         </Button>
       </Popover>
       {changing && (
