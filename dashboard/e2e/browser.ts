@@ -5,7 +5,7 @@ import { chromium, type Browser, type Page } from "playwright-core";
 import { expect } from "vitest";
 
 const SCREENSHOTS = resolve(import.meta.dirname, "../build/screenshots");
-const CHECKS_ALL_VIEWS = Boolean(process.env.ALL_VIEWS) || Boolean(process.env.SCREENSHOTS);
+export const CHECKS_ALL_VIEWS = Boolean(process.env.ALL_VIEWS) || Boolean(process.env.SCREENSHOTS);
 export const WIDE = { width: Number(process.env.WIDTH ?? 1440), height: 900 };
 export const NARROW = { width: 390, height: 844 };
 

@@ -75,10 +75,15 @@ export class TestEnvironment {
 
   /** Opens a browser window with empty storage. It is closed after the test. */
   async openWindow(): Promise<BrowserWindow> {
-    if (this.browser === undefined) throw new Error("the browser has not started");
-    const browser = await BrowserWindow.open(this.browser, this.address, this.checkedPages);
+    const browser = await this.openSharedWindow();
     this.windows.push(browser);
     return browser;
+  }
+
+  /** Opens a window for several tests. The caller closes it. */
+  openSharedWindow(): Promise<BrowserWindow> {
+    if (this.browser === undefined) throw new Error("the browser has not started");
+    return BrowserWindow.open(this.browser, this.address, this.checkedPages);
   }
 
   private async open(): Promise<void> {
@@ -107,12 +112,12 @@ export class TestEnvironment {
     this.address = `http://127.0.0.1:${address.port}`;
   }
 
-  private async deleteNamespaces(): Promise<void> {
-    const { namespaces } = await this.muster.call("GET", "namespaces");
+  async deleteNamespaces(headers: Record<string, string> = {}): Promise<void> {
+    const { namespaces } = await this.muster.call("GET", "namespaces", undefined, headers);
     for (const { name } of namespaces as { name: string }[]) {
       const path = `namespaces/${encodeURIComponent(name)}`;
-      await this.muster.call("PUT", path, { approvals: 0, freezes: [] });
-      await this.muster.call("DELETE", `${path}?force=true`);
+      await this.muster.call("PUT", path, { approvals: 0, freezes: [] }, headers);
+      await this.muster.call("DELETE", `${path}?force=true`, undefined, headers);
     }
   }
 
