@@ -1,11 +1,11 @@
-import type { RouteObject } from "react-router";
 import { expect, test } from "vitest";
 import { NARROW, type BrowserWindow } from "./browser";
 import { confirmDialog, write } from "./editing";
 import { freePort } from "./muster";
 import { TestEnvironment } from "./environment";
+import { ROUTES } from "./tour/routes";
 
-const env = TestEnvironment.create(3);
+const env = TestEnvironment.create(3, "-Dmuster.outbound.allow=127.0.0.1/32");
 
 test("shows each member's status and compares their state digests", async () => {
   const browser = await env.openWindow();
@@ -127,15 +127,9 @@ async function openTeamWindow(): Promise<BrowserWindow> {
 
 /** Returns an address for each route of the router. It fails if a route has a new parameter. */
 function allPages(values: Readonly<Record<string, string>>): string[] {
-  const features = import.meta.glob<RouteObject[]>("../src/*/routes.ts", {
-    eager: true,
-    import: "routes",
-  });
-  return Object.values(features)
-    .flat()
-    .map(({ path = "" }) =>
-      `/${path}`.replace(/:\w+|\w+\/\*/g, (name) => values[name] ?? expect.unreachable(name)),
-    );
+  return ROUTES.map((route) =>
+    route.replace(/:\w+|\w+\/\*/g, (name) => values[name] ?? expect.unreachable(name)),
+  );
 }
 
 /** Opens each page without a reload, waits until nothing on it is loading, and checks it. */
@@ -170,10 +164,16 @@ test(
     const instance = { address: "127.0.0.1", port: 80, ttlSeconds: 600 };
     await muster.call("PUT", "namespaces/shop/services/cart/instances/cart-1", instance);
     const session = await muster.call("POST", "sessions", { ttlSeconds: 3_600 });
+    await muster.call("POST", "namespaces/shop/counters/nightly", { add: 1 });
+    const changes = [{ item: "web.yaml", content: "pool: 1\n" }];
+    await muster.call("POST", "namespaces/shop/change-requests", { changes });
+    // Nothing in this test sends it an event.
+    const webhook = { url: `${muster.url}/no-receiver`, events: ["review.*"] };
+    await muster.call("PUT", "namespaces/shop/webhooks/nightly", webhook);
     const pages = allPages({
       ":namespace": "shop",
       ":service": "cart",
-      ":kind": "locks",
+      ":kind": "counters",
       ":name": "nightly",
       ":number": "1",
       ":id": String(session.id),
@@ -236,9 +236,12 @@ test(
     for (const node of others) node.start();
     for (const browser of [admin, team]) {
       await live(browser).waitFor({ timeout: 90_000 });
-      const failures = browser.page
-        .getByRole("main")
-        .getByText(/^(unavailable|unreachable)$|No leader/);
+      const main = browser.page.getByRole("main");
+      // The team's role does not allow every page.
+      const failures = main
+        .locator(".pf-v6-c-alert", { hasText: /(Request|Refresh) failed/ })
+        .filter({ hasNotText: "not-allowed" })
+        .or(main.getByText(/^(unavailable|unreachable)$|No leader/));
       await visit(browser, pages, (path) =>
         expect.poll(() => failures.count(), { message: path }).toBe(0),
       );
