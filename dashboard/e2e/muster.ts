@@ -26,12 +26,17 @@ const JVM = [
 ];
 const READY_MILLIS = 90_000;
 
+/** The kernel may offer a port again while the process that is to use it has not started. */
+const allocatedPorts = new Set<number>();
+
 export async function freePort(): Promise<number> {
   const server = createServer();
   await new Promise<void>((done) => server.listen(0, "127.0.0.1", done));
   const address = server.address();
   await new Promise((done) => server.close(done));
   if (address === null || typeof address === "string") throw new Error("no port");
+  if (allocatedPorts.has(address.port)) return freePort();
+  allocatedPorts.add(address.port);
   return address.port;
 }
 
