@@ -8,6 +8,7 @@ resources:
   - stateful-set.yaml
   - pod-disruption-budget.yaml
   - network-policy.yaml
+  - update-guard.yaml
 labels:
   - pairs:
       app.kubernetes.io/name: muster

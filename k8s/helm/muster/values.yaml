@@ -32,6 +32,14 @@ scaleGuard:
   # Requires Kubernetes 1.30, and permission to create a cluster-wide ValidatingAdmissionPolicy.
   enabled: false
 
+# With OnDelete, only the pods that you delete get new values. Use it to repair a member without restarting the others.
+updateStrategy: RollingUpdate
+
+# "helm upgrade" refuses a rolling update while a member is down. With this guard, the API server refuses it too.
+# It has the requirements of scaleGuard. It is on with scaleGuard, and with a tool that only renders the chart.
+updateGuard: {}
+  # enabled: true
+
 # The pause between two members of a rolling restart, in which clients reconnect.
 minReadySeconds: 30
 

@@ -27,8 +27,12 @@ spec:
   podManagementPolicy: Parallel
   minReadySeconds: {{ ternary .Values.minReadySeconds 30 (hasKey .Values "minReadySeconds") }}
   updateStrategy:
+    {{- if eq (.Values.updateStrategy | default "") "OnDelete" }}
+    type: OnDelete
+    {{- else }}
     type: RollingUpdate
     rollingUpdate: {partition: 0}
+    {{- end }}
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain

@@ -65,6 +65,27 @@
 {{- end }}
 {{- end }}
 
+{{- /*
+A rolling update restarts the pods from the last to the first, and waits only for those that it has passed. So it is
+safe only if no ready pod comes after an unready one.
+*/}}
+{{- if not (or .Values.maintenance (eq (.Values.updateStrategy | default "") "OnDelete")) }}
+{{- $unready := "" }}
+{{- range until .Values.replicas }}
+{{- $member := printf "%s-%d" $name . }}
+{{- $pod := lookup "v1" "Pod" $.Release.Namespace $member }}
+{{- $isReady := false }}
+{{- range dig "status" "conditions" list $pod }}
+{{- $isReady = or $isReady (and (eq .type "Ready") (eq .status "True") (not $pod.metadata.deletionTimestamp)) }}
+{{- end }}
+{{- if not $isReady }}
+{{- $unready = $member }}
+{{- else if $unready }}
+{{- fail (printf "%s is not ready, so restarting %s could lose the quorum. Repair or delete that pod first. If it needs the new values, upgrade with updateStrategy=OnDelete and delete it. Once it is ready, upgrade with updateStrategy=RollingUpdate." $unready $member) }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{- $mode := .Values.mode }}
 {{- $statesTls := or (kindIs "bool" .Values.tls.enabled) .Values.tls.certificates }}
 {{- $statesBackups := or (kindIs "bool" .Values.backups.enabled) .Values.backups.volume }}

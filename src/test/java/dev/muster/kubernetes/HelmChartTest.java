@@ -43,7 +43,7 @@ class HelmChartTest {
   private static final Pattern IGNORED =
       Pattern.compile(
           ".*/(app.kubernetes.io/(instance|version|managed-by)=.*|helm.sh/resource-policy=.*"
-              + "|muster.dev/certificates=.*"
+              + "|muster.dev/certificates=.*|matchConstraints/namespaceSelector/.*"
               + "|protocol=\"TCP\"|spec/type=\"ClusterIP\"|httpGet/scheme=\"HTTP\"|metadata/namespace=\"muster\")"
               + "|\\w+/[\\w-]+/metadata/labels/app.kubernetes.io/name=\"muster\"");
 
@@ -77,6 +77,8 @@ class HelmChartTest {
     "backups, backups.volume=shared",
     "no-backups, backups.enabled=false",
     "no-tls, tls.enabled=false",
+    "no-update-guard, updateGuard.enabled=false",
+    "on-delete, updateStrategy=OnDelete",
     "dns, dns.enabled=true",
     "zookeeper, zookeeper.enabled=true",
     "first-token, firstToken.existingSecret=muster-first-token",
@@ -309,8 +311,9 @@ class HelmChartTest {
 
   private Set<String> differences(Path kustomization, String values) throws Exception {
     Set<String> manifests = fields(new Program("kubectl", home).run("kustomize " + kustomization));
-    Set<String> chart =
-        fields(helm().run(TEMPLATE + " muster " + CHART + " -n muster --set " + values));
+    String rendered = helm().run(TEMPLATE + " muster " + CHART + " -n muster --set " + values);
+    // Only the chart knows the namespace, which it adds to the names of cluster-wide objects.
+    Set<String> chart = fields(rendered.replace("muster-updates.muster", "muster-updates"));
     Set<String> differences = new TreeSet<>();
     chart.stream()
         .filter(field -> !manifests.contains(field))

@@ -93,7 +93,10 @@ public final class Manifests {
   static Manifests parse(String yaml) throws IOException {
     List<HasMetadata> objects = new ArrayList<>();
     for (JsonNode document : documents(yaml)) {
-      objects.add(typed(document));
+      // Admission policies have no model here. ChartUpdatesIT gives them to a real API server.
+      if (!document.path("kind").asText().startsWith("ValidatingAdmissionPolicy")) {
+        objects.add(typed(document));
+      }
     }
     return new Manifests(objects);
   }
