@@ -8,8 +8,6 @@ spec:
   replicas: 3
   # The first start of a cluster needs all of its members at once.
   podManagementPolicy: Parallel
-  # Lets the clients of one member reconnect before the next stops.
-  minReadySeconds: 30
   updateStrategy:
     type: RollingUpdate
     # Without this, a pod that is deleted during an update may come back with the old template.
@@ -142,6 +140,9 @@ spec:
             httpGet:
               path: /q/health/ready
               port: 8079
+            # Lets the clients of one member reconnect before a rolling update stops the next.
+            # Up to Kubernetes 1.33, such an update ignores minReadySeconds if pods start in parallel.
+            initialDelaySeconds: 30
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 2

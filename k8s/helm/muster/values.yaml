@@ -40,7 +40,8 @@ updateStrategy: RollingUpdate
 updateGuard: {}
   # enabled: true
 
-# The pause between two members of a rolling restart, in which clients reconnect.
+# The pause between two members of a rolling restart, in which clients reconnect. A pod is not ready for this long
+# after its start, because Kubernetes up to 1.33 would ignore the StatefulSet's field of this name.
 minReadySeconds: 30
 
 # A fleet reconnects as fast as the CPU allows: request one core per 1,000 processes of a member.

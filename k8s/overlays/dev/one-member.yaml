@@ -15,6 +15,8 @@ spec:
               $patch: delete
             - name: QUARKUS_SHUTDOWN_DELAY
               $patch: delete
+          readinessProbe:
+            initialDelaySeconds: null
           resources:
             requests:
               cpu: 100m

@@ -25,7 +25,6 @@ spec:
   serviceName: {{ $name }}-members
   replicas: {{ .Values.replicas }}
   podManagementPolicy: Parallel
-  minReadySeconds: {{ ternary .Values.minReadySeconds 30 (hasKey .Values "minReadySeconds") }}
   updateStrategy:
     {{- if eq (.Values.updateStrategy | default "") "OnDelete" }}
     type: OnDelete
@@ -145,7 +144,12 @@ spec:
           {{- if and (eq $check "ready") $.Values.readinessPort (not .httpGet) }}
           {{- $httpGet = dict "path" $httpGet.path "port" $.Values.readinessPort }}
           {{- end }}
-          {{ $field }}: {{ ternary (merge dict . (dict "httpGet" $httpGet)) . (empty (or .exec .tcpSocket .grpc)) | toJson }}
+          {{- $probe := deepCopy . }}
+          {{- if and (eq $check "ready") (gt $.Values.replicas 1) }}
+          {{- $pause := ternary $.Values.minReadySeconds 30 (hasKey $.Values "minReadySeconds") }}
+          {{- $_ := set $probe "initialDelaySeconds" (max $pause .initialDelaySeconds) }}
+          {{- end }}
+          {{ $field }}: {{ ternary (merge dict $probe (dict "httpGet" $httpGet)) $probe (empty (or .exec .tcpSocket .grpc)) | toJson }}
           {{- end }}
           {{- end }}
           {{- end }}

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterProcess;
 import dev.muster.cluster.Ports;
@@ -129,7 +130,10 @@ class ChartDefaultsIT {
         .run("-c safe.directory=* archive -o %s %s k8s".formatted(archive, commit));
     new Program("tar", home).run("-xf %s -C %s".formatted(archive, home));
     helm.run("install muster " + home.resolve(CHART) + " -n old --create-namespace");
-    JsonNode released = spec("old", "muster");
+    var released = (ObjectNode) spec("old", "muster");
+    released
+        .withObject("/template/spec/containers/0/readinessProbe")
+        .set("initialDelaySeconds", released.remove("minReadySeconds"));
 
     String upgrade = "upgrade muster " + CHART + " -n old";
     for (String options : List.of(" --reuse-values", "", " --reset-values", " --reuse-values")) {

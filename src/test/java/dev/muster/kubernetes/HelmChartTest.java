@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -99,6 +100,21 @@ class HelmChartTest {
         helm().run(TEMPLATE + " " + CHART + " -s templates/services.yaml --set tls.enabled=" + tls);
     assertEquals(
         ports, services.lines().filter(line -> line.contains("appProtocol: https")).count());
+  }
+
+  /** Every version of the controller waits for a pod's readiness, but not for minReadySeconds. */
+  @ParameterizedTest
+  @CsvSource({
+    "replicas=3, 30",
+    "minReadySeconds=45, 45",
+    "minReadySeconds=0, 0",
+    "readinessProbe.initialDelaySeconds=5, 30",
+    "readinessProbe.initialDelaySeconds=60, 60",
+    "replicas=1, 0"
+  })
+  void theReadinessProbePausesARollingUpdate(String values, int seconds) throws Exception {
+    var probe = render("muster", "muster", "--set " + values).container().getReadinessProbe();
+    assertEquals(seconds, Objects.requireNonNullElse(probe.getInitialDelaySeconds(), 0));
   }
 
   /** Neither Helm nor kustomize reads outside its folder, and a clone on Windows has no links. */

@@ -154,6 +154,7 @@ class KubernetesIT {
         " -n shop -f src/test/resources/kubernetes/values.yaml --set " + HelmChartTest.FULL;
     helm.run("install old " + home.resolve(CHART) + values);
     ObjectNode expected = podSpec("shop", "muster-old");
+    expected.withObject("/containers/0/readinessProbe").put("initialDelaySeconds", 30);
 
     String upgrade = "upgrade old " + CHART;
     helm.run(upgrade + " -n shop --reuse-values");
