@@ -78,6 +78,7 @@ class DnsProducer {
     if (server == null || settings == null) {
       return;
     }
+    FreePorts.checkAddress(settings.address(), "muster.dns.address");
     String endpoint = settings.address() + " port " + settings.port();
     try {
       Integer port =

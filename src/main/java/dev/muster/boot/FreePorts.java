@@ -20,6 +20,7 @@ final class FreePorts {
    */
   static void checkHttp(Config config) {
     String host = Exposure.host(config);
+    checkAddress(host, "quarkus.http.host");
     int port = config.getOptionalValue("quarkus.http.port", Integer.class).orElse(8080);
     boolean plain =
         !config
@@ -44,10 +45,25 @@ final class FreePorts {
     if (!raft.hasClusterPort()) {
       return;
     }
+    checkAddress(raft.bindAddress(), "muster.cluster.members or muster.cluster.bind-address");
     try {
       probeBind(raft.bindAddress(), raft.port());
     } catch (IOException | IllegalArgumentException failure) {
       throw StartFailures.raftPortInUse(raft.bindAddress() + ":" + raft.port(), failure, failure);
+    }
+  }
+
+  /**
+   * Checks that a name resolves, and that its address belongs to this host. After a power cut, both
+   * may become true only after the node's first start.
+   *
+   * @throws CannotStartException with an exit code after which the service is restarted
+   */
+  static void checkAddress(String host, String settings) {
+    try {
+      probeBind(host, 0);
+    } catch (IOException missing) {
+      throw StartFailures.noAddress(host, settings, missing);
     }
   }
 

@@ -21,6 +21,9 @@ final class StartFailures {
   /** The exit code for an invalid setting or a port in use (EX_CONFIG in sysexits.h). */
   static final int CONFIGURATION = 78;
 
+  /** The exit code for an address that may appear later (EX_UNAVAILABLE). A restart can fix it. */
+  static final int NO_NETWORK = 69;
+
   private static final int UNEXPECTED = 1;
   private static final Logger LOG = Logger.getLogger("muster");
 
@@ -79,6 +82,15 @@ final class StartFailures {
 
   static CannotStartException invalidConfiguration(String problem) {
     return invalidConfiguration(new IllegalArgumentException(problem));
+  }
+
+  static CannotStartException noAddress(String host, String settings, Throwable cause) {
+    return new CannotStartException(
+        NO_NETWORK,
+        ("This host has no address for %s (%s). Start the node again once the network and DNS are"
+                + " up, or correct %s.")
+            .formatted(host, oneLine(cause), settings),
+        cause);
   }
 
   static CannotStartException httpPortInUse(String host, int port, Throwable cause) {

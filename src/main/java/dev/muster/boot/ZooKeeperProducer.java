@@ -114,6 +114,7 @@ class ZooKeeperProducer {
             subscriptions.recordInstancesSent(
                 client, service, revision, InstanceCaching.ON_DEMAND));
     MusterConfig.ZooKeeper zooKeeperConfig = config.zookeeper();
+    FreePorts.checkAddress(zooKeeperConfig.address(), "muster.zookeeper.address");
     boolean isListening =
         awaitListening(
             server.listen(),
