@@ -33,7 +33,7 @@ final class ClusterMembers {
    *
    * @throws IllegalArgumentException if a setting is invalid; the message says how to fix it
    */
-  static RaftConfig raftConfig(MusterConfig config) {
+  static RaftConfig raftConfig(MusterConfig config, MemberAddress address) {
     Duration timeout = config.request().timeout();
     if (timeout.compareTo(TIMEOUT_MIN) < 0 || timeout.compareTo(TIMEOUT_MAX) > 0) {
       throw new IllegalArgumentException(
@@ -74,8 +74,17 @@ final class ClusterMembers {
               .formatted(self, names));
     }
     Member localMember = members.get(names.indexOf(self));
-    String bindAddress = config.cluster().bindAddress().orElse(localMember.host);
     MemberTlsFiles tls = tls(config.cluster().tls());
+    List<String> peers =
+        members.stream().filter(member -> !member.name.equals(self)).map(Member::host).toList();
+    // A single node without TLS stays on loopback, where it needs none.
+    boolean staysLocal = peers.isEmpty() && tls == null;
+    String bindAddress =
+        config
+            .cluster()
+            .bindAddress()
+            .orElseGet(
+                () -> staysLocal ? localMember.host : address.toBind(localMember.host, peers));
     // A single node listens if it safely can, so that a cluster it belongs to can reach it.
     boolean listens =
         members.size() > 1
@@ -92,6 +101,15 @@ final class ClusterMembers {
         config.data().snapshotLogBytes(),
         tls,
         config.cluster().join());
+  }
+
+  /** Returns the hosts in a member list. Skips invalid entries, which {@link #raftConfig} names. */
+  static List<String> hosts(String members) {
+    return Stream.of(members.split(",", -1))
+        .map(String::trim)
+        .filter(MEMBER.asMatchPredicate())
+        .map(entry -> entry.substring(entry.indexOf('@') + 1, entry.lastIndexOf(':')))
+        .toList();
   }
 
   private static @Nullable MemberTlsFiles tls(MusterConfig.Tls tls) {

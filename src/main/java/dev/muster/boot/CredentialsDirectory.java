@@ -6,9 +6,11 @@ import io.smallrye.config.PropertiesConfigSource;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
@@ -22,6 +24,11 @@ public final class CredentialsDirectory implements ConfigSourceFactory {
   /** Below all sources of the operator's settings, and above the defaults. */
   private static final int ORDINAL = 50;
 
+  /** Above the system properties, because it corrects one of the operator's settings. */
+  private static final int CORRECTION_ORDINAL = 450;
+
+  private static final String HTTP_HOST = "quarkus.http.host";
+  private static final String PLAIN_HTTP = "quarkus.http.insecure-requests";
   private static final String HTTPS_CERTIFICATE = "quarkus.tls.key-store.pem.muster.cert";
 
   /**
@@ -39,12 +46,47 @@ public final class CredentialsDirectory implements ConfigSourceFactory {
           Map.of("master.keys", "muster.secrets.key-file"),
           Map.of("first-token", "muster.access.first-token-file"));
 
+  private final MemberAddress address;
+
+  public CredentialsDirectory() {
+    this(MemberAddress.SYSTEM);
+  }
+
+  CredentialsDirectory(MemberAddress address) {
+    this.address = address;
+  }
+
   @Override
   public Iterable<ConfigSource> getConfigSources(ConfigSourceContext context) {
-    String directory = context.getValue(SETTING).getValue();
-    return directory == null || directory.isEmpty()
-        ? List.of()
-        : List.of(new PropertiesConfigSource(settings(Path.of(directory)), SETTING, ORDINAL));
+    String directory = value(context, SETTING, "");
+    if (directory.isEmpty()) {
+      return List.of();
+    }
+    Map<String, String> settings = settings(Path.of(directory));
+    var derived = new PropertiesConfigSource(settings, SETTING, ORDINAL);
+    boolean servesOnlyHttps =
+        value(context, PLAIN_HTTP, settings.getOrDefault(PLAIN_HTTP, "")).equals("disabled");
+    if (servesOnlyHttps && isUnreachable(context)) {
+      var everywhere = Map.of(HTTP_HOST, "0.0.0.0");
+      return List.of(
+          derived, new PropertiesConfigSource(everywhere, HTTP_HOST, CORRECTION_ORDINAL));
+    }
+    return List.of(derived);
+  }
+
+  /**
+   * Returns whether the node is to serve clients at its name in the member list, which this host
+   * maps to loopback. Other hosts use that name too, so the node must listen on all addresses.
+   */
+  private boolean isUnreachable(ConfigSourceContext context) {
+    String host = value(context, HTTP_HOST, "");
+    var peers = new ArrayList<>(ClusterMembers.hosts(value(context, "muster.cluster.members", "")));
+    boolean isMember = peers.remove(host);
+    return isMember && address.isMappedToLoopback(host, peers);
+  }
+
+  private static String value(ConfigSourceContext context, String name, String otherwise) {
+    return Objects.requireNonNullElse(context.getValue(name).getValue(), otherwise);
   }
 
   /** Returns the settings for the files that exist. */
@@ -57,7 +99,7 @@ public final class CredentialsDirectory implements ConfigSourceFactory {
       }
     }
     if (settings.containsKey(HTTPS_CERTIFICATE)) {
-      settings.put("quarkus.http.insecure-requests", "disabled");
+      settings.put(PLAIN_HTTP, "disabled");
       settings.put("quarkus.tls.reload-period", "1h");
     }
     if (!settings.isEmpty()) {

@@ -253,7 +253,7 @@ class StoreProducer {
     UnknownVariables.check(ConfigProvider.getConfig(), DataDirectory.raft(config.data().dir()));
     RaftConfig raft;
     try {
-      raft = ClusterMembers.raftConfig(config);
+      raft = ClusterMembers.raftConfig(config, MemberAddress.SYSTEM);
     } catch (IllegalArgumentException invalid) {
       throw StartFailures.invalidConfiguration(invalid);
     }
@@ -279,7 +279,9 @@ class StoreProducer {
         "%s: data in %s, %s",
         raft.raftId(),
         raft.directory().toAbsolutePath(),
-        raft.hasClusterPort() ? "members " + raft.members() : "single-node cluster");
+        raft.hasClusterPort()
+            ? "members " + raft.members() + ", cluster port on " + raft.bindAddress()
+            : "single-node cluster");
     try {
       DataDirectory.create(config.data().dir());
       ClusterNode node =

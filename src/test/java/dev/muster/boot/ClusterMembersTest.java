@@ -28,7 +28,7 @@ class ClusterMembersTest {
     values.put("muster.data.dir", "somewhere");
     values.put("muster.data.snapshot-log-bytes", "1000000");
     values.values().removeIf(Objects::isNull);
-    return ClusterMembers.raftConfig(TestConfig.of(values).muster());
+    return ClusterMembers.raftConfig(TestConfig.of(values).muster(), MemberAddressTest.ADDRESS);
   }
 
   @Test
@@ -89,7 +89,9 @@ class ClusterMembersTest {
   void rejectsTimeoutOutOfRange(String timeout) {
     MusterConfig config = TestConfig.of("muster.request.timeout=" + timeout).muster();
     IllegalArgumentException error =
-        assertThrows(IllegalArgumentException.class, () -> ClusterMembers.raftConfig(config));
+        assertThrows(
+            IllegalArgumentException.class,
+            () -> ClusterMembers.raftConfig(config, MemberAddressTest.ADDRESS));
     assertTrue(error.getMessage().contains("muster.request.timeout"), error.getMessage());
   }
 
@@ -100,16 +102,22 @@ class ClusterMembersTest {
     String all = members + tls + "certificate=a " + tls + "key=b " + tls + "ca=c";
     assertEquals(
         new MemberTlsFiles(Path.of("a"), Path.of("b"), Path.of("c"), null),
-        ClusterMembers.raftConfig(TestConfig.of(all).muster()).tls());
-    assertNull(ClusterMembers.raftConfig(TestConfig.of(members).muster()).tls());
+        ClusterMembers.raftConfig(TestConfig.of(all).muster(), MemberAddressTest.ADDRESS).tls());
+    assertNull(
+        ClusterMembers.raftConfig(TestConfig.of(members).muster(), MemberAddressTest.ADDRESS)
+            .tls());
     for (String missing : List.of("certificate", "key", "ca")) {
       MusterConfig partial =
           TestConfig.of(all.replaceFirst(" " + Pattern.quote(tls + missing) + "=.", "")).muster();
       IllegalArgumentException error =
-          assertThrows(IllegalArgumentException.class, () -> ClusterMembers.raftConfig(partial));
+          assertThrows(
+              IllegalArgumentException.class,
+              () -> ClusterMembers.raftConfig(partial, MemberAddressTest.ADDRESS));
       assertTrue(error.getMessage().endsWith("Missing: " + tls + missing), error.getMessage());
     }
     MusterConfig nameOnly = TestConfig.of(members + tls + "name=members").muster();
-    assertThrows(IllegalArgumentException.class, () -> ClusterMembers.raftConfig(nameOnly));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> ClusterMembers.raftConfig(nameOnly, MemberAddressTest.ADDRESS));
   }
 }

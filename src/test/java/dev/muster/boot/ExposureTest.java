@@ -91,7 +91,7 @@ class ExposureTest {
   })
   void singleNodeOpensClusterPortOnlyIfAllowed(String settings, boolean opens) {
     MusterConfig muster = TestConfig.of(settings).muster();
-    RaftConfig raft = ClusterMembers.raftConfig(muster);
+    RaftConfig raft = ClusterMembers.raftConfig(muster, MemberAddressTest.ADDRESS);
     Exposure.checkClusterPort(raft, muster);
     assertEquals(opens, raft.hasClusterPort());
   }
@@ -111,7 +111,7 @@ class ExposureTest {
   })
   void exposedClusterPortWithoutTlsRequiresOptIn(String settings, boolean starts) {
     MusterConfig muster = TestConfig.of(settings.replace(';', ',')).muster();
-    RaftConfig raft = ClusterMembers.raftConfig(muster);
+    RaftConfig raft = ClusterMembers.raftConfig(muster, MemberAddressTest.ADDRESS);
     if (starts) {
       Exposure.checkClusterPort(raft, muster);
     } else {
