@@ -1,5 +1,8 @@
 package dev.muster.setup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.certificate.Certificates;
 import dev.muster.certificate.Pem;
 import dev.muster.certificate.Validity;
 import java.io.IOException;
@@ -7,13 +10,21 @@ import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.security.cert.CertPathValidator;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXParameters;
+import java.security.cert.PKIXReason;
+import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Date;
 import java.util.List;
+import java.util.Set;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Encoding;
 import org.bouncycastle.asn1.ASN1Integer;
@@ -50,8 +61,12 @@ final class Authority {
   private final X509Certificate certificate;
   private final Key key;
 
-  Authority(X509Certificate certificate, Key key) {
-    this.certificate = certificate;
+  /** This CA and those above it, up to the root if that is known. */
+  private final List<X509Certificate> chain;
+
+  Authority(List<X509Certificate> chain, Key key) {
+    this.chain = chain;
+    this.certificate = chain.get(0);
     this.key = key;
   }
 
@@ -70,8 +85,10 @@ final class Authority {
   }
 
   /**
-   * Issues a certificate that lasts for the lifetime, or until this CA expires. The certificate of
-   * an intermediate CA follows it, because clients may trust only the root.
+   * Issues a certificate that lasts for the lifetime, or until this CA expires. The certificates of
+   * all intermediate CAs follow it, because clients may trust only the root.
+   *
+   * @throws IllegalArgumentException if a CA's name constraints exclude the certificate
    */
   String issue(
       String name,
@@ -102,13 +119,47 @@ final class Authority {
     }
     Instant wanted = now.plus(lifetime);
     Instant end = wanted.isBefore(expires()) ? wanted : expires();
-    String issued =
-        sign(
-            describe(new X500Name("CN=" + name), owner, extensions, now, end),
-            issuer.getSubject(),
-            key);
-    boolean isRoot = issuer.getSubject().equals(issuer.getIssuer());
-    return isRoot ? issued : issued + Pem.encode(LABEL, certificate.getEncoded());
+    // Java applies name constraints to a common name that could be a host name, so this has spaces.
+    var subject = new X500Name("CN=Muster node " + name);
+    var issued =
+        new StringBuilder(
+            sign(describe(subject, owner, extensions, now, end), issuer.getSubject(), key));
+    requirePermittedNames(Certificates.parse(issued.toString().getBytes(UTF_8)).get(0), now);
+    for (X509Certificate each : chain) {
+      if (!isRoot(each)) {
+        issued.append(Pem.encode(LABEL, each.getEncoded()));
+      }
+    }
+    return issued.toString();
+  }
+
+  static boolean isRoot(X509Certificate ca) {
+    return ca.getSubjectX500Principal().equals(ca.getIssuerX500Principal());
+  }
+
+  private void requirePermittedNames(X509Certificate issued, Instant now)
+      throws GeneralSecurityException {
+    // Java ignores the constraints of a trust anchor. Other clients do not, so the root is checked.
+    X509Certificate last = chain.get(chain.size() - 1);
+    List<X509Certificate> path = new ArrayList<>(List.of(issued));
+    path.addAll(isRoot(last) ? chain : chain.subList(0, chain.size() - 1));
+    var trust = new PKIXParameters(Set.of(new TrustAnchor(last, null)));
+    trust.setRevocationEnabled(false);
+    trust.setDate(Date.from(now));
+    try {
+      CertPathValidator.getInstance("PKIX")
+          .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), trust);
+    } catch (CertPathValidatorException rejected) {
+      // Other faults of the chain matter only to clients that do not trust the issuing CA itself.
+      if (rejected.getReason() == PKIXReason.INVALID_NAME && rejected.getIndex() == 0) {
+        throw new IllegalArgumentException(
+            "The name constraints of the CA %s do not permit a certificate for %s. Use names that it permits, or another CA."
+                .formatted(
+                    certificate.getSubjectX500Principal(),
+                    issued.getSubjectAlternativeNames().stream().map(each -> each.get(1)).toList()),
+            rejected);
+      }
+    }
   }
 
   /** Returns the addresses and names for which a certificate is valid. */

@@ -6,8 +6,10 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -100,6 +102,24 @@ final class CertificateSet {
     }
   }
 
+  /** Returns a CA and those above it, which its file may have in any order. */
+  private List<X509Certificate> chainOf(X509Certificate ca) throws IOException {
+    List<X509Certificate> others = new ArrayList<>(files.readCertificates(caFile()));
+    others.removeIf(other -> !Validity.of(other).end().isAfter(now));
+    List<X509Certificate> chain = new ArrayList<>();
+    Optional<X509Certificate> next = Optional.of(ca);
+    while (next.isPresent()) {
+      X509Certificate current = next.get();
+      chain.add(current);
+      others.removeIf(current::equals);
+      next =
+          Authority.isRoot(current)
+              ? Optional.empty()
+              : others.stream().filter(other -> hasIssued(other, current)).findFirst();
+    }
+    return chain;
+  }
+
   /** Loads the CA. Its file has several certificates during a rotation, and the key selects one. */
   private Authority authority() throws IOException {
     Key key = files.readKey(caKeyFile());
@@ -112,7 +132,7 @@ final class CertificateSet {
                     new IOException(
                         "%s is not the key of a CA in %s."
                             .formatted(files.path(caKeyFile()), caFile())));
-    var authority = new Authority(certificate, key);
+    var authority = new Authority(chainOf(certificate), key);
     if (!authority.expires().isAfter(now)) {
       throw new IOException(
           "The CA in %s expired at %s.".formatted(files.path(caFile()), authority.expires()));
