@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -50,6 +51,12 @@ record ConfigObject(
   static final String BRIDGE = "muster.dev/bridge";
   static final String CLUSTER = "muster.dev/cluster";
   static final String CHECKSUM = "muster.dev/checksum";
+
+  /**
+   * The API server parses a patch as YAML, which rejects or folds these unless they are escaped.
+   */
+  private static final Pattern ALTERED_BY_YAML =
+      Pattern.compile("[\\x7f-\\x9f\\x{2028}\\x{2029}\\x{feff}\\x{fffe}\\x{ffff}]");
 
   enum Kind {
     CONFIG_MAP("ConfigMap", "configmaps"),
@@ -166,7 +173,9 @@ record ConfigObject(
             kind == Kind.SECRET
                 ? Base64.getEncoder().encodeToString(content)
                 : new String(content, UTF_8));
-    return patch.toString();
+    return ALTERED_BY_YAML
+        .matcher(patch.toString())
+        .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
   }
 
   long heapBytes() {
