@@ -24,8 +24,22 @@ final class UploadPackConnection extends BasePackFetchConnection {
   /** Reads the refs that the names or refspecs could mean. Older servers send all of their refs. */
   void listRefs(Channel channel, String... names) throws IOException {
     init(channel.input(), channel.output());
-    if (!readAdvertisedRefs()) {
+    boolean hasRefs;
+    try {
+      hasRefs = readAdvertisedRefs();
+    } finally {
+      // In the older protocol, JGit fails on the first long id, after it has read the capabilities.
+      requireSha1();
+    }
+    if (!hasRefs) {
       lsRefs(Stream.of(names).map(RefSpec::new).toList());
+    }
+  }
+
+  private void requireSha1() throws TransportException {
+    if ("sha256".equals(getCapability("object-format"))) {
+      throw new TransportException(
+          "The repository uses SHA-256 object ids, which Muster cannot read. Use one with SHA-1.");
     }
   }
 

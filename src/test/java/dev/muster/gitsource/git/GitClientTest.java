@@ -130,6 +130,16 @@ class GitClientTest {
   }
 
   @Test
+  void namesSha256AsTheCauseInBothProtocols() throws IOException {
+    new TestRepository(root, "sha256", "--object-format=sha256").commit("First", "a.yaml", "a: 1");
+    assertFails("uses SHA-256", remote(daemon.url("sha256")), "main");
+    try (var server = http()) {
+      server.supportsVersion2 = false;
+      assertFails("uses SHA-256", remote(server.url("sha256")), "main");
+    }
+  }
+
+  @Test
   void namesWhatIsMissing() {
     Remote remote = remote(daemon.url("shop"));
     assertFails("no branch or tag 'master'", remote, "master");

@@ -16,9 +16,10 @@ public final class TestRepository {
 
   private final Path directory;
 
-  public TestRepository(Path root, String name) {
+  public TestRepository(Path root, String name, String... initOptions) {
     this.directory = root.resolve(name);
-    run(root, List.of("git", "init", "-q", "-b", "main", name));
+    Stream<String> init = Stream.of("git", "init", "-q", "-b", "main", name);
+    run(root, Stream.concat(init, Stream.of(initOptions)).toList());
   }
 
   public String name() {
