@@ -83,6 +83,17 @@ class SingleInstallIT {
     CLIENT.get(node, NAMESPACES).expect(200);
   }
 
+  @Test
+  void checksTheJavaOfTheServiceInsteadOfRoots() throws Exception {
+    onHost("printf \"JAVA_HOME=\\\"/own jdk\\\"\\r\\n\" >>/etc/muster/muster.env");
+    String output = onHost("! " + INSTALL);
+    assertTrue(output.contains("/own jdk/bin/java was not found"), output);
+    onHost("test ! -e /etc/systemd/system/muster.service");
+
+    onHost("sed -i /JAVA_HOME/d /etc/muster/muster.env");
+    assertTrue(onHost("JAVA_HOME=/missing " + INSTALL).contains("The node has started."));
+  }
+
   private String onHost(String command) throws Exception {
     return shell.run("ssh 127.0.0.1 '" + command + "'");
   }
