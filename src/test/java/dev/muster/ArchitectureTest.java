@@ -136,7 +136,7 @@ class ArchitectureTest {
       service subscription supervision webhook store.core store.memory store.namespace \
       store.replicated store.session store.watch
       migration backup compat store.core
-      setup certificate access.token
+      setup certificate access.token config.secret
       cli certificate backup config.effective config.harm config.transfer discovery format migration setup store.core
       boot certificate access audit backup bridge cli compat config coordination discovery gitsource outbound \
       outbox protocol service store subscription supervision upgrade webhook

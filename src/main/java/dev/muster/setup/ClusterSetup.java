@@ -7,12 +7,15 @@ import static dev.muster.setup.SetupFiles.HTTPS_PORT;
 import static dev.muster.setup.SetupFiles.INVENTORY;
 import static dev.muster.setup.SetupFiles.MASTER_KEYS;
 import static dev.muster.setup.SetupFiles.NODE_SETTINGS;
+import static dev.muster.setup.SetupOptions.HTTPS_PORT_SETTING;
 import static java.util.stream.Collectors.joining;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_clientAuth;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_serverAuth;
 
 import dev.muster.access.token.BearerSecret;
 import dev.muster.access.token.Tokens;
+import dev.muster.config.secret.KeyRing;
+import dev.muster.file.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -24,6 +27,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,8 +40,6 @@ import java.util.stream.Stream;
  * the next run keeps what exists and writes the rest.
  */
 public final class ClusterSetup {
-  public static final int DEFAULT_CERTIFICATE_DAYS = 365;
-
   /** The name that all member certificates share, for {@code muster.cluster.tls.name}. */
   private static final String MEMBERS = "muster-members";
 
@@ -60,12 +62,15 @@ public final class ClusterSetup {
   public record Result(
       List<String> written, List<Node> toInstall, List<Node> toAdd, List<String> warnings) {}
 
+  private final SetupOptions options;
   private final SetupFiles files;
   private final Set<String> warnings = new LinkedHashSet<>();
   private final CertificateSet member;
   private final CertificateSet https;
 
-  private ClusterSetup(Path directory, Instant now, Duration lifetime) {
+  private ClusterSetup(Path directory, SetupOptions options, Instant now) {
+    this.options = options;
+    Duration lifetime = Duration.ofDays(options.days());
     files = new SetupFiles(directory);
     member =
         new CertificateSet(
@@ -89,28 +94,33 @@ public final class ClusterSetup {
   public static Result run(
       Path directory, List<Node> nodes, List<Host> httpsNames, boolean renew, Instant now)
       throws IOException, GeneralSecurityException {
-    return run(directory, nodes, httpsNames, renew, now, DEFAULT_CERTIFICATE_DAYS);
+    var options = new SetupOptions(renew, SetupOptions.DEFAULT_DAYS, null, null, null);
+    return run(directory, nodes, httpsNames, options, now);
   }
 
-  /** Like the other {@code run}, with the days for which new certificates are valid. */
+  /** Like the other {@code run}, with all options. */
   public static Result run(
-      Path directory, List<Node> nodes, List<Host> httpsNames, boolean renew, Instant now, int days)
+      Path directory, List<Node> nodes, List<Host> httpsNames, SetupOptions options, Instant now)
       throws IOException, GeneralSecurityException {
-    if (days < 1) {
-      throw new IllegalArgumentException("A certificate must be valid for at least one day.");
-    }
-    return new ClusterSetup(directory, now, Duration.ofDays(days)).write(nodes, httpsNames, renew);
+    return new ClusterSetup(directory, options, now).write(nodes, httpsNames);
   }
 
-  private Result write(List<Node> nodes, List<Host> httpsNames, boolean renew)
+  private Result write(List<Node> nodes, List<Host> httpsNames)
       throws IOException, GeneralSecurityException {
-    Inventory inventory = readInventory().with(nodes, httpsNames);
+    Inventory inventory = files.readInventory().with(nodes, httpsNames);
     if (inventory.nodes().isEmpty()) {
       throw new IllegalArgumentException(
           files.path("") + " has no cluster yet. Name its nodes, such as n1@10.0.0.1.");
     }
+    for (Node node : nodes.isEmpty() ? inventory.nodes() : nodes) {
+      requireOptionsApply(node);
+    }
     // Once a node may have the secrets, a missing one has been put away, and must not be replaced.
-    if (!files.has(INVENTORY) && nodes.stream().noneMatch(this::hasSecrets)) {
+    boolean isNewCluster = !files.has(INVENTORY) && nodes.stream().noneMatch(this::hasSecrets);
+    if (options.masterKeys() != null) {
+      adoptMasterKeys(options.masterKeys(), isNewCluster);
+    }
+    if (isNewCluster) {
       planSharedSecrets();
       if (inventory.founders().size() == 2) {
         warnings.add("A cluster of two nodes stops when either fails. Use three.");
@@ -118,7 +128,7 @@ public final class ClusterSetup {
     }
     files.update(INVENTORY, inventory.text());
     for (Node node : inventory.nodes()) {
-      planNode(node, inventory, renew);
+      planNode(node, inventory);
     }
     files.create(ADMIN_SETTINGS, adminSettings(inventory.nodes()));
     files.commit();
@@ -136,12 +146,32 @@ public final class ClusterSetup {
         List.copyOf(warnings));
   }
 
-  private Inventory readInventory() throws IOException {
-    try {
-      return files.has(INVENTORY) ? Inventory.parse(files.read(INVENTORY)) : Inventory.EMPTY;
-    } catch (IllegalArgumentException invalid) {
-      throw new IOException(files.path(INVENTORY) + ": " + invalid.getMessage(), invalid);
+  /** The installer never replaces a host's settings, so a change here would not reach the node. */
+  private void requireOptionsApply(Node node) throws IOException {
+    if (Objects.equals(options.httpsPort(), node.port())) {
+      throw new IllegalArgumentException(node + " uses the HTTPS port for replication.");
     }
+    String file = node.name() + "/" + NODE_SETTINGS;
+    if (files.has(file) && !settingsOf(node).containsAll(options.settings())) {
+      throw new IllegalArgumentException(
+          "%s exists already. Put %s into it and, if the node is installed, into /etc/muster/%s."
+              .formatted(
+                  files.path(file), String.join(" and ", options.settings()), NODE_SETTINGS));
+    }
+  }
+
+  private void adoptMasterKeys(Path source, boolean isNewCluster) throws IOException {
+    String keys = TextFiles.read(source);
+    if (files.has(MASTER_KEYS) ? !files.read(MASTER_KEYS).equals(keys) : !isNewCluster) {
+      throw new IllegalArgumentException(
+          files.path("") + " has master keys already. Use a new directory for other keys.");
+    }
+    try {
+      KeyRing.of(keys, null);
+    } catch (IllegalArgumentException invalid) {
+      throw new IOException(source + ": " + invalid.getMessage(), invalid);
+    }
+    files.create(MASTER_KEYS, keys);
   }
 
   private boolean hasSecrets(Node node) {
@@ -160,14 +190,14 @@ public final class ClusterSetup {
     files.create(FIRST_TOKEN, BearerSecret.create(Tokens.PREFIX, "admin", random).text() + "\n");
   }
 
-  private void planNode(Node node, Inventory inventory, boolean renew)
+  private void planNode(Node node, Inventory inventory)
       throws IOException, GeneralSecurityException {
     String folder = node.name() + "/";
-    member.issue(node, List.of(new Host(MEMBERS)), renew);
+    member.issue(node, List.of(new Host(MEMBERS)), options.renew());
     https.issue(
         node,
         Stream.concat(Stream.of(node.host()), inventory.httpsNames().stream()).toList(),
-        renew);
+        options.renew());
     files.update(folder + member.caFile(), files.read(member.caFile()));
 
     // The settings come last, and so mark a node whose other files have been written.
@@ -180,9 +210,10 @@ public final class ClusterSetup {
         files.create(folder + FIRST_TOKEN, files.read(FIRST_TOKEN));
       }
       String settings = nodeSettings(node, joins ? inventory.nodes() : inventory.founders(), joins);
-      files.create(
-          folder + NODE_SETTINGS,
-          joins ? withLines(settings, sharedSettings(inventory.nodes())) : settings);
+      if (joins) {
+        settings = withLines(settings, sharedSettings(inventory.nodes()));
+      }
+      files.create(folder + NODE_SETTINGS, withLines(settings, options.settings()));
       if (joins) {
         warnOfSettingsThatOnlyOthersHave(node, inventory.nodes());
       }
@@ -276,7 +307,11 @@ public final class ClusterSetup {
             joins ? "MUSTER_CLUSTER_JOIN=true\n" : "");
   }
 
-  private String adminSettings(List<Node> nodes) {
+  private String adminSettings(List<Node> nodes) throws IOException {
+    List<String> urls = new ArrayList<>();
+    for (Node node : nodes) {
+      urls.add("https://" + node.host().inUrl() + ":" + httpsPortOf(node));
+    }
     return """
     # Connects the muster command to this cluster. It uses the first token until %s exists.
     export MUSTER_URL='%s'
@@ -285,12 +320,17 @@ public final class ClusterSetup {
     """
         .formatted(
             ADMIN_TOKEN,
-            nodes.stream()
-                .map(node -> "https://" + node.host().withPort(HTTPS_PORT))
-                .collect(joining(",")),
+            String.join(",", urls),
             quotedPath(https.caFile()),
             quotedPath(ADMIN_TOKEN),
             quotedPath(FIRST_TOKEN));
+  }
+
+  private String httpsPortOf(Node node) throws IOException {
+    return settingsOf(node).stream()
+        .filter(line -> line.startsWith(HTTPS_PORT_SETTING))
+        .map(line -> line.replaceAll("\\D", ""))
+        .reduce(Integer.toString(HTTPS_PORT), (earlier, later) -> later);
   }
 
   private String quotedPath(String file) {

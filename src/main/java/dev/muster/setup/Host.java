@@ -33,7 +33,11 @@ public record Host(String text) {
   }
 
   String withPort(int port) {
-    return (text.contains(":") ? "[" + text + "]" : text) + ":" + port;
+    return inUrl() + ":" + port;
+  }
+
+  String inUrl() {
+    return text.contains(":") ? "[" + text + "]" : text;
   }
 
   GeneralName toGeneralName() {

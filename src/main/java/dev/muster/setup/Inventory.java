@@ -36,7 +36,7 @@ record Inventory(List<Node> founders, List<Node> added, List<Host> httpsNames) {
 
   String text() {
     return """
-    # 'muster setup' keeps this list. Delete a node here once you have removed it from the cluster.
+    # 'muster setup' keeps this list. Its option --remove takes a node off it.
     founders=%s
     added=%s
     https-names=%s
@@ -53,6 +53,21 @@ record Inventory(List<Node> founders, List<Node> added, List<Host> httpsNames) {
 
   List<Node> nodes() {
     return union(founders, added);
+  }
+
+  Node find(String name) {
+    return nodes().stream()
+        .filter(node -> node.name().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () -> new IllegalArgumentException(name + " is not one of the nodes " + nodes() + "."));
+  }
+
+  Inventory without(Node node) {
+    return new Inventory(
+        founders.stream().filter(each -> !each.equals(node)).toList(),
+        added.stream().filter(each -> !each.equals(node)).toList(),
+        httpsNames);
   }
 
   /**
@@ -90,8 +105,8 @@ record Inventory(List<Node> founders, List<Node> added, List<Host> httpsNames) {
       String remedy =
           nodes().contains(earlier)
               ? (" If the cluster has never run, start again in a new directory. If it runs and %s"
-                      + " is not a member, delete that node's directory and its entry in %s.")
-                  .formatted(earlier, SetupFiles.INVENTORY)
+                      + " is not a member, run this command with only --remove %s first.")
+                  .formatted(earlier, earlier.name())
               : "";
       throw new IllegalArgumentException(
           "%s and %s have the same %s.%s"

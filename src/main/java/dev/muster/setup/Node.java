@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /** A node's name, and the host and port at which the other members reach it. */
 public record Node(String name, Host host, int port) {
   private static final int DEFAULT_PORT = 7_800;
-  private static final int PORT_MAX = 65_535;
+  static final int PORT_MAX = 65_535;
   private static final Pattern SYNTAX =
       Pattern.compile("(?<name>[^@]+)@(?<host>\\[.+]|[^:]+)(:(?<port>[0-9]{1,5}))?");
 

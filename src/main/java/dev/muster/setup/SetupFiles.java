@@ -69,6 +69,14 @@ public final class SetupFiles {
     return TextFiles.read(path(name));
   }
 
+  Inventory readInventory() throws IOException {
+    try {
+      return has(INVENTORY) ? Inventory.parse(read(INVENTORY)) : Inventory.EMPTY;
+    } catch (IllegalArgumentException invalid) {
+      throw new IOException(path(INVENTORY) + ": " + invalid.getMessage(), invalid);
+    }
+  }
+
   List<X509Certificate> readCertificates(String name) throws IOException {
     try {
       return Certificates.parse(read(name).getBytes(StandardCharsets.UTF_8));

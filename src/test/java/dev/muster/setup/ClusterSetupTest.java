@@ -290,12 +290,9 @@ class ClusterSetupTest {
   void theAdviceForAMistypedAddressCorrectsAnAddedNode() throws Exception {
     run(THREE);
     run("n4@10.0.0.44");
-    assertRefused("delete that node's directory and its entry in nodes.properties", "n4@10.0.0.4");
+    assertRefused("--remove n4", "n4@10.0.0.4");
 
-    Files.move(directory.resolve("n4"), directory.resolve("discarded"));
-    Files.writeString(
-        directory.resolve("nodes.properties"),
-        read("nodes.properties").replace("n4@10.0.0.44:7800", ""));
+    NodeRemoval.run(directory, "n4", now);
     run("n4@10.0.0.4");
 
     assertEquals(List.of("10.0.0.4"), hosts("n4"));

@@ -7,7 +7,9 @@ import dev.muster.error.SuggestedCommand;
 import dev.muster.setup.ClusterSetup;
 import dev.muster.setup.Host;
 import dev.muster.setup.Node;
+import dev.muster.setup.NodeRemoval;
 import dev.muster.setup.SetupFiles;
+import dev.muster.setup.SetupOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -27,7 +30,7 @@ import picocli.CommandLine.Spec;
     name = "setup",
     description = {
       "Write the certificates, keys and settings of a secured cluster.",
-      "Run it again to add nodes or to renew certificates. It never overwrites a key."
+      "Run it again to add or remove nodes, or to renew certificates. It never overwrites a key."
     })
 public final class SetupCommand implements Callable<Integer> {
   @Spec CommandSpec spec = CommandSpec.create();
@@ -52,7 +55,31 @@ public final class SetupCommand implements Callable<Integer> {
   boolean renew;
 
   @Option(names = "--days", description = "How long new certificates are valid. Default: 365.")
-  int days = ClusterSetup.DEFAULT_CERTIFICATE_DAYS;
+  int days = SetupOptions.DEFAULT_DAYS;
+
+  @Option(
+      names = "--https-port",
+      paramLabel = "PORT",
+      description = "The port for clients. Default: 8443.")
+  @Nullable Integer httpsPort;
+
+  @Option(
+      names = "--backup-dir",
+      paramLabel = "DIR",
+      description = "Where each host keeps its backups. Default: /var/lib/muster/backups.")
+  @Nullable String backupDirectory;
+
+  @Option(
+      names = "--master-keys",
+      paramLabel = "FILE",
+      description = "Use the master keys of the cluster whose backup you will restore.")
+  @Nullable Path masterKeys;
+
+  @Option(
+      names = "--remove",
+      paramLabel = "NAME",
+      description = "Forget a node that has left the cluster, and rename its directory.")
+  @Nullable String toRemove;
 
   private final Terminal terminal;
 
@@ -84,16 +111,30 @@ public final class SetupCommand implements Callable<Integer> {
         throw new IllegalArgumentException(
             "'" + directory + "' looks like a node. The first argument is the directory.");
       }
+      if (toRemove != null) {
+        return remove(toRemove);
+      }
       return ClusterSetup.run(
           directory,
           nodes.stream().map(Node::parse).toList(),
           httpsNames.stream().map(Host::new).toList(),
-          renew,
-          Instant.now(),
-          days);
+          options(),
+          Instant.now());
     } catch (IllegalArgumentException invalid) {
       throw new ParameterException(spec.commandLine(), String.valueOf(invalid.getMessage()));
     }
+  }
+
+  private SetupOptions options() {
+    return new SetupOptions(renew, days, httpsPort, backupDirectory, masterKeys);
+  }
+
+  private ClusterSetup.Result remove(String name) throws IOException {
+    if (!nodes.isEmpty() || !httpsNames.isEmpty() || !options().equals(SetupOptions.DEFAULTS)) {
+      throw new IllegalArgumentException("--remove needs a run of its own.");
+    }
+    List<String> written = NodeRemoval.run(directory, name, Instant.now());
+    return new ClusterSetup.Result(written, List.of(), List.of(), List.of());
   }
 
   private String summary(List<String> written) {
