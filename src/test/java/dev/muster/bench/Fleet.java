@@ -60,6 +60,7 @@ final class Fleet implements AutoCloseable {
   long requests;
 
   long longestGapMillis;
+  long slowestRenewalMillis;
   int lostLeases;
 
   /** Is also set if a heartbeat has revived the instance before its removal. */
@@ -107,6 +108,16 @@ final class Fleet implements AutoCloseable {
   /** Like {@link #delivery(int)}, for a file that only some read. Call it before the write. */
   CountDownLatch delivery(int version, int readers) {
     return deliveries.computeIfAbsent(version, first -> new CountDownLatch(readers));
+  }
+
+  /** Returns the longest time that a heartbeat has taken since the last call. */
+  long takeSlowestRenewalMillis() {
+    return read(
+        () -> {
+          long slowest = slowestRenewalMillis;
+          slowestRenewalMillis = 0;
+          return slowest;
+        });
   }
 
   <T> T read(Callable<T> reader) {

@@ -106,12 +106,14 @@ public final class FleetBench {
     double cpu = server.cpuMillis();
     long startMillis = SimulatedProcess.nowMillis();
     long bytes = fleet.read(() -> fleet.receivedBytes);
+    fleet.takeSlowestRenewalMillis();
     for (int i = 1; i <= 3; i++) {
       add("Publish " + i + ", ms", publish());
       settle();
     }
     double cpuPerPublish = (server.cpuMillis() - cpu) / 3;
     double millisPerPublish = (SimulatedProcess.nowMillis() - startMillis) / 3.0;
+    add("Slowest heartbeat meanwhile, ms", (double) fleet.takeSlowestRenewalMillis());
     add("CPU per publish, ms", cpuPerPublish);
     add(
         "Bytes per publish and process",

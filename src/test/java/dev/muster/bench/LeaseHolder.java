@@ -24,7 +24,13 @@ abstract class LeaseHolder extends SimulatedProcess {
 
   private void renewUnlessStopped() {
     if (!isStopped) {
-      renew(this::onRenewal);
+      long sentMillis = nowMillis();
+      renew(
+          response -> {
+            fleet.slowestRenewalMillis =
+                Math.max(fleet.slowestRenewalMillis, nowMillis() - sentMillis);
+            onRenewal(response);
+          });
     }
   }
 
