@@ -12,10 +12,15 @@ import java.util.TreeMap;
  *
  * @param index the index before the change
  * @param entries with what they read before or after it; those whose own items change come first
+ * @param areSuspects whether no entry is known to read a changed item, so that these are the ones
+ *     whose secrets might include it
  * @param isExhaustive whether every edit and every application was considered
  */
 record AffectedEntries(
-    ApplicationIndex index, List<IndexedApplication> entries, boolean isExhaustive) {
+    ApplicationIndex index,
+    List<IndexedApplication> entries,
+    boolean areSuspects,
+    boolean isExhaustive) {
   static AffectedEntries of(PreviewedChange change) {
     String namespace = change.namespace();
     ApplicationIndex before = ApplicationIndex.of(change.before(), namespace);
@@ -27,7 +32,8 @@ record AffectedEntries(
           .filter(entry -> entry.mayBeAffectedBy(write))
           .forEach(entry -> found.put(entry.name(), entry));
     }
-    if (found.isEmpty()) {
+    boolean areSuspects = found.isEmpty();
+    if (areSuspects) {
       // The index cannot see which items a secret includes.
       after.entries().values().stream()
           .filter(IndexedApplication::hasSecret)
@@ -45,6 +51,7 @@ record AffectedEntries(
     return new AffectedEntries(
         before,
         found.values().stream().sorted(ownFirst).toList(),
+        areSuspects,
         change.isApplied() && !before.lacksApplications() && !after.lacksApplications());
   }
 }

@@ -11,6 +11,7 @@ import dev.muster.config.effective.merge.PartialConfig;
 import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.effective.search.LayerSearch;
+import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.SecretException;
 import dev.muster.error.ErrorCode;
@@ -30,6 +31,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -189,7 +191,34 @@ public final class ChangeAnalysis {
    * not the change is their cause.
    */
   public List<Failure> failures(SecretReader secrets) {
-    return failures(affected().entries(), secrets, false);
+    Map<String, Boolean> namesItems = new HashMap<>();
+    Predicate<IndexedApplication> hasIncludingSecret =
+        entry ->
+            entry.application().files().stream()
+                .anyMatch(
+                    file ->
+                        namesItems.computeIfAbsent(
+                            file, first -> isIncludingSecret(entry, file, secrets)));
+    return failures(
+        affected().entries().stream()
+            .filter(entry -> !affected().areSuspects() || hasIncludingSecret.test(entry))
+            .toList(),
+        secrets,
+        false);
+  }
+
+  /** Returns whether a file is a secret that may include or import other items. */
+  private boolean isIncludingSecret(IndexedApplication entry, String file, SecretReader secrets) {
+    Node node = Configs.find(change.after(), change.namespace(), file);
+    try {
+      return node != null
+          && Content.of(node).isEncrypted()
+          && entry.clients().stream()
+              .map(client -> secrets.read(client, file, node))
+              .anyMatch(parsed -> parsed != null && parsed.namesOtherItems());
+    } catch (SecretException unreadable) {
+      return false; // The search would end at this secret, before any changed item.
+    }
   }
 
   /**

@@ -44,11 +44,12 @@ public final class PastStates {
   private Set<String> mixed(Map<String, Set<String>> changedReaders) {
     Map<String, Set<String>> items = PlanReaders.byApplication(changedReaders);
     PlanReaders.byApplication(PlanReaders.of(state, namespace, changedOthers()))
-        .forEach((application, others) -> {
-          if (items.containsKey(application)) {
-            items.get(application).addAll(others);
-          }
-        });
+        .forEach(
+            (application, others) -> {
+              if (items.containsKey(application)) {
+                items.get(application).addAll(others);
+              }
+            });
     items.values().removeIf(own -> lastEnd(own).isPresent());
     return items.keySet();
   }
@@ -65,7 +66,9 @@ public final class PastStates {
     matches.put(item, byRevision);
   }
 
-  /** Returns the items without a {@linkplain #want wish} that have changed late enough to matter. */
+  /**
+   * Returns the items without a {@linkplain #want wish} that have changed late enough to matter.
+   */
   List<String> changedOthers() {
     long earliest =
         matches.values().stream()

@@ -12,12 +12,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
 import dev.muster.config.WriteResult;
+import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.change.DirectChanges;
 import dev.muster.config.change.Initiator;
 import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.Proposal;
 import dev.muster.config.change.request.ScheduledRequests;
+import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.ConfigSize;
@@ -43,6 +45,7 @@ import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
@@ -147,6 +150,31 @@ class BreakCheckTest {
         by -> fixture.rollouts.promote("n", "cart.yaml", by, NONE, (state, rollout) -> true).join();
     assertTrue(isRefused(publish.apply(Publication.ANONYMOUS)));
     assertPasses(publish.apply(Publication.ANONYMOUS.allowing(Set.of(Harm.BREAK))));
+  }
+
+  @Test
+  void theWarningsSearchForAnUnreadFileOnlyBehindSecretsThatIncludeFiles() {
+    fixture.put("shared/db.yaml", "host: db1");
+    fixture.putSecret("application.yaml", "password: hunter2");
+    fixture.putSecret("cart.yaml", "muster.include: shared/db.yaml");
+    for (int i = 0; i < 20; i++) {
+      fixture.put("app" + i + ".yaml", "a: 1");
+    }
+    var analysis =
+        ChangeAnalysis.of(
+            fixture.store.local(), "n", List.of(new Preview.Edit("shared/db.yaml", null)));
+    Set<String> searched = new TreeSet<>();
+    var configs = new EffectiveConfigs(fixture.secrets);
+
+    var failures =
+        analysis.failures(
+            (client, item, node) -> {
+              searched.add(client.app());
+              return configs.readSecret(analysis.after(), client, item, node);
+            });
+
+    assertEquals(List.of("cart"), failures.stream().map(each -> each.client().app()).toList());
+    assertTrue(searched.size() <= 2, searched::toString);
   }
 
   @Test

@@ -94,6 +94,15 @@ public record ParsedItem(
         .toList();
   }
 
+  /** Returns whether a section includes or imports another item. */
+  public boolean namesOtherItems() {
+    return sections.stream()
+        .anyMatch(
+            section ->
+                !section.includes().isEmpty()
+                    || !ListProperty.keys(section.properties(), Section.SPRING_IMPORT).isEmpty());
+  }
+
   /** Visits the properties of all sections with their effective keys. */
   public void forEach(BiConsumer<String, Property> action) {
     sections.forEach(section -> section.properties().forEach(action));

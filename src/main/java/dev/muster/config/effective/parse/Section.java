@@ -23,6 +23,7 @@ public record Section(
     Map<String, Property> properties,
     List<Include> includes) {
   public static final String PROFILE_GROUP = "spring.profiles.group.";
+  public static final String SPRING_IMPORT = "spring.config.import";
   public static final Section EMPTY =
       new Section(Activation.ALWAYS, List.of(), Map.of(), List.of());
 

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * are known, always from the highest document down. A file is loaded only where it is first found.
  */
 final class SpringSearch {
-  private static final String IMPORT = "spring.config.import";
+
   private static final List<String> EXTENSIONS = LayerName.SPRING_EXTENSIONS;
 
   /** Locations such as {@code file:} or {@code vault://} are outside the repository. */
@@ -260,7 +260,7 @@ final class SpringSearch {
   /** Returns the files that a document imports. As in Config Server, missing ones are no error. */
   private List<File> imports(Source source, LoadedItem item) {
     Map<String, Property> properties = source.section.properties();
-    List<String> keys = ListProperty.keys(properties, IMPORT);
+    List<String> keys = ListProperty.keys(properties, Section.SPRING_IMPORT);
     List<File> files = new ArrayList<>();
     for (String key : keys) {
       Property property = Objects.requireNonNull(properties.get(key));
