@@ -129,6 +129,7 @@ final class RequestAdmission extends ChannelDuplexHandler {
     if (isLast && !costs.isEmpty()) {
       requestBytes -= costs.remove();
       tryResize(0);
+      NextRequestDelay.afterResponse(context.pipeline());
     }
     if (isLast && isLastResponse) {
       written = promise.unvoid().addListener(sent -> closeAfterResponse(context));

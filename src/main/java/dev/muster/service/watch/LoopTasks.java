@@ -6,19 +6,18 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tasks on one event loop, in order and in batches. Thread-safe.
- *
- * <p>An event loop alternates between tasks and I/O. With a task per waiting client, the last
- * clients of a change would wait behind the next requests of the first ones.
+ * Runs the tasks of waiting calls on one event loop, in order and in short batches. The loop
+ * handles I/O between two batches, so a change that wakes thousands of calls delays a heartbeat
+ * only by one batch. Thread-safe.
  */
-final class LoopTasks implements Executor {
-  /** Lets most changes reach all clients in one batch. */
-  static final long FIRST_BATCH_NANOS = TimeUnit.SECONDS.toNanos(1);
+public final class LoopTasks implements Executor {
+  private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
 
-  /** A node that needs longer must answer heartbeats meanwhile, or its clients will leave it. */
-  static final long LATER_BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  /** The queue whose batch this thread is running. */
+  private static final ThreadLocal<@Nullable LoopTasks> RUNNING = new ThreadLocal<>();
 
   private final Executor loop;
   private final Executor loopAfterIo;
@@ -31,10 +30,16 @@ final class LoopTasks implements Executor {
    *
    * @param loopAfterIo runs a task on the same loop, but only after the loop has handled I/O
    */
-  LoopTasks(Executor loop, Executor loopAfterIo, LongSupplier clockNanos) {
+  public LoopTasks(Executor loop, Executor loopAfterIo, LongSupplier clockNanos) {
     this.loop = loop;
     this.loopAfterIo = loopAfterIo;
     this.clockNanos = clockNanos;
+  }
+
+  /** Returns the queue of the task that calls this, if others wait in it, and otherwise null. */
+  public static @Nullable Executor backlog() {
+    LoopTasks running = RUNNING.get();
+    return running == null || running.tasks.isEmpty() ? null : running;
   }
 
   @Override
@@ -45,24 +50,26 @@ final class LoopTasks implements Executor {
 
   private void schedule() {
     if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
-      loop.execute(() -> runBatch(FIRST_BATCH_NANOS));
+      loop.execute(() -> runBatch(BATCH_NANOS));
     }
   }
 
   /** Grows with the time that the I/O took, so that a flood of requests cannot starve the tasks. */
   private static long laterBatchNanos(long ioNanos) {
-    return Math.min(FIRST_BATCH_NANOS, Math.max(LATER_BATCH_NANOS, ioNanos / 4));
+    return Math.max(BATCH_NANOS, ioNanos / 2);
   }
 
   private void runBatch(long batchNanos) {
     long startNanos = clockNanos.getAsLong();
     boolean isTimeUp = false;
+    RUNNING.set(this);
     try {
       for (Runnable task; !isTimeUp && (task = tasks.poll()) != null; ) {
         task.run();
         isTimeUp = clockNanos.getAsLong() - startNanos >= batchNanos;
       }
     } finally {
+      RUNNING.remove();
       if (isTimeUp) {
         long endNanos = clockNanos.getAsLong();
         loopAfterIo.execute(() -> runBatch(laterBatchNanos(clockNanos.getAsLong() - endNanos)));

@@ -19,22 +19,22 @@ class LoopTasksTest {
 
   @Test
   void runsInOrderAndYieldsToIoBetweenBatches() {
-    List<Integer> all = IntStream.range(0, 165).boxed().toList();
+    List<Integer> all = IntStream.range(0, 60).boxed().toList();
     for (int each : all) {
       tasks.execute(
           () -> {
             done.add(each);
-            nowNanos += 10_000_000;
+            nowNanos += 1_000_000;
           });
     }
     loop.remove().run();
     assertEquals(0, loop.size());
-    assertEquals(100, done.size());
+    assertEquals(4, done.size());
     afterIo.remove().run();
-    assertEquals(110, done.size());
-    nowNanos += 2_000_000_000;
+    assertEquals(8, done.size());
+    nowNanos += 100_000_000;
     afterIo.remove().run();
-    assertEquals(160, done.size(), "slow I/O lengthens the next batch");
+    assertEquals(58, done.size(), "slow I/O lengthens the next batch");
     afterIo.remove().run();
     assertEquals(all, done);
     assertEquals(0, loop.size() + afterIo.size());
