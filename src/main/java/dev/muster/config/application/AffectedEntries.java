@@ -12,15 +12,10 @@ import java.util.TreeMap;
  *
  * @param index the index before the change
  * @param entries with what they read before or after it; those whose own items change come first
- * @param areSuspects whether no entry is known to read a changed item, so that these are the ones
- *     whose secrets might include it
  * @param isExhaustive whether every edit and every application was considered
  */
 record AffectedEntries(
-    ApplicationIndex index,
-    List<IndexedApplication> entries,
-    boolean areSuspects,
-    boolean isExhaustive) {
+    ApplicationIndex index, List<IndexedApplication> entries, boolean isExhaustive) {
   static AffectedEntries of(PreviewedChange change) {
     String namespace = change.namespace();
     ApplicationIndex before = ApplicationIndex.of(change.before(), namespace);
@@ -30,13 +25,6 @@ record AffectedEntries(
     for (ApplicationIndex index : List.of(before, after)) {
       index.entries().values().stream()
           .filter(entry -> entry.mayBeAffectedBy(write))
-          .forEach(entry -> found.put(entry.name(), entry));
-    }
-    boolean areSuspects = found.isEmpty();
-    if (areSuspects) {
-      // The index cannot see which items a secret includes.
-      after.entries().values().stream()
-          .filter(IndexedApplication::hasSecret)
           .forEach(entry -> found.put(entry.name(), entry));
     }
     found.replaceAll(
@@ -51,7 +39,6 @@ record AffectedEntries(
     return new AffectedEntries(
         before,
         found.values().stream().sorted(ownFirst).toList(),
-        areSuspects,
         change.isApplied() && !before.lacksApplications() && !after.lacksApplications());
   }
 }

@@ -19,6 +19,7 @@ import dev.muster.error.MusterException;
 import dev.muster.format.diff.MovedEntries;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -191,20 +192,22 @@ public final class ChangeAnalysis {
    * not the change is their cause.
    */
   public List<Failure> failures(SecretReader secrets) {
-    Map<String, Boolean> namesItems = new HashMap<>();
-    Predicate<IndexedApplication> hasIncludingSecret =
-        entry ->
-            entry.application().files().stream()
-                .anyMatch(
-                    file ->
-                        namesItems.computeIfAbsent(
-                            file, first -> isIncludingSecret(entry, file, secrets)));
-    return failures(
-        affected().entries().stream()
-            .filter(entry -> !affected().areSuspects() || hasIncludingSecret.test(entry))
-            .toList(),
-        secrets,
-        false);
+    List<IndexedApplication> readers = affected().entries();
+    return failures(readers.isEmpty() ? mayReadThroughSecrets(secrets) : readers, secrets, false);
+  }
+
+  /** The index cannot see which items a secret includes, so each secret is read here, once. */
+  private List<IndexedApplication> mayReadThroughSecrets(SecretReader secrets) {
+    Map<String, Boolean> isIncluding = new HashMap<>();
+    List<IndexedApplication> found = new ArrayList<>();
+    for (IndexedApplication entry : affected().index().entries().values()) {
+      Predicate<String> includes =
+          file -> isIncluding.computeIfAbsent(file, first -> isIncludingSecret(entry, file, secrets));
+      if (entry.hasSecret() && entry.application().files().stream().anyMatch(includes)) {
+        found.add(entry);
+      }
+    }
+    return found;
   }
 
   /** Returns whether a file is a secret that may include or import other items. */
