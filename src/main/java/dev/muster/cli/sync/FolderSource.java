@@ -80,6 +80,14 @@ final class FolderSource implements SyncSource {
     return snapshot;
   }
 
+  @Override
+  public void requireItems(Snapshot snapshot) {
+    if (snapshot.revisions().isEmpty()) {
+      throw new CliException(
+          "There are no items to write in namespace '" + connection.namespace() + "'.");
+    }
+  }
+
   private void readChangedItems(UnaryOperator<ApiRequest> read) throws IOException {
     for (boolean more = !items.isEmpty(); more; ) {
       JsonNode response = api.json(read.apply(poll(true).asRead()));

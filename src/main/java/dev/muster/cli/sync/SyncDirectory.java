@@ -113,6 +113,27 @@ final class SyncDirectory {
     return files;
   }
 
+  /** Returns whether writing these files would change or delete one that exists. */
+  boolean wouldReplace(Map<String, byte[]> files) throws IOException {
+    return read(files.keySet()).entrySet().stream()
+        .anyMatch(file -> !Arrays.equals(file.getValue(), files.get(file.getKey())));
+  }
+
+  /**
+   * Puts a file's next content into a temporary file that only this user can read. It is in this
+   * directory, so that relative paths in the content lead to the same files as they will later.
+   */
+  StagedFile stageForCheck(String name, byte[] content) throws IOException {
+    var staged = new StagedFile(resolve(name), Files.createTempFile(root, MANIFEST, ".tmp"));
+    try {
+      staged.write(content);
+      return staged;
+    } catch (IOException e) {
+      staged.close();
+      throw e;
+    }
+  }
+
   /**
    * Makes the managed files equal to these. All new contents reach the disk before the first file
    * is replaced, so that a full disk changes nothing.

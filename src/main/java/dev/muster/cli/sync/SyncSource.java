@@ -2,25 +2,43 @@ package dev.muster.cli.sync;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The configuration that {@code muster sync} keeps in files. */
-interface SyncSource {
+/** What {@code muster sync} keeps in files. */
+interface SyncSource extends AutoCloseable {
   /**
    * File contents by relative path, and the revisions of the items that they come from.
    *
    * @param problem why these revisions cannot be written as files, in which case there are none
+   * @param mask hides the files' secrets in the output of a check
    */
   record Snapshot(
-      Map<String, byte[]> files, Map<String, Long> revisions, @Nullable String problem) {}
+      Map<String, byte[]> files,
+      Map<String, Long> revisions,
+      @Nullable String problem,
+      UnaryOperator<String> mask) {
+    Snapshot(Map<String, byte[]> files, Map<String, Long> revisions, @Nullable String problem) {
+      this(files, revisions, problem, UnaryOperator.identity());
+    }
+  }
 
   /**
-   * Reads all files from one state of the cluster.
+   * Reads all files. Their items come from one state of the cluster.
    *
    * @param isLocal whether the state may be out of date, so that no quorum is needed
    */
-  Snapshot read(boolean isLocal) throws IOException;
+  Snapshot read(boolean isLocal) throws IOException, InterruptedException;
+
+  /** Fails if a cluster's first snapshot lacks the items that the user has asked for. */
+  void requireItems(Snapshot snapshot);
+
+  /** Records that the program uses the files of the last snapshot. */
+  default void markApplied() throws InterruptedException {}
 
   /** Long-polls once, and returns whether the last snapshot may be out of date. */
   boolean awaitChange() throws IOException, InterruptedException;
+
+  @Override
+  default void close() {}
 }

@@ -1,0 +1,203 @@
+package dev.muster.cli.sync;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.cli.api.ApiClient;
+import dev.muster.cli.api.CliException;
+import dev.muster.cli.sync.InstanceLists.Query;
+import dev.muster.concurrent.ExponentialBackoff;
+import dev.muster.concurrent.Threads;
+import dev.muster.format.Property;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Files that templates render from instances and from an application's configuration. Rendering
+ * shows which services the templates use.
+ */
+final class TemplateSource implements SyncSource {
+  /** Longer than a long poll. It ends the wait of templates that use nothing. */
+  private static final long WAIT_SECONDS_MAX = 60;
+
+  private final Templates templates;
+  private final InstanceLists lists;
+  private final @Nullable AppValues values;
+  private final SyncDirectory directory;
+  private final Consumer<String> warnings;
+  private final TemplateInstances instances;
+
+  /** The lists in the last snapshot, as the templates have seen them. */
+  private final Map<Query, List<Map<String, Object>>> used = new HashMap<>();
+
+  private boolean changesFiles;
+  private boolean hasStarted;
+
+  /** The snapshots since the last one that the program has loaded. */
+  private int attempts;
+
+  /**
+   * Creates a source.
+   *
+   * @param values the configuration, or null if the user has named no application
+   */
+  TemplateSource(
+      Templates templates,
+      InstanceLists lists,
+      @Nullable AppValues values,
+      SyncDirectory directory,
+      Consumer<String> warnings) {
+    this.templates = templates;
+    this.lists = lists;
+    this.values = values;
+    this.directory = directory;
+    this.warnings = warnings;
+    this.instances = new TemplateInstances(TemplateInstances::lookUp, warnings);
+  }
+
+  /** Always needs a quorum, because a stale list could lack the instances that are running. */
+  @Override
+  public Snapshot read(boolean isLocal) throws IOException, InterruptedException {
+    attempts++;
+    lists.refresh();
+    AppValues.Reading reading = values == null ? null : values.refresh();
+    Map<String, Long> revisions = reading == null ? Map.of() : reading.response().revisions();
+    UnaryOperator<String> mask = reading == null ? UnaryOperator.identity() : reading::mask;
+    if (reading != null && reading.problem() != null) {
+      return new Snapshot(Map.of(), revisions, reading.problem());
+    }
+    try {
+      return new Snapshot(render(reading), revisions, null, mask);
+    } catch (CliException e) {
+      if (e.isTransient() || e.hasCode(ApiClient.WRONG_CLUSTER)) {
+        throw e;
+      }
+      return new Snapshot(Map.of(), revisions, mask.apply(String.valueOf(e.getMessage())));
+    }
+  }
+
+  private Map<String, byte[]> render(AppValues.@Nullable Reading reading) throws IOException {
+    used.clear();
+    Map<String, byte[]> files;
+    try {
+      files =
+          templates.render(
+              new Templates.Data() {
+                @Override
+                public List<Map<String, Object>> instances(Query query) {
+                  return used.computeIfAbsent(query, first -> instances.of(query, listed(query)));
+                }
+
+                @Override
+                public @Nullable String value(String key) {
+                  return valueOf(reading, key);
+                }
+              });
+    } finally {
+      instances.forgetUnused();
+    }
+    boolean replacesFile = directory.wouldReplace(files);
+    if (replacesFile && !used.isEmpty() && used.keySet().stream().allMatch(this::looksWrong)) {
+      // At the start, wait as for an unavailable server. Later, a change has probably caused this.
+      throw new CliException(
+          ("The new files would have no instance of %s, so the existing ones stay. Check the"
+                  + " namespace and the names, register an instance, or remove the files.")
+              .formatted(used.keySet().stream().map(Query::service).distinct().sorted().toList()),
+          hasStarted ? 422 : 503);
+    }
+    used.keySet().stream()
+        .filter(lists::isAbsent)
+        .forEach(query -> warnings.accept("The service " + query.service() + " has no instances."));
+    changesFiles = replacesFile || directory.isReloadPending() || directory.isUnused();
+    return files;
+  }
+
+  /**
+   * Returns whether a list is empty at its first use, for a reason that suggests a mistake: a wrong
+   * name, namespace or cluster, or a resolver that is down. A service that has lost its instances
+   * while this process watched it is really empty.
+   */
+  private boolean looksWrong(Query query) {
+    return !lists.wasApplied(query)
+        && Objects.requireNonNull(used.get(query)).isEmpty()
+        && (lists.isAbsent(query)
+            || listed(query).stream().anyMatch(TemplateInstances::getsTraffic));
+  }
+
+  private List<JsonNode> listed(Query query) {
+    try {
+      return lists.get(query);
+    } catch (IOException e) {
+      throw CliException.of(e);
+    }
+  }
+
+  private static @Nullable String valueOf(AppValues.@Nullable Reading reading, String key) {
+    if (reading == null) {
+      throw new CliException("config('" + key + "') requires --app.", 422);
+    }
+    String reference = reading.unresolved().get(key);
+    if (reference != null) {
+      throw new CliException(reading.response().describeUnresolved(key, reference), 422);
+    }
+    Property property = reading.properties().get(key);
+    return property == null ? null : property.value();
+  }
+
+  @Override
+  public void requireItems(Snapshot snapshot) {
+    if (values != null) {
+      values.requireItems(snapshot.revisions());
+    }
+  }
+
+  @Override
+  public void markApplied() throws InterruptedException {
+    lists.markApplied(used.keySet(), changesFiles);
+    hasStarted = true;
+    attempts = 0;
+  }
+
+  /** Also asks for a new snapshot after an idle poll, so that host names are resolved again. */
+  @Override
+  public boolean awaitChange() throws InterruptedException {
+    if (attempts > 0) {
+      // The check or the reload has failed, and a poll for the unconfirmed lists would not wait.
+      Thread.sleep(ExponentialBackoff.pauseMillis(attempts, 1_000, 8_000));
+      return true;
+    }
+    ExecutorService threads = Threads.cachedPool("muster-wait");
+    try {
+      var polls = new ExecutorCompletionService<Boolean>(threads);
+      for (var poll : lists.polls()) {
+        var unused = polls.submit(poll);
+      }
+      if (values != null) {
+        var unused = polls.submit(values::awaitChange);
+      }
+      Future<Boolean> first = polls.poll(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
+      if (first != null) {
+        first.get();
+      }
+      return true;
+    } catch (ExecutionException e) {
+      throw CliException.of(Objects.requireNonNullElse(e.getCause(), e));
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
+  @Override
+  public void close() {
+    lists.close();
+  }
+}

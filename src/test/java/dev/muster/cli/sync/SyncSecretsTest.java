@@ -1,0 +1,63 @@
+package dev.muster.cli.sync;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.muster.cli.CliFixture;
+import dev.muster.cluster.Await;
+import dev.muster.protocol.rest.TokensOnly;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.junit.jupiter.api.Test;
+
+/** Renders secrets, on a server that has a master key and checks permissions. */
+@QuarkusTest
+@TestProfile(TokensOnly.class)
+class SyncSecretsTest extends CliFixture {
+  @ConfigProperty(name = "muster.data.dir")
+  Path data;
+
+  @Override
+  protected Run run(ByteArrayOutputStream out, String... arguments) {
+    if (!environment.containsKey("MUSTER_TOKEN")) {
+      Path token = data.resolve("admin-token");
+      Await.until(
+          "the admin token is valid",
+          () -> {
+            environment.put("MUSTER_TOKEN", Files.exists(token) ? Files.readString(token) : "");
+            return super.run(new ByteArrayOutputStream(), "role", "list").exit() == 0;
+          });
+    }
+    return super.run(out, arguments);
+  }
+
+  @Test
+  void aSecretReachesTheFileButNoMessage() throws IOException {
+    ok("config", "put", "edge.properties", file("a", "password=hunter2 swordfish\n"), "--secret");
+    ok("config", "put", "application.properties", file("b", "auth=admin:${password}\n"));
+    String out = directory.resolve("out").toString();
+    String template = "--template=" + file("a.conf.qute", "auth {config('auth')}\n");
+    String quoting = file("check", "ls -l $1; cat $1; cut -d ' ' -f 3 $1; exit 1");
+
+    Run rejected =
+        exits(3, "sync", out, "--app=edge", template, "--once", "--check=sh " + quoting + " {}");
+    assertContains("-rw------- ", rejected.err());
+    assertContains("auth ***", rejected.err());
+    String misuse = "--template=" + file("b.conf.qute", "{service('a', config('password'), 1)}");
+    Run failed = exits(1, "sync", out, "--app=edge", misuse, "--once");
+    assertContains("'***' is not a filter", failed.err());
+    String printed = rejected.toString() + failed;
+    assertFalse(printed.contains("hunter2") || printed.contains("swordfish"), printed);
+
+    ok("sync", out, "--app=edge", template, "--once");
+    Path file = Path.of(out, "a.conf");
+    assertEquals("auth admin:hunter2 swordfish\n", Files.readString(file));
+    assertEquals("rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+  }
+}
