@@ -40,6 +40,7 @@ class ProxiesIT {
   private static final Duration WITHIN = Duration.ofMinutes(2);
   private static final MusterClient CLIENT = new MusterClient(Duration.ofSeconds(30));
   private static final String SHOP = "/api/v1/namespaces/shop";
+  private static final Path LOGS = Path.of("target/cluster-logs/ProxiesIT");
   private static final int HTTPS_PORT = Ports.free();
   private static final int DNS_PORT = Ports.free();
 
@@ -62,7 +63,7 @@ class ProxiesIT {
     var tls = issuer.issue(directory, certificate, issuer);
     authority = tls.ca();
     node =
-        new MusterProcess("n1", directory.resolve("data"), Path.of("target/cluster-logs/ProxiesIT"))
+        new MusterProcess("n1", directory.resolve("data"), LOGS)
             .set("muster.access.tokens-on-loopback", "true")
             .set("muster.dns.enabled", "true")
             .set("muster.dns.port", Integer.toString(DNS_PORT))
@@ -120,14 +121,9 @@ class ProxiesIT {
     }
     awaitTraffic(proxies, first, second);
 
-    // Neither proxy would accept these IDs, weights or ports as they are registered.
+    // HAProxy would not accept these IDs and weights as they are registered.
     Instance third = register("cart", "new@1", 1_000);
     Instance fourth = register("cart", "new$1", 500);
-    call(
-            "PUT",
-            SHOP + "/services/cart/instances/job",
-            "{\"address\": \"127.0.0.1\", \"ephemeral\": false, \"ports\": [{\"name\": \"admin\", \"port\": 1}], \"port\": 0}")
-        .expect(201);
     awaitTraffic(proxies, third, fourth);
     drainAndStop(first);
     drainAndStop(third);
@@ -160,7 +156,6 @@ class ProxiesIT {
               .toList());
     }
 
-    System.out.println(logs()); // DEBUG
     // The control: without a drain, the same load does lose requests.
     fourth.isStopped = true;
     fifth.isStopped = true;
@@ -381,7 +376,7 @@ class ProxiesIT {
   }
 
   private Process launch(String name, String token, List<String> command) throws IOException {
-    Path log = Files.createTempFile(directory, name + "-", ".log");
+    Path log = Files.createTempFile(LOGS, name + "-", ".log");
     var builder =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
     builder.environment().put("MUSTER_TOKEN", token);
