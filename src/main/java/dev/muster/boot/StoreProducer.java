@@ -194,6 +194,7 @@ class StoreProducer {
                       },
                       metrics,
                       requests,
+                      contacts,
                       rollbacks,
                       worker),
                   new RestartProgress(

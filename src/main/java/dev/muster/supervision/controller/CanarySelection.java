@@ -15,6 +15,7 @@ import dev.muster.supervision.controller.evidence.Standing;
 import dev.muster.supervision.controller.evidence.Trial;
 import dev.muster.supervision.controller.evidence.TrialRestarts;
 import dev.muster.supervision.controller.evidence.TrialTimes;
+import dev.muster.supervision.run.Run;
 import dev.muster.supervision.run.Use;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -34,16 +36,19 @@ final class CanarySelection {
   private final Roster before;
   private final TrialRestarts restarts;
   private final long nowMillis;
+  private final Predicate<Run> hasStopped;
   private final Comparator<Observed> bestFirst;
   private final SortedMap<String, Roster.Entry> canaries = new TreeMap<>();
   private final SortedMap<Cohort, Integer> seats = new TreeMap<>();
 
-  private CanarySelection(Trial trial, long seed, long nowMillis) {
+  private CanarySelection(Trial trial, long seed, long nowMillis, Predicate<Run> hasStopped) {
+    this.hasStopped = hasStopped;
     this.plan = trial.plan();
     this.before = trial.roster();
     this.restarts = trial.restarts();
     this.nowMillis = nowMillis;
     // One that awaits a restart for an earlier change would report the same for this one.
+    // One without an instance may have stopped since the leader last collected its contacts.
     // A new process comes before old ones, which a deployment is about to replace.
     this.bestFirst =
         Comparator.comparing(Observed::hasMissedChange)
@@ -51,6 +56,7 @@ final class CanarySelection {
             .thenComparing(each -> !mayBeCured(each))
             .thenComparing(each -> !each.isWell())
             .thenComparing(each -> !isRetested(each.member()))
+            .thenComparing(each -> !each.member().run().isRegistered())
             .thenComparing(each -> !restarts.manages(each.member()))
             .thenComparing(each -> each.member().exposure().awaitsRestart())
             .thenComparing(each -> !each.isNew())
@@ -71,11 +77,16 @@ final class CanarySelection {
     return retest != null && retest.clients().contains(member.client());
   }
 
-  /** Returns the roster that replaces the trial's. */
-  static Roster next(Trial trial, Findings findings, long seed, long nowMillis) {
+  /**
+   * Returns the roster that replaces the trial's.
+   *
+   * @param hasStopped tests for a process that has gone, although its record has not ended yet
+   */
+  static Roster next(
+      Trial trial, Findings findings, long seed, long nowMillis, Predicate<Run> hasStopped) {
     RolloutPlan plan = trial.plan();
     Roster before = trial.roster();
-    var selection = new CanarySelection(trial, seed, nowMillis);
+    var selection = new CanarySelection(trial, seed, nowMillis, hasStopped);
     // A rollout that selects by a hash keeps its clients, unless its promotion lacks a canary.
     boolean isStuck = plan.promotesNext() && findings.stepMillis() >= plan.stepMillis();
     boolean selects =
@@ -120,7 +131,12 @@ final class CanarySelection {
     if (pool.isEmpty() && !cohort.processes().isEmpty() && !plan.audience().admitsAll()) {
       return;
     }
-    int quota = share(pool.size(), RoundingMode.FLOOR);
+    // A process that only reconnects must not cost a canary its place, so the pool keeps its size.
+    List<Observed> running =
+        pool.stream()
+            .filter(each -> each.member().isCanary() || !hasStopped.test(each.member().run()))
+            .toList();
+    int quota = share(running.size(), RoundingMode.FLOOR);
     List<Observed> chosen =
         new ArrayList<>(
             pool.stream().filter(each -> each.member().isCanary() && !isListed(each)).toList());
@@ -129,7 +145,7 @@ final class CanarySelection {
         .filter(each -> each.member().keepsChange() && !each.member().readsOnce())
         .forEach(each -> canaries.put(each.client(), new Roster.Entry(nowMillis, null)));
     List<Observed> candidates =
-        pool.stream()
+        running.stream()
             .filter(each -> !each.member().isCanary() && !each.member().readsOnce())
             .filter(each -> each.standing() != Standing.STARTING || each.member().isRegistered())
             .sorted(bestFirst)

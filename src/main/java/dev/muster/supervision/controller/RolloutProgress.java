@@ -3,6 +3,8 @@ package dev.muster.supervision.controller;
 import dev.muster.audit.AuditEntry;
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.application.process.Contacts;
+import dev.muster.config.application.process.ProcessReaper;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.change.RolloutEnd;
@@ -33,6 +35,7 @@ import dev.muster.supervision.controller.evidence.EvidenceReader;
 import dev.muster.supervision.controller.evidence.Trial;
 import dev.muster.supervision.controller.signal.MetricSource;
 import dev.muster.supervision.controller.signal.Signals;
+import dev.muster.supervision.run.Run;
 import dev.muster.supervision.traffic.RequestHistory;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -67,6 +70,7 @@ public final class RolloutProgress implements LeaderTask {
   private final RegisteredInstance.Decoder registry;
   private final ClusterClock clock;
   private final Signals signals;
+  private final Contacts contacts;
   private final Executor worker;
   private final AutomaticRollback rollback;
   private Term term;
@@ -86,6 +90,7 @@ public final class RolloutProgress implements LeaderTask {
         auditLog,
         (namespace, check, query) -> CompletableFuture.completedFuture(OptionalDouble.empty()),
         RequestHistory.NONE,
+        new Contacts(clock::monotonicMillis),
         new AutomaticRollback(store, new Secrets(MasterKeys.NONE)),
         Runnable::run);
   }
@@ -102,6 +107,7 @@ public final class RolloutProgress implements LeaderTask {
       Consumer<AuditEntry> auditLog,
       MetricSource metrics,
       RequestHistory requests,
+      Contacts contacts,
       AutomaticRollback rollback,
       Executor worker) {
     this.rollback = rollback;
@@ -110,6 +116,7 @@ public final class RolloutProgress implements LeaderTask {
     this.registry = registry;
     this.clock = clock;
     this.signals = new Signals(metrics, requests, clock);
+    this.contacts = contacts;
     this.worker = worker;
     this.term = new Term(new LeaderTerm(0));
   }
@@ -127,6 +134,17 @@ public final class RolloutProgress implements LeaderTask {
   @Override
   public void tick(long termMillis) {
     term.tick(termMillis);
+  }
+
+  /**
+   * Returns whether a process has neither an instance nor an open poll. Its record ends only 30
+   * seconds later. A process that has just started may be newer than the latest contacts.
+   */
+  private boolean hasStopped(String namespace, Run run) {
+    return !run.isRegistered()
+        && run.process() != null
+        && clock.ageMillis(run.start().millis()) >= 2 * ProcessReaper.ROUND_MILLIS
+        && contacts.isDisconnected(namespace, run.process());
   }
 
   /** Returns the latest round, which completes with its writes. */
@@ -285,7 +303,14 @@ public final class RolloutProgress implements LeaderTask {
       } else if (decision instanceof Decision.Step step) {
         return updates.step(fence, state, rollout, step.percent());
       } else if (decision instanceof Decision.Wait wait) {
-        Roster roster = CanarySelection.next(trial, findings, seed, clock.millis()).storable();
+        Roster roster =
+            CanarySelection.next(
+                    trial,
+                    findings,
+                    seed,
+                    clock.millis(),
+                    run -> hasStopped(rollout.namespace(), run))
+                .storable();
         queuedRevision = pace == Pace.QUEUED ? queuedRevision : state.revision();
         pace = wait.pace();
 

@@ -132,6 +132,7 @@ final class Fleet implements AutoCloseable {
           event -> {},
           this::query,
           (namespace, application, client) -> traffic.of(namespace, application, client),
+          processes.contacts,
           rollbacks,
           Runnable::run);
 

@@ -45,6 +45,18 @@ public final class Contacts {
     return !all.isEmpty() && has(all.get(0), namespace, process);
   }
 
+  /**
+   * Returns whether the latest collection has reached every node and has not found a process. This
+   * is false for the clients of other products, which need not keep a poll open.
+   */
+  public boolean isDisconnected(String namespace, ClientProcess process) {
+    List<Sample> all = samples;
+    return process.identity().kind() == ProcessRecord.Kind.OWN
+        && !all.isEmpty()
+        && all.get(0).presence.isComplete()
+        && !has(all.get(0), namespace, process);
+  }
+
   /** Returns whether no node has been in contact with a process for {@link #SILENCE_MILLIS}. */
   public boolean isSilent(String namespace, ClientProcess process) {
     List<Sample> all = samples;
