@@ -90,3 +90,44 @@ test("creates, checks and deletes a role, a token and a user", async () => {
   await page.getByRole("heading", { name: "No tokens" }).waitFor();
   browser.expectNoErrors();
 });
+
+test("a role and a user are saved after a conflict, and keep the other change", async () => {
+  const { muster } = env;
+  const grants = [{ verbs: ["read"], on: "/namespaces/shop" }];
+  await muster.call("PUT", "access/roles/support", { grants });
+  await muster.call("PUT", "access/roles/billing", { grants });
+  await muster.call("PUT", "access/users/joe", { roles: ["support"] });
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const saveTwice = async () => {
+    const save = page.getByRole("button", { name: "Save" });
+    await save.click();
+    await page.getByText("Changed by someone else").waitFor();
+    expect(await save.isDisabled()).toBe(true);
+    await page.getByRole("button", { name: "Keep my changes" }).click();
+    await save.click();
+    await page.getByRole("dialog").waitFor({ state: "hidden" });
+  };
+
+  await browser.go("/access");
+  await page.getByRole("tab", { name: "Roles" }).click();
+  await page.getByRole("button", { name: "Edit support" }).click();
+  await page.getByLabel("Description").fill("First line");
+  const narrowed = [{ verbs: ["read"], on: "/namespaces/shop/services" }];
+  await muster.call("PUT", "access/roles/support", { grants: narrowed });
+  await saveTwice();
+  expect(await muster.call("GET", "access/roles/support")).toMatchObject({
+    description: "First line",
+    grants: narrowed,
+  });
+
+  await page.getByRole("tab", { name: "Users" }).click();
+  await page.getByRole("button", { name: "Edit joe" }).click();
+  await page.getByRole("checkbox", { name: "billing", exact: true }).check();
+  await muster.call("PUT", "access/users/joe", { roles: ["support"], disabled: true });
+  await saveTwice();
+  const joe = await muster.call("GET", "access/users/joe");
+  expect(joe.disabled).toBe(true);
+  expect(joe.roles).toEqual(expect.arrayContaining(["support", "billing"]));
+  browser.expectNoErrors();
+});

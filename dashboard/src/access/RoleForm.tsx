@@ -15,7 +15,9 @@ import { Hint } from "../ui/Hint";
 import { notify } from "../ui/notices";
 import { showWarnings } from "../ui/warnings";
 import { useRoles } from "../api/roles";
-import { saveRole, VERBS, type Role } from "./api";
+import { useConflict } from "../ui/useConflict";
+import { getRole, saveRole, VERBS, type Role } from "./api";
+import { ConflictAlert, mergeField } from "./conflict";
 
 interface GrantDraft {
   readonly verbs: readonly string[];
@@ -24,25 +26,32 @@ interface GrantDraft {
 
 const DEFAULT_GRANT: GrantDraft = { verbs: ["read"], on: "" };
 
+function grantsOf(role: Role | undefined) {
+  return role?.grants.map(({ verbs, on }) => ({ verbs, on }));
+}
+
 /** Creates or edits a role. */
 export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }) {
   const [name, setName] = useState(role?.name ?? "");
   const [description, setDescription] = useState(role?.description ?? "");
-  const [grants, setGrants] = useState<readonly GrantDraft[]>(
-    role?.grants.map(({ verbs, on }) => ({ verbs, on })) ?? [DEFAULT_GRANT],
-  );
+  const [grants, setGrants] = useState<readonly GrantDraft[]>(grantsOf(role) ?? [DEFAULT_GRANT]);
   const [holders, setHolders] = useState(role?.holders.join("\n") ?? "");
   const roles = useRoles();
   // The server also rejects a duplicate name.
   const isTaken = role === undefined && roles.data?.some((other) => other.name === name) === true;
   const client = useQueryClient();
+  const conflict = useConflict(role, () => getRole(name));
+  const { base } = conflict;
+  const typedGrants = grants.map(({ verbs, on }) => ({ verbs: [...verbs], on: on.trim() }));
+  const typedHolders = holders.split("\n").flatMap((line) => line.trim() || []);
   const saving = useMutation({
     mutationFn: () =>
-      saveRole(name, role?.revision ?? 0, {
-        description,
-        grants: grants.map(({ verbs, on }) => ({ verbs: [...verbs], on: on.trim() })),
-        holders: holders.split("\n").flatMap((line) => line.trim() || []),
+      saveRole(name, base?.revision ?? 0, {
+        description: mergeField(description, role?.description, base?.description),
+        grants: mergeField(typedGrants, grantsOf(role), grantsOf(base)),
+        holders: mergeField(typedHolders, role?.holders, base?.holders),
       }),
+    onError: conflict.onError,
     onSuccess: ({ data }) => {
       showWarnings(data);
       notify(role === undefined ? `Role ${name} created` : `Role ${name} updated`);
@@ -57,11 +66,12 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
       title={role === undefined ? "New role" : `Edit ${role.name}`}
       action={role === undefined ? "Create" : "Save"}
       isReady={
+        !conflict.newer &&
         name !== "" &&
         !isTaken &&
         grants.every(({ verbs, on }) => verbs.length > 0 && on.startsWith("/"))
       }
-      mutation={saving}
+      mutation={conflict.newer ? undefined : saving}
       onSubmit={saving.mutate}
       onClose={onClose}
     >
@@ -153,6 +163,14 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
       <Button variant="link" isInline onClick={() => setGrants([...grants, DEFAULT_GRANT])}>
         Add grant
       </Button>
+      {conflict.newer && (
+        <ConflictAlert
+          onAccept={() => {
+            saving.reset();
+            conflict.accept();
+          }}
+        />
+      )}
     </FormDialog>
   );
 }

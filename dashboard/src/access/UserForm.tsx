@@ -5,7 +5,9 @@ import { useMe } from "../api/me";
 import { FormDialog } from "../ui/FormDialog";
 import { NameField } from "../ui/NameField";
 import { notify } from "../ui/notices";
-import { saveUser, useUsers, type User } from "./api";
+import { useConflict } from "../ui/useConflict";
+import { getUser, saveUser, useUsers, type User } from "./api";
+import { ConflictAlert, mergeField } from "./conflict";
 import { RolePicker } from "./RolePicker";
 import { CredentialDialog } from "./CredentialDialog";
 
@@ -23,13 +25,16 @@ export function UserForm({ user, onClose }: { user?: User; onClose: () => void }
   // The server also rejects a duplicate name.
   const isTaken = user === undefined && users.data?.some((other) => other.name === name) === true;
   const client = useQueryClient();
+  const conflict = useConflict(user, () => getUser(name));
+  const { base } = conflict;
   const saving = useMutation({
     mutationFn: () =>
-      saveUser(name, user?.revision ?? 0, {
-        roles: [...selected],
-        disabled,
+      saveUser(name, base?.revision ?? 0, {
+        roles: mergeField([...selected], user?.roles, base?.roles),
+        disabled: mergeField(disabled, user?.disabled, base?.disabled),
         drawPassword: resetPassword,
       }),
+    onError: conflict.onError,
     onSuccess: ({ password }) => {
       void client.invalidateQueries({ queryKey: ["access"] });
       if (password === undefined) {
@@ -52,8 +57,8 @@ export function UserForm({ user, onClose }: { user?: User; onClose: () => void }
     <FormDialog
       title={user === undefined ? "New user" : `Edit ${user.name}`}
       action={user === undefined ? "Create" : "Save"}
-      isReady={name !== "" && !isTaken && selected.length > 0}
-      mutation={saving}
+      isReady={!conflict.newer && name !== "" && !isTaken && selected.length > 0}
+      mutation={conflict.newer ? undefined : saving}
       onSubmit={saving.mutate}
       onClose={onClose}
     >
@@ -84,6 +89,14 @@ export function UserForm({ user, onClose }: { user?: User; onClose: () => void }
             onChange={(_, checked) => setResetPassword(checked)}
           />
         </FormGroup>
+      )}
+      {conflict.newer && (
+        <ConflictAlert
+          onAccept={() => {
+            saving.reset();
+            conflict.accept();
+          }}
+        />
       )}
     </FormDialog>
   );

@@ -45,6 +45,10 @@ export function deleteToken(name: string) {
   return call("DELETE", "access/tokens/{token}", { path: { token: name } });
 }
 
+export function getUser(name: string) {
+  return get("access/users/{user}", { path: { user: name } });
+}
+
 /** Creates the user if `revision` is 0. Otherwise updates the user if still at that revision. */
 export async function saveUser(name: string, revision: number, body: Schemas["UserBody"]) {
   return (
@@ -58,6 +62,10 @@ export function deleteUser(name: string) {
 
 export function changePassword(body: Schemas["PasswordBody"]) {
   return call("PUT", "access/password", { body });
+}
+
+export function getRole(name: string) {
+  return get("access/roles/{role}", { path: { role: name } });
 }
 
 /** Creates the role if `revision` is 0. Otherwise updates it if it is still at that revision. */
