@@ -201,3 +201,18 @@ test("Values keeps its keys in view, and Processes shows health on a phone", asy
   }
   browser.expectNoErrors();
 });
+
+test("a null is not replaced by an empty value", async () => {
+  await inMall("PUT", "configs/kiosk.yaml", "limit: null\n");
+  await inMall("PUT", "configs/kiosk-prod.yaml", "pool: 1\n");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/mall/applications/kiosk");
+  await page.getByRole("button", { name: "Edit limit for prod" }).click();
+  await page.getByRole("radio", { checked: true }).waitFor();
+  const add = page.getByRole("button", { name: "Add to pending change" });
+  expect(await add.isDisabled()).toBe(true);
+  await page.getByRole("dialog").getByPlaceholder("null").fill("5");
+  await expect.poll(() => add.isEnabled()).toBe(true);
+  browser.expectNoErrors();
+});
