@@ -4383,6 +4383,10 @@ components:
           format: int64
           description: "When the drain began, in Unix milliseconds; absent unless\
             \ draining"
+        unchecked:
+          type: string
+          description: "Why no node can run one of the instance's checks, so that\
+            \ its health may be out of date; otherwise absent"
         health:
           $ref: "#/components/schemas/Health"
           description: "The worst health among the instance's lease, heartbeat status\
@@ -9200,6 +9204,10 @@ components:
           type: string
           description: The output of the least healthy component when its health last
             changed; absent if the instance is passing
+        unchecked:
+          type: string
+          description: "Why no node can run one of the instance's checks, so that\
+            \ its health may be out of date; otherwise absent"
         traffic:
           $ref: "#/components/schemas/InstanceTraffic"
           description: "Whether the instance gets traffic after the service's weight\

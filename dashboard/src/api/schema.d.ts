@@ -5334,6 +5334,8 @@ export interface components {
             traffic: components["schemas"]["InstanceTraffic"];
             /** @description The seconds within which the next heartbeat must arrive; absent if the instance needs none */
             ttlSeconds?: number;
+            /** @description Why no node can run one of the instance's checks, so that its health may be out of date; otherwise absent */
+            unchecked?: string;
             /** @description True if the instance's region or Kubernetes API server cannot be reached, so that it may be out of date; otherwise absent. Consumers get such an instance of another region only as a last resort */
             unreachable?: boolean;
             /** @description The version of the instance's software, if any */
@@ -6247,6 +6249,11 @@ export interface components {
              * @description When its last instance was lost, in Unix milliseconds; absent unless it is down and has no instance left
              */
             lostMillis?: number;
+            /**
+             * Format: int64
+             * @description The number of instances in maintenance, which `drained` includes
+             */
+            maintenance?: number;
             /**
              * Format: int64
              * @description The number of crashed instances of the last hour that have been removed, and for which no other has registered; absent if there are none
@@ -8252,6 +8259,8 @@ export interface components {
             traffic: components["schemas"]["InstanceTraffic"];
             /** @description The seconds within which the next heartbeat must arrive; absent if the instance needs none */
             ttlSeconds?: number;
+            /** @description Why no node can run one of the instance's checks, so that its health may be out of date; otherwise absent */
+            unchecked?: string;
             /** @description True if the instance's region or Kubernetes API server cannot be reached, so that it may be out of date; otherwise absent. Consumers get such an instance of another region only as a last resort */
             unreachable?: boolean;
             /** @description The version of the instance's software, if any */
@@ -8339,6 +8348,11 @@ export interface components {
              * @description When its last instance was lost, in Unix milliseconds; absent unless it is down and has no instance left
              */
             lostMillis?: number;
+            /**
+             * Format: int64
+             * @description The number of instances in maintenance, which `drained` includes
+             */
+            maintenance?: number;
             /**
              * Format: int64
              * @description The number of crashed instances of the last hour that have been removed, and for which no other has registered; absent if there are none

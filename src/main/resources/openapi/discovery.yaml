@@ -31,6 +31,7 @@ ServiceInstance, InstanceDetail:
   createdRevision: The revision that first registered the instance
   health: The worst health among the instance's lease, heartbeat status and checks
   reason: The output of the least healthy component when its health last changed; absent if the instance is passing
+  unchecked: Why no node can run one of the instance's checks, so that its health may be out of date; otherwise absent
   traffic: Whether the instance gets traffic after the service's weight rules, and why not
   kept: True if mass-failure protection keeps the instance in traffic although its lease expired; otherwise absent
   keptBy: Whether the protection is that of the `service` or the `zone`; absent unless `kept`

@@ -68,7 +68,19 @@ public final class ServicesCommand implements Callable<Integer> {
       var all =
           api.listVisibleAfter(
               connection.request("GET"), "services", () -> connection.request("GET", "services"));
-      terminal.list(all, "name", "instances", "serving", "passing", "drained", "missing", "status");
+      if (!terminal.json) {
+        all.rows().forEach(row -> separateMaintenance((ObjectNode) row));
+      }
+      terminal.list(
+          all,
+          "name",
+          "instances",
+          "serving",
+          "passing",
+          "drained",
+          "maintenance",
+          "missing",
+          "status");
     } else {
       JsonNode all =
           api.list("instances", () -> connection.request("GET", "services", name, "instances"));
@@ -90,6 +102,12 @@ public final class ServicesCommand implements Callable<Integer> {
       }
     }
     return 0;
+  }
+
+  /** Removes the instances in maintenance from a service's count of drained ones. */
+  private static void separateMaintenance(ObjectNode service) {
+    int drained = service.path("drained").asInt() - service.path("maintenance").asInt();
+    service.put("drained", drained == 0 ? null : Integer.valueOf(drained));
   }
 
   private void showHistory(JsonNode found) {
@@ -140,11 +158,15 @@ public final class ServicesCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns a copy of the instances in which each one's traffic is a text such as "out (drained)".
+   * Returns a copy of the instances in which each one's traffic is a text such as "out (drained)",
+   * and its health says if no node can check it.
    */
   private static JsonNode withTrafficAsText(JsonNode instances) {
     JsonNode rows = instances.deepCopy();
     for (JsonNode row : rows) {
+      if (row.has("unchecked")) {
+        ((ObjectNode) row).put("health", row.path("health").asText() + " (unchecked)");
+      }
       JsonNode reason = row.at("/traffic/reason");
       ((ObjectNode) row)
           .put(

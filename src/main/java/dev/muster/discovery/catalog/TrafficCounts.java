@@ -12,10 +12,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param passing those that {@code health=passing} lists, which includes kept ones and those of
  *     weight 0
+ * @param drained those that are draining or in maintenance
  */
 public record TrafficCounts(
-    int instances, int serving, int passing, int kept, int drained, int unhealthy) {
-  private static final TrafficCounts NONE = new TrafficCounts(0, 0, 0, 0, 0, 0);
+    int instances,
+    int serving,
+    int passing,
+    int kept,
+    int drained,
+    int maintenance,
+    int unhealthy) {
+  private static final TrafficCounts NONE = new TrafficCounts(0, 0, 0, 0, 0, 0, 0);
 
   /** Keyed by node identity, so that only changed services are counted again. */
   private static final Cache<Node, TrafficCounts> COUNTED =
@@ -44,6 +51,7 @@ public record TrafficCounts(
     int passing = 0;
     int kept = 0;
     int drained = 0;
+    int maintenance = 0;
     int unhealthy = 0;
     for (var instance : own.entrySet()) {
       var traffic = TrafficStatus.of(settings, instance.getKey(), instance.getValue());
@@ -52,9 +60,10 @@ public record TrafficCounts(
       passing += passes ? 1 : 0;
       kept += passes && traffic.otherwise() == TrafficStatus.Result.KEPT ? 1 : 0;
       drained += traffic.isDrained() ? 1 : 0;
+      maintenance += traffic.has(TrafficStatus.Reason.MAINTENANCE) ? 1 : 0;
       unhealthy += traffic.isUnhealthy() ? 1 : 0;
     }
-    return new TrafficCounts(own.size(), serving, passing, kept, drained, unhealthy);
+    return new TrafficCounts(own.size(), serving, passing, kept, drained, maintenance, unhealthy);
   }
 
   /** Returns whether no instance is serving. Neither a warning nor a protection counts. */

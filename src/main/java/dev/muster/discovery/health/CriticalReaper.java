@@ -99,7 +99,8 @@ public final class CriticalReaper implements LeaderTask {
   }
 
   /**
-   * Returns whether a component has been critical for so long that its instance is removed.
+   * Returns whether a component has been critical for so long that its instance is removed. A check
+   * that no node can run removes nothing, because the instance may have recovered.
    *
    * @param ageMillis returns the time that has passed since a timestamp
    */
@@ -109,6 +110,7 @@ public final class CriticalReaper implements LeaderTask {
     return delayMillis != null
         && status != null
         && status.health() == Health.CRITICAL
+        && !status.cannotBeChecked()
         && ageMillis.applyAsLong(status.sinceMillis()) >= delayMillis;
   }
 

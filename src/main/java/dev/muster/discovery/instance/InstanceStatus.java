@@ -48,6 +48,9 @@ public record InstanceStatus(
   /** The output of a check that has no result yet. */
   public static final String NOT_CHECKED = "has not been checked yet";
 
+  /** Begins the output of a check that no node can run. The cause follows. */
+  public static final String CANNOT_CHECK = "no node can run the check: ";
+
   /** The output of a lease that was renewed after it had expired. */
   public static final String HEARTBEATS_RESUMED = "heartbeats resumed";
 
@@ -82,7 +85,12 @@ public record InstanceStatus(
     history = List.copyOf(history);
   }
 
-  public record Component(Health health, long sinceMillis, String output) {}
+  public record Component(Health health, long sinceMillis, String output) {
+    /** Returns whether no node can run this check, so that its health may be out of date. */
+    public boolean cannotBeChecked() {
+      return output.startsWith(CANNOT_CHECK);
+    }
+  }
 
   /** A change of the overall health, with the component that caused it and its output. */
   public record HealthChange(long atMillis, Health health, String component, String reason) {}
@@ -162,6 +170,18 @@ public record InstanceStatus(
     return null;
   }
 
+  /** Returns why no node can run one of an instance's checks, or null if they all run. */
+  public static @Nullable String checkObstacle(Node node) {
+    if (!node.attributes().getOrDefault(STATUS_ATTRIBUTE, "").contains(CANNOT_CHECK)) {
+      return null;
+    }
+    return of(node).components.entrySet().stream()
+        .filter(each -> each.getKey().startsWith(CHECK) && each.getValue().cannotBeChecked())
+        .map(each -> each.getValue().output().substring(CANNOT_CHECK.length()))
+        .findFirst()
+        .orElse(null);
+  }
+
   /** Returns the protection that keeps a critical instance in traffic, if any. */
   public static @Nullable ProtectionScope protectedBy(Node node) {
     return protectedBy(node.attributes().get(PROTECTED_ATTRIBUTE));
@@ -223,7 +243,7 @@ public record InstanceStatus(
 
   /**
    * Records a component's health. If the health is the same, the status stays unchanged, except
-   * that the first result replaces {@link #NOT_CHECKED}.
+   * that a result replaces the output of a component that {@linkplain #isUnchecked waits} for one.
    */
   public InstanceStatus withComponentHealth(
       String component, Health health, String output, long nowMillis) {
@@ -254,10 +274,10 @@ public record InstanceStatus(
     return TextRules.sanitize(output, DiscoveryLimits.OUTPUT_BYTES_MAX, ELLIPSIS);
   }
 
-  /** Returns whether the component still waits for its first result. */
+  /** Returns whether the component waits for its first result, or for a node to run it. */
   public boolean isUnchecked(String component) {
     Component current = components.get(component);
-    return current != null && current.output().equals(NOT_CHECKED);
+    return current != null && (current.output().equals(NOT_CHECKED) || current.cannotBeChecked());
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.muster.compat.nacos.NacosFields;
 import dev.muster.compat.nacos.NacosInstances;
 import dev.muster.compat.nacos.ServiceId;
 import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.NacosMetadata;
@@ -11,6 +12,7 @@ import dev.muster.discovery.instance.Safeguards;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Requester;
 import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
@@ -107,6 +109,30 @@ class InstanceWrites {
         List.of(NacosInstances.key(service, request)),
         edit,
         edit.auditFacts());
+  }
+
+  /** Sets an instance's health. Fails for one that a check keeps unhealthy, as Nacos does. */
+  Uni<?> setHealth(Call call, NacosFields request) {
+    OverrideEdit edit = OverrideEdit.health(request);
+    if (!request.flag("healthy", true)) {
+      return override(call, request, edit);
+    }
+    ServiceId service = ServiceId.of(request);
+    String id = NacosInstances.key(service, request).id();
+    return updates
+        .find(call, Action.INSTANCE_PUT, service.key(), "")
+        .chain(
+            found -> {
+              if (found.get().stream().anyMatch(view -> view.id().equals(id) && failsCheck(view))) {
+                throw MusterException.invalidParameter(
+                    "healthy", "cannot be true while the instance fails its health check");
+              }
+              return override(call, request, edit);
+            });
+  }
+
+  private static boolean failsCheck(InstanceView view) {
+    return view.session() == null && view.health() == Health.CRITICAL;
   }
 
   /** Overrides the listed instances, or all if none is listed. Returns those that exist. */

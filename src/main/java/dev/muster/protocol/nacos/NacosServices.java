@@ -111,7 +111,7 @@ final class NacosServices {
           clusters instanceof ArrayNode list
               ? list.addObject().put("name", name)
               : ((ObjectNode) clusters).putObject(name).put("clusterName", name);
-      cluster.putObject("healthChecker").put("type", "NONE");
+      cluster.putObject("healthChecker").put("type", "TCP");
       cluster.putObject("metadata");
     }
     return json;

@@ -61,7 +61,8 @@ class NamingRoutes {
           path + "/metadata/batch",
           Action.INSTANCE_UPDATE,
           updateAll(OverrideEdit::removeMetadata));
-      routes.put(api + "/ns/health/instance", Action.INSTANCE_UPDATE, update(OverrideEdit::health));
+      routes.put(
+          api + "/ns/health/instance", Action.INSTANCE_UPDATE, NacosHttp.form(this::setHealth));
       routes.delete(path, Action.INSTANCE_DELETE, NacosHttp.form(this::deregister));
       routes.get(
           path,
@@ -120,6 +121,10 @@ class NamingRoutes {
         "unknown", // The site, which Nacos no longer uses.
         NacosInstances.cluster(instance),
         view.session() == null ? "persist" : "ephemeral");
+  }
+
+  private Uni<HttpResult> setHealth(Exchange exchange, NacosFields fields) {
+    return writes.setHealth(exchange.call(), fields).replaceWith(NacosHttp.ok(exchange, "ok"));
   }
 
   private Uni<HttpResult> deregister(Exchange exchange, NacosFields fields) {

@@ -7,6 +7,7 @@ import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.catalog.TrafficStatus;
 import dev.muster.discovery.catalog.TrafficStatus.Reason;
 import dev.muster.discovery.catalog.Weights;
+import dev.muster.discovery.health.runner.NacosCheck;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
@@ -161,6 +162,11 @@ public final class InstanceView {
     return InstanceStatus.reason(node);
   }
 
+  /** Returns why no node can run one of the instance's checks, or null if they all run. */
+  public @Nullable String checkObstacle() {
+    return InstanceStatus.checkObstacle(node);
+  }
+
   /** Returns the protection that keeps a critical instance in traffic, if any. */
   public InstanceStatus.@Nullable ProtectionScope protectedBy() {
     return InstanceStatus.protectedBy(node);
@@ -200,6 +206,9 @@ public final class InstanceView {
   public SortedMap<String, String> checkTypes() {
     SortedMap<String, String> types = new TreeMap<>();
     StoredInstance.of(node).checks().forEach(check -> types.put(check.id(), check.type()));
+    if (NacosCheck.appliesTo(node)) {
+      types.put(NacosCheck.SPEC.id(), NacosCheck.SPEC.type());
+    }
     return types;
   }
 

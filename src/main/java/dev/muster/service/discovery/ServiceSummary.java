@@ -28,6 +28,8 @@ public record ServiceSummary(
         @Nullable Long kept,
     @Schema(description = "The number of instances that are drained or in maintenance")
         @Nullable Long drained,
+    @Schema(description = "The number of instances in maintenance, which `drained` includes")
+        @Nullable Long maintenance,
     @Schema(
             description =
                 "The number of instances that warn, fail or are kept, and that nobody has taken out")
@@ -55,6 +57,7 @@ public record ServiceSummary(
         counts.passing(),
         unlessZero(counts.kept()),
         unlessZero(counts.drained()),
+        unlessZero(counts.maintenance()),
         unlessZero(counts.unhealthy()),
         service == null ? null : unlessZero(InstanceKey.count(service) - counts.instances()),
         unlessZero(health.missing()),

@@ -103,6 +103,8 @@ final class DataProblems {
     addQuota(name, "itemsMax", items, quota.itemsMax());
     addQuota(name, "bytesMax", NamespaceQuota.usedBytes(state, name), quota.bytesMax());
     addQuota(name, "instancesMax", instances, NamespaceNodes.instancesMax(node));
+    services.forEach(
+        (service, own) -> UncheckedInstances.find(name, service, own).ifPresent(found::add));
     if (StandbyNodes.isSuperseded(state, name)) {
       found.add(ProblemKind.SUPERSEDED.at(name, name, ""));
     }

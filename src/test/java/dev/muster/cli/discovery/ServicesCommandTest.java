@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.muster.cli.CliFixture;
 import dev.muster.cluster.Await;
+import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.history.HistoryRecorder;
 import dev.muster.discovery.history.ServiceRecord;
 import dev.muster.discovery.instance.Actor;
 import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -20,8 +22,10 @@ import dev.muster.store.replicated.LocalStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,7 +86,7 @@ class ServicesCommandTest extends CliFixture {
     record();
     Await.until("the service has ended", () -> problems("kind").equals(List.of("service-ended")));
     assertContains("is down: 0 of 1 expected", ok("services", "cart", "--history").out());
-    assertContains("cart 0 0 0 - 1 down", ok("services").out().replaceAll(" +", " "));
+    assertContains("cart 0 0 0 - - 1 down", listServices());
     assertEquals(List.of("none"), problems("harm"));
     given()
         .header("Muster-Client", "till")
@@ -97,6 +101,39 @@ class ServicesCommandTest extends CliFixture {
     Await.until("the problem has gone", () -> problems("kind").isEmpty());
     assertContains("0 of 0 expected", ok("services", "cart", "--history").out());
     assertContains("need the name of a service", exits(1, "services", "--dismiss").err());
+  }
+
+  @Test
+  void anInstanceThatNoNodeCanCheckIsMarkedAndIsAProblem() throws IOException {
+    register("cart-1");
+    record();
+    assertFalse(ok("services", "cart").out().contains("unchecked"));
+    var key = new InstanceKey(namespace, "cart", "cart-1");
+    String output = InstanceStatus.CANNOT_CHECK + "not allowed";
+    updateStatus(key, status -> status.withComponentOutput("check:web", output, 0));
+
+    assertContains("passing (unchecked)", ok("services", "cart").out());
+    assertEquals(
+        "not allowed", ok("services", "cart", "--json").json().at("/0/unchecked").asText());
+    assertEquals(List.of("instances-unchecked"), problems("kind"));
+    given().delete(api("/services/cart/instances/cart-1")).then().statusCode(200);
+  }
+
+  @Test
+  void maintenanceIsNotCalledDrained() {
+    register("cart-1");
+    record();
+    var key = new InstanceKey(namespace, "cart", "cart-1");
+    updateStatus(key, status -> status.withMaintenance("new disk"));
+
+    assertContains("DRAINED MAINTENANCE MISSING STATUS cart 1 0 0 - 1 - down", listServices());
+    assertContains("out (maintenance)", ok("services", "cart").out());
+    assertContains("in maintenance", problems("summary").toString());
+    assertContains("\"drained\"", ok("services", "--json").out());
+
+    updateStatus(key, status -> status.withMaintenance(null).withDraining(0L));
+    assertContains("cart 1 0 0 1 - - down", listServices());
+    given().delete(api("/services/cart/instances/cart-1")).then().statusCode(200);
   }
 
   @Test
@@ -120,6 +157,15 @@ class ServicesCommandTest extends CliFixture {
         .put(api("/services/cart/instances/" + id))
         .then()
         .statusCode(201);
+  }
+
+  private void updateStatus(InstanceKey key, UnaryOperator<InstanceStatus> change) {
+    long createdRevision = store.local().tree().find(key.path()).stat().createdRevision();
+    new InstanceStatusWriter(store, () -> 0).update(key, createdRevision, change).join();
+  }
+
+  private String listServices() {
+    return ok("services").out().replaceAll("\\s+", " ");
   }
 
   private Response setWeight(int weight) {

@@ -194,8 +194,11 @@ class CompareTest {
     publish("a.yaml", "a: 1");
     publish("OPS/b.yaml?secret=true", "b: hunter2");
     publish("new.yaml", "a: 1");
-    String instance = "/nacos/v1/ns/instance?serviceName=web&groupName=OPS&ephemeral=false";
-    assertEquals(200, send("POST", "/ns/" + namespace + instance + "&ip=127.0.0.2&port=80", ""));
+    int port = old.getAddress().getPort(); // The server probes a persistent instance.
+    String instance =
+        "/ns/%s/nacos/v1/ns/instance?serviceName=web&groupName=OPS&ephemeral=false&ip=127.0.0.1&port=%d"
+            .formatted(namespace, port);
+    assertEquals(200, send("POST", instance, ""));
     environment.put("MUSTER_WITH_CREDENTIALS", "nacos:pw");
     responses.put("POST /nacos/v1/auth/users/login", "{'accessToken': 'jwt', 'tokenTtl': 18000}");
     String list = "GET /nacos/v1/cs/configs?search=accurate&dataId=&group=&tenant=dev&pageNo=";
@@ -220,9 +223,10 @@ class CompareTest {
         "GET /nacos/v1/ns/instance/list?serviceName=OPS%40%40web&namespaceId=dev",
         """
         {'name': 'OPS@@web', 'lastRefTime': 1, 'hosts': [{'instanceId': 'generated',
-          'ip': '127.0.0.2', 'port': 80, 'weight': 2.0, 'healthy': true, 'enabled': true,
+          'ip': '127.0.0.1', 'port': %d, 'weight': 2.0, 'healthy': true, 'enabled': true,
           'ephemeral': false, 'clusterName': 'DEFAULT', 'serviceName': 'OPS@@web', 'metadata': {},
-          'instanceHeartBeatInterval': 5000}]}""");
+          'instanceHeartBeatInterval': 5000}]}"""
+            .formatted(port));
     responses.put(
         "GET /nacos/v1/ns/service?groupName=OPS&serviceName=web&namespaceId=dev",
         "{'protectThreshold': 0.5}");
@@ -238,11 +242,13 @@ class CompareTest {
         service OPS@@web protectThreshold 0.5
           only on the old server
 
-        service OPS@@web instance 127.0.0.2:80 in DEFAULT
+        service OPS@@web instance 127.0.0.1:%d in DEFAULT
           weight: old "2.0", Muster "1.0"
-        """,
+        """
+            .formatted(port),
         exits(1, "nacos", "--nacos-namespace=dev").out.split("\nValues that ", -1)[0]);
     assertEquals("Bearer jwt", header(config.formatted("OPS", "b.yaml"), "Authorization"));
+    assertEquals(200, send("DELETE", instance, ""));
   }
 
   @Test

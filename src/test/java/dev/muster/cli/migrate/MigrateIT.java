@@ -182,7 +182,7 @@ class MigrateIT {
   void migratesFromNacos3WithDubboAndReportsWhatIsLeftBehind() throws IOException {
     String mapping = "/nacos/v1/cs/configs?group=mapping&tenant=%s&dataId=%s";
     String instance =
-        "/nacos/v1/ns/instance?serviceName=cart&ip=127.0.0.1&ephemeral=false&namespaceId=%s&port=%d";
+        "/nacos/v1/ns/instance?serviceName=cart&ip=127.0.0.2&ephemeral=false&namespaceId=%s&port=%d";
     String service = "/nacos/v1/ns/service?serviceName=cart&protectThreshold=0.5&namespaceId=";
     publish("three", "app", "1");
     post(mapping.formatted("three", "Shared") + "&content=a");

@@ -15,6 +15,7 @@ import dev.muster.service.config.ContentHashService;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.RestAssured;
 import io.restassured.path.json.JsonPath;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -180,14 +181,19 @@ class NacosGrpcTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void auditsARegistrationThatDisablesOrEnables(boolean ephemeral) {
+    int port = RestAssured.port; // The server probes a persistent instance.
     for (boolean enabled : List.of(true, false, true)) {
       var instance =
-          Map.of("ip", "127.0.0.1", "port", 80, "enabled", enabled, "ephemeral", ephemeral);
+          Map.of("ip", "127.0.0.1", "port", port, "enabled", enabled, "ephemeral", ephemeral);
       client.request(
           "Instance",
           Map.of("serviceName", "cart", "type", "registerInstance", "instance", instance));
     }
     assertEquals(List.of("false", "true"), NacosHttpTest.auditedEnabled(namespace));
+    var instance = Map.of("ip", "127.0.0.1", "port", port, "ephemeral", ephemeral);
+    client.request(
+        "Instance",
+        Map.of("serviceName", "cart", "type", "deregisterInstance", "instance", instance));
   }
 
   @Test

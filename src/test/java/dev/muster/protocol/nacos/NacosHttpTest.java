@@ -10,6 +10,7 @@ import dev.muster.protocol.rest.Http;
 import dev.muster.service.config.ContentHashService;
 import dev.muster.service.watch.WaitingCalls;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.RestAssured;
 import io.restassured.path.json.JsonPath;
 import jakarta.inject.Inject;
 import java.net.http.HttpResponse;
@@ -209,11 +210,14 @@ class NacosHttpTest {
 
   @Test
   void setsTheHealthOfAPersistentInstance() {
-    ok("POST", "v1/ns/instance", CART + "&ephemeral=false&weight=4");
-    ok("PUT", "v1/ns/health/instance", CART + "&healthy=false");
+    // The server probes a persistent instance, so this one has the server's own port.
+    String cart = "serviceName=cart&ephemeral=false&ip=127.0.0.1&port=" + RestAssured.port;
+    ok("POST", "v1/ns/instance", cart + "&weight=4");
+    ok("PUT", "v1/ns/health/instance", cart + "&healthy=false");
     assertEquals(List.of(false), hosts().getList("hosts.healthy"));
-    ok("PUT", "v1/ns/health/instance", CART + "&healthy=true");
+    ok("PUT", "v1/ns/health/instance", cart + "&healthy=true");
     assertEquals(List.of(4f), hosts().getList("hosts.findAll { it.healthy }.weight"));
+    ok("DELETE", "v1/ns/instance?" + cart, "");
   }
 
   @Test

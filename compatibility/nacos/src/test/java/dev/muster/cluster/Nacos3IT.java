@@ -45,8 +45,10 @@ class Nacos3IT {
   static void start(@TempDir Path data) {
     System.setProperty("JM.LOG.PATH", "target/nacos-logs");
     System.setProperty("JM.SNAPSHOT.PATH", "target/nacos-cache/" + data.getFileName());
-    cluster = new MusterCluster(1, data, Path.of("target", "muster")).start();
-    node = cluster.leader();
+    cluster = new MusterCluster(1, data, Path.of("target", "muster"));
+    // Nothing listens on the ports of the persistent instances, so a probe would fail them.
+    cluster.nodes().forEach(each -> each.set("muster.checks.allow", ""));
+    node = cluster.start().leader();
   }
 
   @AfterAll

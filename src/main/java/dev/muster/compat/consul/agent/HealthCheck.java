@@ -75,7 +75,9 @@ public record HealthCheck(
         label,
         type,
         status.health(component),
-        result == null || status.isUnchecked(component) ? "" : result.output());
+        result == null || result.output().equals(InstanceStatus.NOT_CHECKED)
+            ? ""
+            : result.output());
   }
 
   private static HealthCheck of(CheckLabel label, String type, Health status, String output) {

@@ -193,10 +193,13 @@ public final class NodeCheckPropagation implements LeaderTask {
             .sorted(Comparator.comparing(HealthCheck::status).reversed())
             .limit(COMPONENTS_MAX)
             .toList()) {
-      recovered.remove(NodeRecords.component(check.id()));
-      status =
-          status.withComponentHealth(
-              NodeRecords.component(check.id()), check.status(), check.output(), nowMillis);
+      String component = NodeRecords.component(check.id());
+      recovered.remove(component);
+      status = status.withComponentHealth(component, check.status(), check.output(), nowMillis);
+      // A check that no node can run must not delete the instance.
+      if (check.output().startsWith(InstanceStatus.CANNOT_CHECK)) {
+        status = status.withComponentOutput(component, check.output(), nowMillis);
+      }
     }
     for (String name : recovered) {
       status = status.withComponentHealth(name, Health.PASSING, "", nowMillis);

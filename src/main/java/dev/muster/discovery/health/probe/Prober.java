@@ -1,5 +1,6 @@
 package dev.muster.discovery.health.probe;
 
+import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.check.TargetPort;
 import dev.muster.discovery.instance.Instance;
@@ -12,7 +13,8 @@ public interface Prober {
   /** Skips every probe, for a node on which active checks are disabled. */
   Prober NONE =
       (target, spec) ->
-          CompletableFuture.completedFuture(new ProbeResult.Skipped("active checks are off"));
+          CompletableFuture.completedFuture(
+              new ProbeResult.Skipped(AddressPolicy.SETTING + " allows no address"));
 
   /**
    * Starts a probe without blocking. The future completes on any thread, at most shortly after the

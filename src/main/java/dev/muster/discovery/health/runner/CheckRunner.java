@@ -317,9 +317,12 @@ public final class CheckRunner implements AutoCloseable {
     return clock.nowMillis() + (long) (random.getAsDouble() * within);
   }
 
-  private long nextDueMillis(CheckSpec spec) {
+  private long nextDueMillis(OwnedCheck check) {
     double factor = Math.min(1, 1 + JITTER * (2 * random.getAsDouble() - 1));
-    return clock.nowMillis() + (long) (spec.settings().intervalMillis() * factor);
+    // Each attempt at a check that cannot run asks all other nodes.
+    long minMillis = check.obstacle == null ? 0 : CheckLimits.INTERVAL_MILLIS_DEFAULT;
+    long intervalMillis = Math.max(minMillis, check.spec.settings().intervalMillis());
+    return clock.nowMillis() + (long) (intervalMillis * factor);
   }
 
   private void startDue() {
@@ -336,7 +339,7 @@ public final class CheckRunner implements AutoCloseable {
     }
     // The interval counts from the start, so slow probes do not lower the rate. The check is
     // rescheduled only now, so its probes never overlap.
-    check.dueMillis = nextDueMillis(check.spec) - elapsedMillis;
+    check.dueMillis = nextDueMillis(check) - elapsedMillis;
     check.elapsedMillis = elapsedMillis;
     schedule.add(check);
     if (!reachableNodes.isEmpty()) {

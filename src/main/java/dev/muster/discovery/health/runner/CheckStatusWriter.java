@@ -8,6 +8,7 @@ import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.Safeguards;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -17,12 +18,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a check's health when it differs from the stored one. Flap damping can delay a recovery.
- * Confined to the runner's thread.
+ * Writes a check's health when it differs from the stored one. Flap damping can delay a recovery. A
+ * check that no node can run keeps its health, and its output says why. Confined to the runner's
+ * thread.
  */
 final class CheckStatusWriter {
   static final long RETRY_MILLIS = 1_000;
@@ -101,6 +104,15 @@ final class CheckStatusWriter {
     if (check.reporting || node == null || !node.data().equals(check.instance.stored())) {
       return;
     }
+    // A member of 0.9.0 may take over the check, and would never replace such a result.
+    if ((check.obstacle != null || check.instance.hasNacosCheck())
+        && !store.local().settings().has(Feature.SAFE_DEFAULTS)) {
+      return;
+    }
+    if (check.obstacle != null) {
+      writeObstacle(check, node, InstanceStatus.CANNOT_CHECK + check.obstacle);
+      return;
+    }
     Health stored = findStoredHealth(check, node);
     Health health = check.thresholds.health();
     Health storedHealth = stored == null ? Health.PASSING : stored;
@@ -115,18 +127,38 @@ final class CheckStatusWriter {
       damped.add(check);
       return;
     }
-    check.reporting = true;
-    write(check, node, health);
+    String component = component(check);
+    String output = check.output.isEmpty() ? InstanceStatus.NOT_CHECKED : check.output;
+    write(
+        check,
+        node,
+        status -> {
+          long nowMillis = clockMillis.getAsLong();
+          // A missing component counts as passing, so a first pass changes only the output.
+          return status
+              .withComponentHealth(component, health, output, nowMillis)
+              .withComponentOutput(component, output, nowMillis);
+        });
+  }
+
+  private void writeObstacle(OwnedCheck check, Node node, String output) {
+    UnaryOperator<InstanceStatus> change =
+        status -> status.withComponentOutput(component(check), output, clockMillis.getAsLong());
+    InstanceStatus stored = InstanceStatus.of(node);
+    if (!change.apply(stored).equals(stored)) {
+      write(check, node, change);
+    }
   }
 
   /**
-   * Returns whether the first probe confirmed the initial health, so that its output is worth
-   * storing.
+   * Returns whether a probe has confirmed a health that was only presumed, so that its output is
+   * worth storing.
    */
   private static boolean isFirstResult(OwnedCheck check, Node node, Health health) {
     return check.lastResult == health
         && !check.output.isEmpty()
-        && InstanceStatus.of(node).isUnchecked(component(check));
+        && (findStoredHealth(check, node) == null
+            || InstanceStatus.of(node).isUnchecked(component(check)));
   }
 
   /** Returns whether flap damping still delays a recovery. */
@@ -143,18 +175,16 @@ final class CheckStatusWriter {
   }
 
   /** Writes a result, unless the registration changes first and may then have another target. */
-  private void write(OwnedCheck check, Node node, Health health) {
+  private void write(OwnedCheck check, Node node, UnaryOperator<InstanceStatus> change) {
     InstanceKey key = check.instance.key();
-    String component = component(check);
-    String output = check.output.isEmpty() ? InstanceStatus.NOT_CHECKED : check.output;
+    check.reporting = true;
     var unused =
         statusWriter
             .update(
                 key,
                 check.instance.createdRevision(),
                 List.of(new Guard.Version(key.path(), node.stat().version())),
-                status ->
-                    status.withComponentHealth(component, health, output, clockMillis.getAsLong()))
+                change)
             .whenComplete(
                 (outcome, failed) ->
                     runnerThread.accept(

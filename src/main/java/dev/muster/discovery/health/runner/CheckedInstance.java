@@ -5,6 +5,7 @@ import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.probe.Prober;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,18 +13,30 @@ import org.jspecify.annotations.Nullable;
  * An instance with active checks, on any node. It holds only what is needed to assign the checks,
  * and shares its bytes with the tree.
  *
+ * @param hasNacosCheck whether its only check is the {@link NacosCheck}
  * @param hashes the placement hash of each check, in order
  */
-record CheckedInstance(InstanceKey key, long createdRevision, Bytes stored, List<Long> hashes) {
+record CheckedInstance(
+    InstanceKey key, long createdRevision, Bytes stored, boolean hasNacosCheck, List<Long> hashes) {
 
-  static CheckedInstance of(InstanceKey key, long createdRevision, Bytes stored) {
-    List<CheckSpec> checks = StoredInstance.of(stored).checks();
+  static boolean hasChecks(Node node) {
+    return StoredInstance.hasChecks(node.data()) || NacosCheck.appliesTo(node);
+  }
+
+  static CheckedInstance of(InstanceKey key, Node node) {
+    boolean hasNacosCheck = NacosCheck.appliesTo(node);
+    List<CheckSpec> checks = checks(node.data(), hasNacosCheck);
     var hashes = checks.stream().map(check -> CheckPlacement.hash(key, check.id())).toList();
-    return new CheckedInstance(key, createdRevision, stored, hashes);
+    return new CheckedInstance(
+        key, node.stat().createdRevision(), node.data(), hasNacosCheck, hashes);
   }
 
   List<CheckSpec> checks() {
-    return StoredInstance.of(stored).checks();
+    return checks(stored, hasNacosCheck);
+  }
+
+  private static List<CheckSpec> checks(Bytes stored, boolean hasNacosCheck) {
+    return hasNacosCheck ? List.of(NacosCheck.SPEC) : StoredInstance.of(stored).checks();
   }
 
   Prober.Target target(CheckSpec check) {

@@ -1,7 +1,6 @@
 package dev.muster.discovery.health.runner;
 
 import dev.muster.discovery.InvalidInstanceException;
-import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
@@ -107,7 +106,7 @@ final class CheckedInstances implements AutoCloseable {
     for (var service : InstanceKey.allServices(state).entrySet()) {
       for (var instance : InstanceKey.instances(service.getValue()).entrySet()) {
         // Validating a key costs more than this test, and most instances have no checks.
-        if (StoredInstance.hasChecks(instance.getValue().data())) {
+        if (CheckedInstance.hasChecks(instance.getValue())) {
           InstanceKey key = InstanceKey.of(service.getKey().child(instance.getKey()));
           set(key, instance.getValue());
           removed.remove(key);
@@ -123,6 +122,7 @@ final class CheckedInstances implements AutoCloseable {
     if (before != null
         && node != null
         && before.createdRevision() == node.stat().createdRevision()
+        && before.hasNacosCheck() == NacosCheck.appliesTo(node)
         && before.stored().equals(node.data())) {
       return; // The registration is unchanged.
     }
@@ -138,11 +138,11 @@ final class CheckedInstances implements AutoCloseable {
   }
 
   private static @Nullable CheckedInstance decode(InstanceKey key, Node node) {
-    if (!StoredInstance.hasChecks(node.data())) {
+    if (!CheckedInstance.hasChecks(node)) {
       return null;
     }
     try {
-      return CheckedInstance.of(key, node.stat().createdRevision(), node.data());
+      return CheckedInstance.of(key, node);
     } catch (InvalidInstanceException | UncheckedIOException e) {
       LOG.warnf("Skipping the checks of %s, written by an incompatible version: %s", key, e);
       return null;

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,9 @@ import org.jboss.logging.Logger;
 final class Confirmations {
   /** How often the failures of a critical check are confirmed. */
   static final long REPEAT_MILLIS = 60_000;
+
+  /** How long no node must have a result before that is stored. One stall is no problem. */
+  static final long NO_RESULT_MILLIS = 15_000;
 
   /** One dispute means little, because the target may have started between the two probes. */
   private static final int DISPUTES_MIN = 2;
@@ -60,11 +64,11 @@ final class Confirmations {
     opinions.add(self, own);
     if (opinions.isDecided()) {
       forget(check);
-      count(check, opinions, 1);
+      count(check, own, opinions, 1);
     } else if (check.confirmation != null) {
       check.confirmation.probes += opinions.hasFailure() ? 1 : 0;
     } else if (reachableNodes.size() == 1 || (opinions.hasFailure() && isKnownToFail(check))) {
-      count(check, opinions, 1);
+      count(check, own, opinions, 1);
     } else {
       List<String> peers = CheckPlacement.backups(reachableNodes, check.hash);
       check.confirmation = new Confirmation(check, own, opinions, peers);
@@ -91,14 +95,28 @@ final class Confirmations {
     return check.elapsedMillis > defaultMillis ? slow : quick;
   }
 
-  private void count(OwnedCheck check, Opinions opinions, int probes) {
+  private void count(OwnedCheck check, ProbeResult own, Opinions opinions, int probes) {
     ProbeResult.Completed result = opinions.result();
-    if (result != null) {
-      check.output = result.output();
-      check.lastResult = result.health();
-      for (int i = 0; i < probes; i++) {
-        check.thresholds.observe(result.health());
-      }
+    if (result == null) {
+      onNoResult(check, own);
+      return;
+    }
+    check.noResultSinceMillis = null;
+    check.obstacle = null;
+    check.output = result.output();
+    check.lastResult = result.health();
+    for (int i = 0; i < probes; i++) {
+      check.thresholds.observe(result.health());
+    }
+    statusWriter.writeIfChanged(check);
+  }
+
+  /** Stores why no node can run a check, once that has lasted. The first cause stays. */
+  private void onNoResult(OwnedCheck check, ProbeResult own) {
+    if (check.noResultSinceMillis == null) {
+      check.noResultSinceMillis = clock.nowMillis();
+    } else if (clock.nowMillis() - check.noResultSinceMillis >= NO_RESULT_MILLIS) {
+      check.obstacle = Objects.requireNonNullElse(check.obstacle, own.output());
       statusWriter.writeIfChanged(check);
     }
   }
@@ -181,7 +199,7 @@ final class Confirmations {
         check.confirmation = null;
         // If this node has stalled, that may be why the others seem not to respond.
         if (clock.stalledMillis() == stalledBeforeMillis) {
-          count(check, opinions, probes);
+          count(check, own, opinions, probes);
         }
       }
     }
@@ -191,11 +209,11 @@ final class Confirmations {
           && response.health() != Health.CRITICAL) {
         check.confirmedMillis = null;
         onDisputed(peer, response.health());
-        count(check, opinions, 1);
+        count(check, own, opinions, 1);
       } else {
         check.confirmedMillis = clock.nowMillis();
         endDispute(check);
-        count(check, opinions, probes);
+        count(check, own, opinions, probes);
       }
     }
 

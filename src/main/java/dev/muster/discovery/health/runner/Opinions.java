@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A response of the target decides. With {@code secondOpinion}, a critical one is a failure.
  *   <li>A failure decides once a second node has failed too.
- *   <li>If no node is left to ask, the first failure stands, or else the first refusal.
+ *   <li>If no node is left to ask, the first failure stands. A node that cannot or may not probe
+ *       says nothing about the instance.
  * </ul>
  */
 final class Opinions {
@@ -20,7 +21,6 @@ final class Opinions {
   private final boolean doubtsResponses;
   private @Nullable Opinion decision;
   private @Nullable Opinion failure;
-  private @Nullable Opinion refusal;
 
   Opinions(boolean doubtsResponses) {
     this.doubtsResponses = doubtsResponses;
@@ -35,8 +35,6 @@ final class Opinions {
       }
     } else if (result instanceof ProbeResult.Unanswered) {
       addFailure(node, result.output());
-    } else if (result instanceof ProbeResult.Refused && refusal == null) {
-      refusal = new Opinion(node, Health.CRITICAL, result.output());
     }
   }
 
@@ -59,7 +57,7 @@ final class Opinions {
 
   /** Returns the result that stands if no further node is asked, or null if there is none. */
   ProbeResult.@Nullable Completed result() {
-    Opinion stands = decision != null ? decision : failure != null ? failure : refusal;
+    Opinion stands = decision != null ? decision : failure;
     return stands == null
         ? null
         : new ProbeResult.Completed(stands.health, stands.nodes + ": " + stands.output);

@@ -28,6 +28,12 @@ final class OwnedCheck {
   /** The last probe's output, or empty before the first. */
   String output = "";
 
+  /** Since when no node has had a result, or null if the last probe had one. */
+  @Nullable Long noResultSinceMillis;
+
+  /** Why no node can run the check, once that has lasted. Otherwise null. */
+  @Nullable String obstacle;
+
   /** Whether the check has moved to another node or its instance was removed. */
   boolean released;
 
@@ -69,5 +75,6 @@ final class OwnedCheck {
   /** Discards the results so far and starts from the given health. */
   void reset(Health health) {
     thresholds = new HealthThresholds(spec.settings(), health);
+    noResultSinceMillis = null;
   }
 }

@@ -95,6 +95,7 @@ final class InstanceJson {
     }
     raw(",\"health\":\"" + instance.health().text() + "\"");
     field("reason", instance.reason());
+    field("unchecked", instance.checkObstacle());
     TrafficStatus.Reason whyOut = instance.traffic().reason();
     raw(",\"traffic\":{\"result\":\"" + instance.traffic().result().text());
     raw(whyOut == null ? "\"}" : "\",\"reason\":\"" + whyOut.text() + "\"}");

@@ -67,6 +67,7 @@ final class InstanceSchemas {
       @Nullable Number ttlSeconds,
       Health health,
       @Nullable String reason,
+      @Nullable String unchecked,
       InstanceTraffic traffic,
       @Nullable Boolean kept,
       @Schema(enumeration = {"service", "zone"}) @Nullable String keptBy,

@@ -21,6 +21,7 @@ import dev.muster.discovery.registration.Registration;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
@@ -36,6 +37,7 @@ import dev.muster.store.session.Sessions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +55,7 @@ abstract class CheckRunnerFixture {
   static final long INTERVAL = 10_000;
 
   long nowMillis = 1_000_000;
-  final LocalStore sharedStore = new LocalStore(() -> nowMillis, Runnable::run);
+  final LocalStore sharedStore;
   final Set<String> reachable = new TreeSet<>(Set.of("n1"));
   final List<String> members = new ArrayList<>(List.of("n1"));
   final List<NodeUnderTest> nodes = new ArrayList<>();
@@ -76,6 +78,14 @@ abstract class CheckRunnerFixture {
 
   private final Queue<Timeout> timeouts =
       new PriorityQueue<>(Comparator.comparingLong(Timeout::atMillis));
+
+  CheckRunnerFixture() {
+    this(EnumSet.allOf(Feature.class));
+  }
+
+  CheckRunnerFixture(Set<Feature> features) {
+    sharedStore = new LocalStore(() -> nowMillis, Runnable::run, LocalStore.emptyWith(features));
+  }
 
   /** A node with its own view of the cluster, its runner and a record of its probes. */
   final class NodeUnderTest extends ForwardingStore implements Prober, PeerProbes, CheckListener {

@@ -142,24 +142,15 @@ class ConfirmationsTest extends CheckRunnerFixture {
         owner("a", "port").name + " and " + backups.get(3).name + ": no route", output("a"));
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void theFirstFailureOrRefusalStandsIfNoOtherNodeHasAResult(boolean refuses) {
+  @Test
+  void theFirstFailureStandsIfNoOtherNodeHasAResult() {
     startWithPassingInstance(3, tcp("port"));
     NodeUnderTest owner = owner("a", "port");
-    owner.fault = refuses ? REFUSED : NO_ROUTE;
+    owner.fault = NO_ROUTE;
     backups("a", "port").get(0).fault = REFUSED;
     backups("a", "port").get(1).isFrozen = true;
     millisUntil(Health.CRITICAL, "a");
     assertEquals(owner.name + ": " + owner.fault.output(), output("a"));
-  }
-
-  @Test
-  void theHealthStaysIfNoNodeCanProbe() {
-    startWithPassingInstance(3, tcp("port"));
-    results.put(ADDRESS, NO_DNS);
-    advance(10 * INTERVAL);
-    assertEquals(Health.PASSING, status("a").health());
   }
 
   @ParameterizedTest

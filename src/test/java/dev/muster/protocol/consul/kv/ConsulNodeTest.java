@@ -15,6 +15,7 @@ import dev.muster.compat.consul.agent.NodeCheckPropagation;
 import dev.muster.compat.consul.agent.NodeView;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
 import dev.muster.service.Policy;
@@ -235,6 +236,17 @@ class ConsulNodeTest {
     assertEquals(
         "critical",
         JsonPath.from(api.rest("GET", "/services/web/instances/db:web", "")).getString("health"));
+  }
+
+  @Test
+  void aServiceLearnsThatNoNodeCanRunItsFailingNodeCheck() {
+    String check = EXTERNAL + "'Check':{'Name':'ping','Output':'%s'}}";
+    api.put("catalog/register", EXTERNAL + "'Service':{'Service':'web'}}");
+    for (String output : List.of("refused", InstanceStatus.CANNOT_CHECK + "off", "timed out")) {
+      api.put("catalog/register", check.formatted(output));
+      String instance = api.rest("GET", "/services/web/instances/db:web", "");
+      assertEquals(output, JsonPath.from(instance).getString("reason"));
+    }
   }
 
   @Test

@@ -18,6 +18,7 @@ import dev.muster.protocol.rest.DnsAndChecks.StubProber;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +95,27 @@ class ChecksTest {
 
     register("[]");
     assertEquals("passing", health());
+  }
+
+  @Test
+  void aPersistentNacosInstanceWithAClosedPortIsUnhealthyInEveryProtocol() {
+    prober.result = new ProbeResult.Unanswered("connection refused");
+    String nacos = "/ns/checked/nacos/v1/ns/instance";
+    String instance = nacos + "?serviceName=db&ip=127.0.0.1&port=8080&ephemeral=false";
+    given().post(instance).then().statusCode(200);
+    Await.until(
+        "Nacos lists it as unhealthy",
+        () -> !given().get(nacos + "/list?serviceName=db").<Boolean>path("hosts[0].healthy"));
+    given()
+        .get("/ns/checked/v1/health/checks/db")
+        .then()
+        .body("findAll { it.Status == 'critical' }.Type", equalTo(List.of("tcp")));
+    given()
+        .put(instance.replace("/ns/instance", "/ns/health/instance") + "&healthy=true")
+        .then()
+        .statusCode(400)
+        .body(containsString("fails its health check"));
+    given().delete(instance).then().statusCode(200);
   }
 
   @Test
