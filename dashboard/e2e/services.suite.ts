@@ -144,6 +144,9 @@ test("host maintenance is started with a reason and ended", async () => {
   await page.getByRole("button", { name: "Start", exact: true }).click();
   await page.getByRole("row", { name: /10\.0\.7\.1 new disk/ }).waitFor();
   await browser.checkAccessibility("services-hosts");
+  await browser.go("/ns/shop/services");
+  await page.getByRole("row", { name: /billing .* 1 in maintenance/ }).waitFor();
+  await browser.go("/ns/shop/services?tab=hosts");
   const stored = await env.muster.call(
     "GET",
     "namespaces/shop/services/payment/instances/payment-1",
@@ -316,6 +319,10 @@ test("draining the last serving instance needs a confirmation, and is never call
   const browser = await env.openWindow();
   const { page } = browser;
   await browser.go("/ns/shop/services/mail?instance=mail-1");
+  await page.getByRole("button", { name: "Deregister" }).click();
+  // A locator fails if it matches twice.
+  await page.getByText("It is the only instance of mail").waitFor();
+  await confirmDialog(page, "Cancel");
   await page.getByRole("button", { name: "Drain", exact: true }).click();
   await page.getByRole("dialog", { name: "Drain the last serving instance?" }).waitFor();
   const stored = await env.muster.call("GET", "namespaces/shop/services/mail/instances/mail-1");
@@ -390,5 +397,58 @@ test("an external database is registered, and its check is added, changed and re
   await confirmDialog(page, "Save");
   await browser.go("/ns/shop/services/orders-db");
   await page.getByRole("row", { name: /primary passing .*nothing checks it/ }).waitFor();
+  browser.expectNoErrors();
+});
+
+test("pods are told apart, and one is drained on a phone", async () => {
+  const service = "payment-reconciliation";
+  const pod = (number: number) => `${service}-7d9f8c6b54-x2k4${number}`;
+  const numbers = [1, 2, 3, 4, 5, 6];
+  await register(
+    "shop",
+    numbers.map((number) => ({ ...instance(service, number), id: pod(number) })),
+  );
+  const path = `namespaces/shop/services/${service}/instances/${pod(1)}`;
+  await env.muster.call("PUT", `${path}/lease`, { status: "fail", output: "db is gone" });
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go(`/ns/shop/services/${service}`);
+  const link = page.getByRole("link", { name: pod(1) });
+  for (const width of [1280, 390]) {
+    await page.setViewportSize({ width, height: 800 });
+    const measure = (element: Element) => {
+      const text = document.createRange();
+      text.selectNodeContents(element);
+      const table = element.closest(".muster-viewport") ?? element;
+      const lineHeight = parseFloat(getComputedStyle(element).lineHeight);
+      const hidden = text.getBoundingClientRect().height - element.clientHeight;
+      return {
+        isClipped: hidden > lineHeight / 2,
+        overflow: table.scrollWidth - table.clientWidth,
+      };
+    };
+    await expect.poll(() => link.evaluate(measure)).toEqual({ isClipped: false, overflow: 0 });
+  }
+
+  await link.click();
+  const drain = page.getByRole("button", { name: "Drain", exact: true });
+  const failure = page.locator(".muster-notices .pf-m-danger");
+  await page.route("**/drain*", (route) => route.abort(), { times: 1 });
+  await drain.click();
+  await failure.waitFor();
+  await drain.click();
+  await page.getByText(`Draining ${pod(1)}`).waitFor();
+  expect(await failure.count()).toBe(0);
+  expect((await env.muster.call("GET", path)).draining).toBe(true);
+  await page.getByRole("button", { name: "Undo drain" }).click();
+  await page.getByText("is undone, but it gets no traffic: it is critical").waitFor();
+
+  await browser.go(`/ns/shop/services/${service}?tab=history`);
+  await page.getByRole("button", { name: "and 2 more" }).click();
+  for (const number of numbers)
+    await page
+      .getByRole("button", { name: pod(number) })
+      .first()
+      .waitFor();
   browser.expectNoErrors();
 });

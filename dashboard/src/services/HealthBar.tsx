@@ -4,14 +4,15 @@ import type { ServiceSummary } from "./api";
 /** Shows the serving fraction of a service. Instances that are out on purpose are no failures. */
 export function HealthBar({ service }: { service: ServiceSummary }) {
   const { instances, serving, unhealthy = 0, drained = 0, kept = 0, remote = 0 } = service;
-  const { status, missing = 0 } = service;
+  const { status, missing = 0, maintenance = 0 } = service;
   const total = instances + missing;
   const takenOut = instances - serving - unhealthy;
   const part = (count: number) => ({ width: `${total === 0 ? 0 : (100 * count) / total}%` });
   const notes = [
     [missing, "crashed"],
     [kept, "kept"],
-    [drained, "drained"],
+    [drained - maintenance, "drained"],
+    [maintenance, "in maintenance"],
     [takenOut - drained, "offline or weight 0"],
     [remote, "in other regions"],
   ] as const;

@@ -7,6 +7,7 @@ import { CheckDialog } from "./CheckDialog";
 import {
   describeCheck,
   componentName,
+  componentStatus,
   hasEditableChecks,
   isUnchecked,
   newCheck,
@@ -49,13 +50,24 @@ export function HealthChecks({
           It has no lease and no health check, so Muster will not notice if it goes down.
         </Alert>
       )}
+      {instance.unchecked !== undefined && (
+        <Alert
+          isInline
+          isPlain
+          component="p"
+          variant="warning"
+          title="No node can check this instance"
+        >
+          It keeps its last health, so Muster will not notice if it goes down or recovers.
+        </Alert>
+      )}
       <ul className="services-checks" aria-label="Checks">
         {[...descriptions].map(([name, description]) => {
           const component = components[name];
           const check = checks.find(({ id }) => name === `check:${id}`);
           return (
             <li key={name}>
-              <StatusLabel status={component?.health ?? "passing"} />
+              <StatusLabel status={componentStatus(name, component)} />
               <div>
                 <strong>{componentName(name)}</strong>{" "}
                 <span className="muster-subtle">{description}</span>{" "}

@@ -1,13 +1,13 @@
 import { Button } from "@patternfly/react-core";
+import { useState } from "react";
 import type { ServiceName } from "../api/instances";
 import { Loaded } from "../ui/Loaded";
 import { formatNumber } from "../ui/numbers";
 import { SearchField } from "../ui/SearchField";
 import { useUrlState } from "../ui/useUrlState";
-import { useHistory, type History } from "./api";
+import { useHistory } from "./api";
+import { idsOf, instanceFilter, type Event } from "./history";
 import { SizeChart } from "./SizeChart";
-
-type Event = History["events"][number];
 
 const NAMED_INSTANCES_MAX = 4;
 const TIME = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "medium" });
@@ -16,12 +16,13 @@ const TIME = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle
 export function HistoryTab({ name }: { name: ServiceName }) {
   const history = useHistory(name);
   const [search, setSearch] = useUrlState("about");
-  const needle = search.trim().toLowerCase();
+  const isFiltered = search.trim() !== "";
   return (
     <Loaded query={history}>
       {(found) => {
+        const filter = instanceFilter(found.events, search);
         const events = found.events.filter(
-          (event) => needle === "" || !event.complete || idsOf(event, needle).length > 0,
+          (event) => !isFiltered || !event.complete || idsOf(event, filter).length > 0,
         );
         return (
           <>
@@ -37,7 +38,7 @@ export function HistoryTab({ name }: { name: ServiceName }) {
                   <EventRow
                     key={events.length - index}
                     event={event}
-                    needle={needle}
+                    ids={idsOf(event, filter)}
                     onSelect={setSearch}
                   />
                 ))}
@@ -50,24 +51,17 @@ export function HistoryTab({ name }: { name: ServiceName }) {
   );
 }
 
-/** Returns the IDs of an event's instances whose ID or address contains a lower-case text. */
-function idsOf(event: Event, needle: string): string[] {
-  return Object.entries(event.instances)
-    .filter(([id, address]) => `${id} ${address}`.toLowerCase().includes(needle))
-    .map(([id]) => id);
-}
-
 function EventRow({
   event,
-  needle,
+  ids,
   onSelect,
 }: {
   event: Event;
-  needle: string;
+  ids: readonly string[];
   onSelect: (id: string) => void;
 }) {
-  const ids = idsOf(event, needle);
-  const hasMore = ids.length > NAMED_INSTANCES_MAX || !event.complete;
+  const [isOpen, setOpen] = useState(false);
+  const shown = isOpen ? ids : ids.slice(0, NAMED_INSTANCES_MAX);
   const [from, until] = [TIME.format(event.atMillis), TIME.format(event.untilMillis)];
   return (
     <li>
@@ -75,7 +69,7 @@ function EventRow({
         {from}
       </time>
       <span className="services-event-instances">
-        {ids.slice(0, NAMED_INSTANCES_MAX).map((id) => (
+        {shown.map((id) => (
           <Button
             key={id}
             variant="link"
@@ -86,8 +80,12 @@ function EventRow({
             {id}
           </Button>
         ))}
-        {hasMore && (
-          <span className="muster-subtle">{ids.length === 0 ? "not all named" : "and others"}</span>
+        {shown.length < ids.length ? (
+          <Button variant="link" isInline onClick={() => setOpen(true)}>
+            and {formatNumber(ids.length - shown.length)} more
+          </Button>
+        ) : (
+          !event.complete && <span className="muster-subtle">not all named</span>
         )}
       </span>
       <span>

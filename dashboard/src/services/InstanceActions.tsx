@@ -1,6 +1,6 @@
 import { Button } from "@patternfly/react-core";
 import { useState } from "react";
-import { call } from "../api/http";
+import { call, get } from "../api/http";
 import { useCan } from "../api/permissions";
 import { ConfirmByName } from "../ui/ConfirmByName";
 import { FormDialog } from "../ui/FormDialog";
@@ -9,6 +9,7 @@ import { formatCount } from "../ui/numbers";
 import { endMaintenance, INSTANCE, useCanOnService, type InstanceDetail } from "./api";
 import type { ServiceName } from "../api/instances";
 import { BeginMaintenance } from "./BeginMaintenance";
+import { describeUndrained } from "./traffic";
 import { useAction } from "./useAction";
 import { useServingIds } from "./useServingIds";
 
@@ -34,7 +35,10 @@ export function InstanceActions({
   const isLast = serving?.length === 1 && serving[0] === id;
   const drain = useAction(async (method: "PUT" | "DELETE") => {
     await call(method, `${INSTANCE}/drain`, { path, headers });
-    return method === "DELETE" ? `${id} is back in service` : `Draining ${id}`;
+    if (method === "PUT") return `Draining ${id}`;
+    // The drain is undone even if this read fails.
+    const after = get(INSTANCE, { path, query: { consistency: "linearizable" } });
+    return after.then(describeUndrained, () => `The drain of ${id} is undone`);
   });
   const endingMaintenance = useAction(async () => {
     const { instances } = await endMaintenance(address);
@@ -121,7 +125,6 @@ export function InstanceActions({
               <strong>It is the only instance of {name.service} that serves traffic.</strong>
             </p>
           )}
-          {isLast && <p>It is the only instance of {name.service} that serves traffic.</p>}
         </ConfirmByName>
       )}
     </div>

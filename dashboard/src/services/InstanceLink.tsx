@@ -6,7 +6,7 @@ export function InstanceLink({ id, isSelected }: { id: string; isSelected: boole
   const next = new URLSearchParams(parameters);
   next.set("instance", id);
   return (
-    <Link to={{ search: next.toString() }} aria-current={isSelected || undefined}>
+    <Link to={{ search: next.toString() }} title={id} aria-current={isSelected || undefined}>
       {id}
     </Link>
   );

@@ -1,8 +1,12 @@
 import type { Schemas } from "../api/http";
-import type { Instance } from "../api/instances";
+import type { Health, Instance } from "../api/instances";
 import type { InstanceDetail } from "./api";
 
 export type Check = Schemas["Check"];
+
+// The outputs that the server gives a check without a result.
+const NOT_CHECKED = "has not been checked yet";
+const CANNOT_CHECK = "no node can run the check: ";
 
 /** Summarizes a health check, filling in the defaults of omitted fields. */
 export function describeCheck(check: Check): string {
@@ -30,7 +34,20 @@ export function isPersistent({ session, ttlSeconds, registeredBy }: Instance): b
 
 /** Whether nothing would notice that the instance is down. */
 export function isUnchecked(instance: InstanceDetail): boolean {
-  return isPersistent(instance) && !instance.checks?.length;
+  // The check of a persistent Nacos instance is not part of its registration.
+  const hasResult = Object.keys(instance.components).some((name) => name.startsWith("check:"));
+  return isPersistent(instance) && !instance.checks?.length && !hasResult;
+}
+
+/** Returns a component's health, or why that health is only presumed. */
+export function componentStatus(
+  name: string,
+  component: InstanceDetail["components"][string] | undefined,
+): Health | "pending" | "unchecked" {
+  const { health = "passing", output = NOT_CHECKED } = component ?? {};
+  if (!name.startsWith("check:")) return health;
+  if (output.startsWith(CANNOT_CHECK)) return "unchecked";
+  return output === NOT_CHECKED && health === "passing" ? "pending" : health;
 }
 
 /**

@@ -13,9 +13,9 @@ export function columnsOf(name: ServiceName, selected: string): readonly Column<
   const always: readonly Column<Instance>[] = [
     {
       name: "Instance",
-      width: "minmax(7rem, 1.5fr)",
+      width: "minmax(min(13rem, 45vw), 3fr)",
       cell: ({ id, remote, unreachable }) => (
-        <>
+        <span className="services-instance">
           <InstanceLink id={id} isSelected={id === selected} />{" "}
           {remote && (
             <Label isCompact color={unreachable ? "orange" : "grey"}>
@@ -27,7 +27,7 @@ export function columnsOf(name: ServiceName, selected: string): readonly Column<
               Kubernetes unreachable
             </Label>
           )}
-        </>
+        </span>
       ),
     },
     {
@@ -51,7 +51,7 @@ export function columnsOf(name: ServiceName, selected: string): readonly Column<
     ...always,
     {
       name: "Reason",
-      width: "minmax(7rem, 2fr)",
+      width: "minmax(5rem, 2fr)",
       wideOnly: true,
       cell: (instance) => <Reason name={name} instance={instance} />,
     },
@@ -70,7 +70,7 @@ export function columnsOf(name: ServiceName, selected: string): readonly Column<
     { name: "Weight", width: "5rem", wideOnly: true, cell: ({ weight }) => formatNumber(weight) },
     {
       name: "Tags",
-      width: "minmax(5rem, 1fr)",
+      width: "minmax(3.5rem, 1fr)",
       wideOnly: true,
       cell: ({ tags }) => <span title={tags.join(", ")}>{tags.join(", ")}</span>,
     },
@@ -86,6 +86,8 @@ function portsOf({ address, port, ports = [] }: Instance): string {
 /** Shows why an instance is not passing, or that it passes only because nothing checks it. */
 function Reason({ name, instance }: { name: ServiceName; instance: Instance }) {
   const status = statusOf(instance);
+  if (status === instance.health && instance.unchecked !== undefined)
+    return <MutedText text={`nothing checks it: ${instance.unchecked}`} />;
   if (status === "passing" && isPersistent(instance))
     return <UncheckedNote name={name} id={instance.id} />;
   if (status === "maintenance") return <MutedText text={instance.maintenance ?? ""} />;

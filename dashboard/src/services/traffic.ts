@@ -23,6 +23,21 @@ export function servingIds(instances: readonly Instance[]): string[] {
   return instances.filter((each) => isCalled(each.traffic) && !each.remote).map(({ id }) => id);
 }
 
+const WHY_OUT: Readonly<Partial<Record<string, string>>> = {
+  maintenance: "its host is in maintenance",
+  offline: "it is offline in Nacos",
+  unhealthy: "it is unhealthy in Nacos",
+  weight: "its weight is 0",
+};
+
+/** Says whether an instance gets traffic again, given its state after its drain was undone. */
+export function describeUndrained({ id, health, traffic }: Instance): string {
+  if (isCalled(traffic)) return `${id} is back in service`;
+  if (traffic.result === "warning") return `The drain of ${id} is undone, but it has a warning`;
+  const why = WHY_OUT[traffic.reason ?? ""] ?? `it is ${traffic.reason ?? health}`;
+  return `The drain of ${id} is undone, but it gets no traffic: ${why}`;
+}
+
 export interface Filter {
   /** A substring of the ID or address. */
   readonly search: string;

@@ -1,15 +1,17 @@
 import { Label } from "@patternfly/react-core";
-import { statusOf, type Instance, type InstanceStatus } from "../api/instances";
+import { statusOf, type Instance } from "../api/instances";
 
-const COLORS: Readonly<Record<InstanceStatus, "green" | "orange" | "red" | "blue" | "purple">> = {
+const COLORS = {
   passing: "green",
   warning: "orange",
   critical: "red",
   draining: "blue",
   maintenance: "purple",
-};
+  pending: "grey",
+  unchecked: "orange",
+} as const;
 
-export function StatusLabel({ status }: { status: InstanceStatus }) {
+export function StatusLabel({ status }: { status: keyof typeof COLORS }) {
   return (
     <Label isCompact color={COLORS[status]}>
       {status}
@@ -34,9 +36,11 @@ export function InstanceStatusLabel({ instance }: { instance: Instance }) {
       </Label>
     );
   }
+  const status = statusOf(instance);
+  const isPresumed = status === "passing" && instance.unchecked !== undefined;
   return (
     <>
-      <StatusLabel status={statusOf(instance)} />
+      <StatusLabel status={isPresumed ? "unchecked" : status} />
       {instance.traffic.result === "kept" && (
         <span className="muster-subtle" title={`The ${instance.keptBy ?? "service"} is protected`}>
           {" "}
