@@ -3,6 +3,7 @@ package dev.muster.cli.discovery;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.api.ApiRequest;
+import dev.muster.cli.api.CliException;
 import dev.muster.cli.api.ConnectionOptions;
 import dev.muster.cli.api.ExitCodes;
 import dev.muster.cli.output.Terminal;
@@ -45,7 +46,8 @@ public final class DrainCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     ApiClient api = connection.open();
     if (cancel) {
-      terminal.result(api.json(request("DELETE")), instance + " is back in traffic.");
+      JsonNode cancelled = api.json(request("DELETE"));
+      terminal.result(cancelled, describeCancelled(api));
       return 0;
     }
     Instant deadline = Instant.now().plusSeconds(waitSeconds);
@@ -75,6 +77,22 @@ public final class DrainCommand implements Callable<Integer> {
                         "node"))
             : "The drain was cancelled.");
     return ExitCodes.CHECK_FAILED;
+  }
+
+  /** Says whether the instance gets traffic again. The token may lack the right to read that. */
+  private String describeCancelled(ApiClient api) {
+    String cancelled = "The drain of " + instance + " is cancelled";
+    ApiRequest read = connection.request("GET", "services", service, "instances", instance);
+    try {
+      JsonNode traffic = api.json(read.linearizable()).path("traffic");
+      return switch (traffic.path("result").asText()) {
+        case "out" -> cancelled + ", but it gets no traffic: " + traffic.path("reason").asText();
+        case "warning" -> cancelled + ", but it has a warning.";
+        default -> instance + " is back in traffic.";
+      };
+    } catch (CliException unreadable) {
+      return cancelled + ".";
+    }
   }
 
   private ApiRequest request(String method) {

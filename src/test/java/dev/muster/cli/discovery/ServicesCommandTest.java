@@ -137,6 +137,24 @@ class ServicesCommandTest extends CliFixture {
   }
 
   @Test
+  void aCancelledDrainSaysWhetherTheInstanceGetsTraffic() {
+    register("cart-1");
+    record();
+    ok("drain", "cart", "cart-1", "--wait", "0");
+    assertContains("back in traffic", ok("drain", "cart", "cart-1", "--cancel").out());
+
+    ok("drain", "cart", "cart-1", "--wait", "0");
+    given()
+        .contentType("application/json")
+        .body(Map.of("status", "fail"))
+        .put(api("/services/cart/instances/cart-1/lease"))
+        .then()
+        .statusCode(200);
+    assertContains("no traffic: critical", ok("drain", "cart", "cart-1", "--cancel").out());
+    given().delete(api("/services/cart/instances/cart-1")).then().statusCode(200);
+  }
+
+  @Test
   void aWriteThatLeavesAServiceWithoutTrafficWarns() {
     register("cart-1");
     register("cart-2");
