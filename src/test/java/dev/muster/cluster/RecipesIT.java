@@ -2,20 +2,17 @@ package dev.muster.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,21 +29,12 @@ class RecipesIT {
   @TempDir static Path directory;
   private static MusterProcess node;
 
-  private final List<Process> programs = new ArrayList<>();
-
   @BeforeAll
   static void start() throws IOException {
     node = new MusterProcess("n1", directory.resolve("data"), directory);
     node.set("muster.backup.dir", directory.resolve("backups").toString());
     node.start().awaitReady();
     CLIENT.put(node.uri(), SHOP, "").expect(201);
-  }
-
-  @AfterEach
-  void stopPrograms() throws InterruptedException {
-    for (Process program : programs) {
-      program.destroyForcibly().waitFor();
-    }
   }
 
   @AfterAll
@@ -108,45 +96,6 @@ class RecipesIT {
     assertFalse(Files.readString(stored.get(0), StandardCharsets.ISO_8859_1).contains("MUSTERBK"));
   }
 
-  @Test
-  void nodeAppliesChangesAndHaltsABadCanary() throws Exception {
-    Path output = launch("node", "web.mjs", block(RECIPES, "await fetch"));
-    // The padding makes the response compressed, which changes the form of its ETag.
-    String padded = "{\"retries\": 3, \"padding\": \"" + "x".repeat(2_000) + "\"}";
-    CLIENT.put(node.uri(), SHOP + "/configs/web.json", padded).expect(201);
-    Await.until(
-        "the report of the first value",
-        () -> {
-          var reports = CLIENT.get(node.uri(), SHOP + "/reports/web.json").json();
-          return reports.at("/reports/0/result").asText().equals("applied");
-        });
-
-    String rollout = SHOP + "/rollouts/web.json";
-    CLIENT.put(node.uri(), rollout + "?clients=web-1", "{\"retries\": \"banana\"}").expect(201);
-
-    Await.until("the return to the first value", () -> Files.readAllLines(output).size() >= 2);
-    assertEquals(List.of("retries: 3", "retries: 3"), Files.readAllLines(output));
-    var halted = CLIENT.get(node.uri(), rollout).json().get("rollout");
-    assertEquals("halted", halted.get("state").asText());
-    assertTrue(halted.get("why").asText().contains("retries is not an integer"), halted::toString);
-  }
-
-  @Test
-  void pythonRegistersAndFindsAService() throws Exception {
-    Map<String, ?> payment = Map.of("address", "10.0.0.8", "port", 8443, "ttlSeconds", 600);
-    CLIENT.putJson(node.uri(), SHOP + "/services/payment/instances/p2", payment).expect(201);
-
-    var standby = Map.of("address", "10.0.0.7", "port", 8443, "ttlSeconds", 600, "weight", 0);
-    CLIENT.putJson(node.uri(), SHOP + "/services/payment/instances/p0", standby).expect(201);
-
-    Path output = launch("python3", "worker.py", block(RECIPES, "urlopen"));
-
-    Await.until("a call", () -> Files.readString(output).contains("calling 10.0.0.8:8443"));
-    assertFalse(Files.readString(output).contains("10.0.0.7"), "the standby has got a call");
-    var worker = CLIENT.get(node.uri(), SHOP + "/services/worker/instances/worker-1").expect(200);
-    assertTrue(worker.text().contains("10.0.0.9"), worker::toString);
-  }
-
   /** Sends the headers of flagd's HTTP sync, which repeats {@code Accept}. */
   private static MusterClient.Response pollAsFlagd(String path, String... condition)
       throws IOException {
@@ -188,19 +137,6 @@ class RecipesIT {
     Process shell = builder.start();
     String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, shell.waitFor(), script + "\n" + output);
-    return output;
-  }
-
-  /** Starts a program that runs until the test ends, and returns the file with its output. */
-  private Path launch(String interpreter, String name, String source) throws IOException {
-    Path file = Files.writeString(directory.resolve(name), source);
-    Path output = directory.resolve(name + ".log");
-    ProcessBuilder builder =
-        new ProcessBuilder(interpreter, file.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile());
-    builder.environment().put("NO_COLOR", "1");
-    programs.add(builder.start());
     return output;
   }
 

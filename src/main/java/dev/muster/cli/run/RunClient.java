@@ -39,7 +39,7 @@ final class RunClient {
   final String run = UUID.randomUUID().toString().substring(0, 8);
   final String instanceId = namePart(HOST) + "-" + run;
 
-  private final String name;
+  final String name;
 
   private final List<Scheduler> jobs = new ArrayList<>();
   private final Set<String> failing = ConcurrentHashMap.newKeySet();

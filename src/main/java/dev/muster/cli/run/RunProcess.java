@@ -82,6 +82,8 @@ final class RunProcess {
     ProcessBuilder builder = new ProcessBuilder(options.command);
     builder.environment().keySet().removeIf(name -> !options.passesOn(name));
     builder.environment().putAll(watch.running.variables());
+    // A program that talks to Muster under this name is one process with its wrapper.
+    builder.environment().put("MUSTER_RUN_CLIENT", client.name);
     ChildProcess child;
     try {
       child = signals.start(builder);
