@@ -6,6 +6,7 @@ command -v chromium-headless-shell >/dev/null || missing+=(chromium-headless-she
 command -v nginx >/dev/null || missing+=(nginx)
 command -v faketime >/dev/null || missing+=(faketime)
 command -v jq >/dev/null || missing+=(jq)
+command -v zsh >/dev/null || missing+=(zsh)
 command -v haproxy >/dev/null || missing+=(haproxy)
 command -v wrk >/dev/null || missing+=(wrk)
 command -v promtool >/dev/null || missing+=(prometheus)

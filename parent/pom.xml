@@ -82,10 +82,22 @@
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire-plugin.version}</version>
+          <configuration>
+            <environmentVariables>
+              <!-- Commands that tests start must not find the developer's contexts. -->
+              <MUSTER_CONTEXTS_FILE>${project.build.directory}/contexts.json</MUSTER_CONTEXTS_FILE>
+            </environmentVariables>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire-plugin.version}</version>
+          <configuration>
+            <environmentVariables>
+              <!-- Commands that tests start must not find the developer's contexts. -->
+              <MUSTER_CONTEXTS_FILE>${project.build.directory}/contexts.json</MUSTER_CONTEXTS_FILE>
+            </environmentVariables>
+          </configuration>
           <executions>
             <execution>
               <goals>

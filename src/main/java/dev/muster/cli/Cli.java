@@ -19,6 +19,7 @@ import dev.muster.cli.cluster.DoctorCommand;
 import dev.muster.cli.cluster.RestoreCommands;
 import dev.muster.cli.cluster.ServerCommand;
 import dev.muster.cli.cluster.SetupCommand;
+import dev.muster.cli.completion.Completion;
 import dev.muster.cli.config.ApplyCommand;
 import dev.muster.cli.config.ConfigCommands;
 import dev.muster.cli.config.ExportCommand;
@@ -26,6 +27,7 @@ import dev.muster.cli.config.ImportCommand;
 import dev.muster.cli.config.NamespaceCommands;
 import dev.muster.cli.config.PromoteCommand;
 import dev.muster.cli.config.SearchCommand;
+import dev.muster.cli.context.ContextCommands;
 import dev.muster.cli.discovery.DeregisterCommand;
 import dev.muster.cli.discovery.DrainCommand;
 import dev.muster.cli.discovery.MaintenanceCommands;
@@ -49,7 +51,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -98,6 +99,7 @@ public final class Cli {
         List.of(
             new ServerCommand(server),
             new SetupCommand(terminal),
+            new ContextCommands(connection, terminal),
             new NamespaceCommands(connection, terminal),
             new ConfigCommands(connection, terminal),
             new AppCommands(connection, terminal),
@@ -145,11 +147,12 @@ public final class Cli {
             .toList();
     boolean listsCommands =
         (named.isEmpty() && !arguments.contains("--version"))
-            || Stream.of("-h", "--help", "completion").anyMatch(arguments::contains);
+            || Stream.of("-h", "--help").anyMatch(arguments::contains);
     return listsCommands ? subcommands : named;
   }
 
-  private void configure(List<String> arguments) {
+  private CommandLine configure(List<String> arguments) {
+    var scope = new CommandScope(connection, terminal);
     subcommandsFor(arguments).forEach(commands::addSubcommand);
     commands
         .setExpandAtFiles(false)
@@ -157,14 +160,14 @@ public final class Cli {
         .setUsageHelpWidth(100)
         .setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
         .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))
+        .setExecutionStrategy(scope)
         .setExecutionExceptionHandler(
             (failure, command, parsed) -> {
               CliException error = CliException.of(failure);
               if (error.problem().has("transfer")) {
                 PlanText.print(terminal, error.problem().path("transfer"));
               }
-              terminal.error(error);
-              NameSuggestion.show(connection, terminal, command.getParseResult(), error);
+              scope.fail(command.getParseResult(), error);
               return error.hasCode("harmful-change")
                   ? ExitCodes.CHECK_FAILED
                   : CommandLine.ExitCode.SOFTWARE;
@@ -187,6 +190,7 @@ public final class Cli {
         "zookeeper verify",
         "migrate zookeeper");
     removeOptions(terminal, "server", "completion");
+    return commands;
   }
 
   /** Removes a mixin's inherited options from the commands that do not use them. */
@@ -221,6 +225,9 @@ public final class Cli {
   }
 
   public int execute(String... arguments) {
+    if (arguments.length == 3 && arguments[0].equals(Completion.COMMAND)) {
+      return Completion.run(arguments[1], arguments[2], this::configure, connection, terminal);
+    }
     configure(List.of(arguments));
     int code = commands.execute(arguments);
     if (code == 0 && terminal.isClosed()) {
@@ -232,6 +239,6 @@ public final class Cli {
 
   @Command(description = "Print a completion script for bash and zsh.")
   void completion() {
-    terminal.content(AutoComplete.bash("muster", commands).getBytes(StandardCharsets.UTF_8));
+    terminal.content(Completion.SCRIPT.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -47,6 +47,11 @@ public abstract class CliFixture {
     return "http://127.0.0.1:" + RestAssured.port;
   }
 
+  /** Returns the last line of a command that has changed something or found nothing. */
+  protected String usedNamespace() {
+    return "Used namespace '" + namespace + "'.\n";
+  }
+
   protected String api(String path) {
     return "/api/v1/namespaces/" + namespace + path;
   }

@@ -198,7 +198,7 @@ class CliTest extends CliFixture {
     assertContains("not a server URL", exits(1, "cluster", "--url", "localhost").err());
     assertContains("No such file", exits(1, "config", "put", "a", "missing.yaml").err());
     assertContains("ITEM", exits(2, "config", "get").err());
-    assertContains("rollback", ok("completion").out());
+    assertContains("complete -F", ok("completion").out());
   }
 
   @Test

@@ -28,6 +28,6 @@ class NameSuggestionTest extends CliFixture {
 
     assertEquals(
         meant == null ? List.of() : List.of("Did you mean '" + meant + "'?"),
-        error.lines().skip(1).toList());
+        error.replace(usedNamespace(), "").lines().skip(1).toList());
   }
 }

@@ -98,7 +98,7 @@ class NativeProcessIT {
         node.start()
             .shell(
 """
-printf 'size: groß' | muster config put web.yaml - >/dev/null
+printf 'size: groß' | muster config put web.yaml - >/dev/null 2>log
 printf 'title="Café" # Shown' | muster config put web.env - >/dev/null 2>log
 muster run --app web --env-file web.env --cache-dir cache --forward-sighup --restart --port ${MUSTER_URL##*:} --health /q/health -- sh program 2>log &
 until muster app status web --healthy >/dev/null 2>&1; do sleep 0.1; done

@@ -38,6 +38,8 @@ public final class ApiClient {
   private volatile int current;
   private volatile String cluster = "";
 
+  RequestTrail trail = new RequestTrail();
+
   /**
    * Creates a client. It asks for the token before each request, because a file may rotate.
    *
@@ -139,6 +141,7 @@ public final class ApiClient {
 
   /** Returns a successful response, whose body the caller closes, or throws the server's error. */
   public HttpResponse<InputStream> send(ApiRequest request) {
+    trail.add(request);
     String bearer = token.get();
     if (bearer != null && !bearer.matches("[!-~]+")) {
       throw new CliException("The token must be one word of printable ASCII.", 401);
@@ -183,7 +186,7 @@ public final class ApiClient {
         repeatable = true;
         failure = new CliException("Cannot connect to " + server + ". Check --url or MUSTER_URL.");
       } catch (IOException e) {
-        failure = new CliException("The request to " + server + " failed: " + e.getMessage());
+        failure = new CliException(TlsDiagnosis.explain(server, e));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new CliException("Interrupted.");

@@ -2,6 +2,7 @@ package dev.muster.cli.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
@@ -137,6 +138,14 @@ public final class ApiRequest {
 
   boolean isRead() {
     return isRead;
+  }
+
+  /** Returns the namespace whose contents this request addresses, if any. */
+  @Nullable String namespace() {
+    String[] segments = target.toString().replaceFirst("\\?.*", "").split("/", -1);
+    return segments.length > 5 && segments[3].equals("namespaces")
+        ? URLDecoder.decode(segments[4], StandardCharsets.UTF_8)
+        : null;
   }
 
   /** Returns whether a response means that this long poll has ended without news. */

@@ -16,18 +16,25 @@ import picocli.CommandLine.ScopeType;
 /** The options that select a cluster and a namespace. */
 public final class ConnectionOptions {
   @Option(
+      names = "--context",
+      scope = ScopeType.INHERIT,
+      paramLabel = "CONTEXT",
+      description = "A saved cluster. Default: MUSTER_CONTEXT, or the current one in a terminal.")
+  @Nullable String contextName;
+
+  @Option(
       names = "--url",
       scope = ScopeType.INHERIT,
       paramLabel = "URLS",
       description = "Comma-separated servers. Default: MUSTER_URL or http://127.0.0.1:8080.")
-  @Nullable String urls;
+  public @Nullable String urls;
 
   @Option(
       names = {"-n", "--namespace"},
       scope = ScopeType.INHERIT,
-      paramLabel = "NAME",
-      description = "Default: MUSTER_NAMESPACE or 'default'.")
-  @Nullable String namespace;
+      paramLabel = "NAMESPACE",
+      description = "Default: MUSTER_NAMESPACE, the context's, or 'default'.")
+  public @Nullable String namespace;
 
   @Option(
       names = "--token-file",
@@ -41,7 +48,7 @@ public final class ConnectionOptions {
       scope = ScopeType.INHERIT,
       paramLabel = "FILE",
       description = "PEM certificates to trust. Default: MUSTER_CA_FILE.")
-  @Nullable String caFile;
+  public @Nullable String caFile;
 
   @Option(
       names = "--local",
@@ -49,7 +56,13 @@ public final class ConnectionOptions {
       description = "Read without a quorum. The result may miss acknowledged writes.")
   boolean local;
 
+  /** Whether a person runs the command. Otherwise it must name its cluster. */
+  public boolean followsCurrentContext;
+
   private final Map<String, String> environment;
+  private final RequestTrail trail = new RequestTrail();
+  private boolean hasChosenContext;
+  private @Nullable ClusterContext context;
 
   public ConnectionOptions(Map<String, String> environment) {
     this.environment = environment;
@@ -57,7 +70,32 @@ public final class ConnectionOptions {
 
   public ApiClient open() throws IOException {
     token(); // Fails now if the file is unreadable.
-    return new ApiClient(servers(), this::currentToken, caFile(), local);
+    ApiClient api = new ApiClient(servers(), this::currentToken, caFile(), local);
+    api.trail = trail;
+    return api;
+  }
+
+  /** Returns what the opened clients have sent. */
+  public RequestTrail trail() {
+    return trail;
+  }
+
+  /** Returns the name of the context from which the command has taken settings, if any. */
+  public synchronized Optional<String> usedContext() {
+    return Optional.ofNullable(context).map(ClusterContext::name);
+  }
+
+  /** Chooses the context only once, so that a running command never changes its cluster. */
+  private synchronized Optional<ClusterContext> context() {
+    if (!hasChosenContext) {
+      try {
+        context = ContextChoice.of(this).orElse(null);
+      } catch (IOException e) {
+        throw CliException.of(e);
+      }
+      hasChosenContext = true;
+    }
+    return Optional.ofNullable(context);
   }
 
   private @Nullable String currentToken() {
@@ -69,22 +107,39 @@ public final class ConnectionOptions {
   }
 
   public List<URI> servers() {
-    return Stream.of(setting(urls, "MUSTER_URL").orElse("http://127.0.0.1:8080").split(",", -1))
-        .map(ConnectionOptions::server)
-        .toList();
+    return parseServers(
+        context()
+            .map(ClusterContext::url)
+            .or(() -> setting(urls, "MUSTER_URL"))
+            .orElse("http://127.0.0.1:8080"));
   }
 
+  /** Parses comma-separated URLs. */
+  public static List<URI> parseServers(String urls) {
+    return Stream.of(urls.split(",", -1)).map(ConnectionOptions::server).toList();
+  }
+
+  /** Reads the token. A context never gets the variable's, which may be another cluster's. */
   public Optional<String> token() throws IOException {
-    return setting(tokenFile == null ? null : TextFiles.read(tokenFile), "MUSTER_TOKEN")
-        .map(String::strip);
+    Optional<ClusterContext> chosen = context();
+    Path file = tokenFile != null ? tokenFile : chosen.map(ClusterContext::tokenFile).orElse(null);
+    if (file != null) {
+      return Optional.of(TextFiles.read(file).strip());
+    }
+    return chosen.isPresent() ? Optional.empty() : setting(null, "MUSTER_TOKEN").map(String::strip);
   }
 
   public @Nullable Path caFile() {
-    return setting(caFile, "MUSTER_CA_FILE").map(Path::of).orElse(null);
+    Optional<ClusterContext> chosen = context();
+    return caFile == null && chosen.isPresent()
+        ? chosen.get().caFile()
+        : setting(caFile, "MUSTER_CA_FILE").map(Path::of).orElse(null);
   }
 
   public String namespace() {
-    return setting(namespace, "MUSTER_NAMESPACE").orElse("default");
+    return setting(namespace, "MUSTER_NAMESPACE")
+        .or(() -> context().map(ClusterContext::namespace))
+        .orElse("default");
   }
 
   /** Starts a request for something in the selected namespace. */

@@ -38,7 +38,7 @@ public record NamespaceCommands(ConnectionOptions connection, Terminal terminal)
   }
 
   @Command(description = "Show a namespace's default rollout.")
-  void show(@Parameters(paramLabel = "NAME") String name) throws IOException {
+  void show(@Parameters(paramLabel = "NAMESPACE") String name) throws IOException {
     JsonNode namespace = connection.open().json(new ApiRequest("GET", "namespaces", name));
     JsonNode rollout = namespace.path("rollout");
     terminal.result(
@@ -51,7 +51,7 @@ public record NamespaceCommands(ConnectionOptions connection, Terminal terminal)
 
   @Command(description = "Change a namespace's default rollout, bake time and metric check.")
   void set(
-      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "NAMESPACE") String name,
       @Option(names = "--steps", description = "Such as 10:5m,50:10m,100, or 'none'.")
           @Nullable String steps,
       @Option(names = "--where", description = "Limit canaries to client labels, as in zone=a.")
@@ -85,7 +85,7 @@ public record NamespaceCommands(ConnectionOptions connection, Terminal terminal)
   @Command(
       description = "Set the credential, tenant or CA with which metric checks reach Prometheus.")
   void prometheus(
-      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "NAMESPACE") String name,
       @Parameters(
               paramLabel = "FILE",
               description = "The settings as JSON, or - for standard input.")

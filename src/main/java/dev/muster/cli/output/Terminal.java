@@ -32,6 +32,8 @@ public final class Terminal {
   /** The length of the {@link #status} line on the screen. Guarded by {@code this}. */
   private int statusLength;
 
+  private volatile boolean hasFoundNothing;
+
   @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print results as JSON.")
   public boolean json;
 
@@ -45,6 +47,11 @@ public final class Terminal {
     this.showsOutput = attached.output;
   }
 
+  /** Returns whether standard output or standard error goes to a terminal. */
+  public boolean isPresent() {
+    return interactive || showsOutput;
+  }
+
   /** Returns whether results appear as text on a screen, and not in a file or a pipe. */
   public boolean isOnScreen() {
     return showsOutput && !json;
@@ -53,10 +60,24 @@ public final class Terminal {
   /** Prints the result as JSON if that was requested, and otherwise the text. */
   public void result(JsonNode result, String text) {
     result.path("warnings").forEach(warning -> warn(warning.asText()));
+    hasFoundNothing = isEmptyList(result);
     status("");
     if (json || !text.isEmpty()) {
       out.println(json ? result.toString() : printable(text));
     }
+  }
+
+  /** Returns whether the last result was an empty list. */
+  public boolean hasFoundNothing() {
+    return hasFoundNothing;
+  }
+
+  /** Recognizes an empty array, and an object that has nothing but empty arrays and scalars. */
+  private static boolean isEmptyList(JsonNode result) {
+    return result.isArray()
+        ? result.isEmpty()
+        : result.valueStream().anyMatch(JsonNode::isArray)
+            && result.valueStream().allMatch(JsonNode::isEmpty);
   }
 
   /** Prints a list as a table of the fields, and a note if it is filtered. */

@@ -50,7 +50,7 @@ public final class EnvText {
           | PYTHON(HOME|PATH|STARTUP) | RUBY(LIB|OPT) | GIT_(ASKPASS|CONFIG.*|EXEC_PATH|SSH|SSH_COMMAND)
           | EDITOR | PAGER | VISUAL
           # The server to which the CLI sends its token
-          | MUSTER_URL
+          | MUSTER_(URL|CONTEXT|CONTEXTS_FILE)
           """,
           Pattern.COMMENTS);
 

@@ -86,7 +86,7 @@ class TimelineCommandsTest extends CliFixture {
     put("cart-prod.yml", "timeout: 5");
 
     assertContains("a mix", ok("config", "rollback", "cart.yml", "1").err());
-    assertEquals("", ok("config", "rollback", "cart.yml", "1").err());
+    assertEquals(usedNamespace(), ok("config", "rollback", "cart.yml", "1").err());
   }
 
   @Test

@@ -224,7 +224,7 @@ class HarmfulChangesTest extends CliFixture {
   @Test
   void onlyTheHarmsAreAcceptedAndCompleted() {
     assertContains("overwrite", exits(2, "config", "delete", "pay.yaml", "--allow", "all").err());
-    assertContains("\"shared\" \"secret\"", passes("completion").out());
+    assertContains("shared\nsecret", ok("__complete", "zsh", "muster apply . --allow ").out());
   }
 
   @Test

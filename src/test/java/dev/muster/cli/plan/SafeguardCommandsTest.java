@@ -96,7 +96,7 @@ class SafeguardCommandsTest extends CliFixture {
         namespace + " rollout start", ok("config", "put", "a.txt", file("a", "1")).err());
 
     assertContains("no default rollout", ok("namespace", "set", namespace, "--reset").out());
-    assertEquals("", ok("config", "put", "a.txt", file("a", "2")).err());
+    assertEquals(usedNamespace(), ok("config", "put", "a.txt", file("a", "2")).err());
   }
 
   @Test

@@ -222,7 +222,7 @@ class WriteSafeguardsTest extends CliFixture {
   @Test
   void aSecondRolloutSaysThatItReplacesTheFirst() throws IOException {
     String[] start = {"rollout", "start", "till.yml", file("a", TILL + "b: 1"), "--percent", "5"};
-    assertEquals("", ok(start).err());
+    assertEquals(usedNamespace(), ok(start).err());
     assertContains("replaces an unfinished rollout", ok(start).err());
   }
 
