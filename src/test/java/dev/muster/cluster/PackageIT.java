@@ -42,7 +42,8 @@ class PackageIT {
       assertTrue(shell("./muster restore namespace shop saved || [ $? = 3 ]").contains("-a: 2"));
       assertTrue(
           shell("./muster restore namespace shop saved --yes")
-              .endsWith("\nApplied: 0 created, 1 replaced, 0 deleted, 0 unchanged\nUsed namespace 'shop'.\n"));
+              .endsWith(
+                  "\nApplied: 0 created, 1 replaced, 0 deleted, 0 unchanged\nUsed namespace 'shop'.\n"));
       node.kill();
 
       assertTrue(shell("./muster backup verify saved").contains("is intact"));

@@ -135,7 +135,8 @@ class PythonAndNodeIT {
   /** Returns the client that has both registered the program and applied its live value. */
   private String awaitRegistration(Program program) throws IOException {
     String instances = SHOP + "/services/" + program.name + "/instances?health=passing";
-    await("a registration", () -> CLIENT.get(admin, instances).json().path("instances").size() == 1);
+    await(
+        "a registration", () -> CLIENT.get(admin, instances).json().path("instances").size() == 1);
     String id = CLIENT.get(admin, instances).json().at("/instances/0/id").asText();
     String reports = SHOP + "/reports/" + program.name + "/live.json";
     await(
@@ -176,7 +177,10 @@ class PythonAndNodeIT {
       String body = "{\"name\": \"%1$s-2\", \"roles\": [\"%1$s\"]}".formatted(program.name);
       String tokens = "/api/v1/access/tokens";
       JsonNode created =
-          CLIENT.send(admin, "POST", tokens, body, "Content-Type", "application/json").expect(201).json();
+          CLIENT
+              .send(admin, "POST", tokens, body, "Content-Type", "application/json")
+              .expect(201)
+              .json();
       Files.move(
           Files.writeString(directory.resolve("next"), created.path("token").asText() + "\r\n"),
           directory.resolve(program.name + ".token"),

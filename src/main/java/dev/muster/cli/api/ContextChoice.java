@@ -13,7 +13,9 @@ import java.util.Optional;
 final class ContextChoice {
   private ContextChoice() {}
 
-  /** Returns nothing if a URL or the default selects the cluster. Fails if the choice is unclear. */
+  /**
+   * Returns nothing if a URL or the default selects the cluster. Fails if the choice is unclear.
+   */
   static Optional<ClusterContext> of(ConnectionOptions options) throws IOException {
     if (options.contextName != null && options.urls != null) {
       throw new CliException("--context and --url both select a cluster. Pass only one of them.");

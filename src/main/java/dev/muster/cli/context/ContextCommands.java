@@ -25,8 +25,10 @@ public record ContextCommands(ConnectionOptions connection, Terminal terminal) {
     ContextsFile.Content content = ContextsFile.of(connection).read();
     ArrayNode rows = ApiClient.JSON.createArrayNode();
     for (ClusterContext context : content.contexts.values()) {
-      rows.add(named(context.name()).put("current", context.name().equals(content.current))
-          .<ObjectNode>setAll(ContextsFile.toJson(context)));
+      rows.add(
+          named(context.name())
+              .put("current", context.name().equals(content.current))
+              .<ObjectNode>setAll(ContextsFile.toJson(context)));
     }
     terminal.result(
         rows, Terminal.table(rows, "name", "current", "url", "namespace", "tokenFile", "caFile"));

@@ -54,7 +54,8 @@ class TlsDiagnosisTest {
     String namesake = new TestAuthority("https").issue(directory.resolve("a")).ca().toString();
     String stranger = new TestAuthority("other").issue(directory.resolve("b")).ca().toString();
     for (String caFile : List.of("", namesake, stranger)) {
-      assertContains("unknown CA. Pass the cluster's CA certificate in --ca-file", error(url, caFile));
+      assertContains(
+          "unknown CA. Pass the cluster's CA certificate in --ca-file", error(url, caFile));
     }
   }
 

@@ -88,7 +88,8 @@ class CompletionTest extends CliFixture {
   void aClusterThatHangsIsGivenUp() throws IOException {
     try (var silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
       long startNanos = System.nanoTime();
-      assertEquals("words\n", complete("drain --url http://127.0.0.1:" + silent.getLocalPort() + " "));
+      assertEquals(
+          "words\n", complete("drain --url http://127.0.0.1:" + silent.getLocalPort() + " "));
       assertTrue(Duration.ofNanos(System.nanoTime() - startNanos).toSeconds() < 15);
     }
   }
