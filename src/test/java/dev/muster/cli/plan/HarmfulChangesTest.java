@@ -90,7 +90,8 @@ class HarmfulChangesTest extends CliFixture {
             empty: The change would replace the content of 'cart.yaml' with nothing. \
           That concerns running processes of 'cart'.
           If you intend that, add --allow empty
-          """,
+          """
+              + usedNamespace(),
           refused("empty", "config put cart.yaml -").err());
       String json = exits(3, "config", "put", "cart.yaml", "-", "--json").err();
       assertEquals("empty", ApiClient.JSON.readTree(json).path("allow").asText());

@@ -236,7 +236,10 @@ class RunCommandTest extends CliFixture {
         arguments(
             Stream.concat(Stream.of(options), Stream.of("--", "sh", "-c", "env >" + output))
                 .toArray(String[]::new)));
-    return Files.readAllLines(output);
+    // The client's name is a new one for each start.
+    return Files.readAllLines(output).stream()
+        .filter(line -> !line.startsWith("MUSTER_RUN_CLIENT="))
+        .toList();
   }
 
   @Test
