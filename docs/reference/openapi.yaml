@@ -6108,6 +6108,10 @@ components:
           format: int64
           description: "The number of instances that `health=passing` lists, which\
             \ includes kept ones and those of weight 0"
+        maintenance:
+          type: integer
+          format: int64
+          description: "The number of instances in maintenance, which `drained` includes"
         status:
           $ref: "#/components/schemas/ServiceStatus"
           description: '`up`; `impaired` if at least a third of its expected instances
@@ -9421,6 +9425,10 @@ components:
           type: integer
           format: int64
           description: The number of instances that are drained or in maintenance
+        maintenance:
+          type: integer
+          format: int64
+          description: "The number of instances in maintenance, which `drained` includes"
         unhealthy:
           type: integer
           format: int64

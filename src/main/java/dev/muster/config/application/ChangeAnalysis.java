@@ -202,7 +202,8 @@ public final class ChangeAnalysis {
     List<IndexedApplication> found = new ArrayList<>();
     for (IndexedApplication entry : affected().index().entries().values()) {
       Predicate<String> includes =
-          file -> isIncluding.computeIfAbsent(file, first -> isIncludingSecret(entry, file, secrets));
+          file ->
+              isIncluding.computeIfAbsent(file, first -> isIncludingSecret(entry, file, secrets));
       if (entry.hasSecret() && entry.application().files().stream().anyMatch(includes)) {
         found.add(entry);
       }
