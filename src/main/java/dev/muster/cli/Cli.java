@@ -50,7 +50,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,7 +80,7 @@ public final class Cli {
   private final PrintStream out;
   private final PrintStream err;
   private final CommandLine commands;
-  private final List<Object> subcommands;
+  private final Subcommands subcommands = new Subcommands();
 
   /** Creates the commands. {@code server} runs a node until it stops. */
   public Cli(
@@ -95,65 +94,48 @@ public final class Cli {
     this.out = out;
     this.err = err;
     commands = new CommandLine(this);
-    subcommands =
-        List.of(
-            new ServerCommand(server),
-            new SetupCommand(terminal),
-            new ContextCommands(connection, terminal),
-            new NamespaceCommands(connection, terminal),
-            new ConfigCommands(connection, terminal),
-            new AppCommands(connection, terminal),
-            new RestartCommands(connection, terminal),
-            new ApplyCommand(connection, terminal),
-            new ExportCommand(connection, terminal),
-            new ImportCommand(connection, terminal),
-            new SearchCommand(connection, terminal),
-            new ChangesCommand(connection, terminal),
-            new RollbackCommand(connection, terminal),
-            new SourceCommands(connection, terminal),
-            new PromoteCommand(connection, terminal),
-            new RequestCommands(connection, terminal),
-            new RolloutCommands(connection, terminal),
-            new SyncCommand(connection, terminal),
-            new RunCommand(connection, terminal),
-            new ServicesCommand(connection, terminal),
-            new DrainCommand(connection, terminal),
-            new RegisterCommand(connection, terminal),
-            new DeregisterCommand(connection, terminal),
-            new MaintenanceCommands(connection, terminal),
-            new LockCommand(connection, terminal),
-            new TokenCommands(connection, terminal),
-            new UserCommands(connection, terminal),
-            new RoleCommands(connection, terminal),
-            new AuditCommand(connection, terminal),
-            new ClusterCommand(connection, terminal),
-            new BackupCommands(connection, terminal),
-            new RestoreCommands(connection, terminal),
-            new MigrateCommands(connection, terminal),
-            new BridgeCommands(connection, terminal),
-            new CompareCommands(connection, terminal),
-            new ZooKeeperCommands(terminal),
-            new DoctorCommand(connection, terminal));
-  }
-
-  /**
-   * Returns the commands that the arguments name, or all if they might be listed. Reading every
-   * command's annotations would take most of a run's time.
-   */
-  private List<Object> subcommandsFor(List<String> arguments) {
-    List<Object> named =
-        subcommands.stream()
-            .filter(each -> arguments.contains(each.getClass().getAnnotation(Command.class).name()))
-            .toList();
-    boolean listsCommands =
-        (named.isEmpty() && !arguments.contains("--version"))
-            || Stream.of("-h", "--help").anyMatch(arguments::contains);
-    return listsCommands ? subcommands : named;
+    subcommands.add("server", () -> new ServerCommand(server));
+    subcommands.add("setup", () -> new SetupCommand(terminal));
+    subcommands.add("context", () -> new ContextCommands(connection, terminal));
+    subcommands.add("namespace", () -> new NamespaceCommands(connection, terminal));
+    subcommands.add("config", () -> new ConfigCommands(connection, terminal));
+    subcommands.add("app", () -> new AppCommands(connection, terminal));
+    subcommands.add("restarts", () -> new RestartCommands(connection, terminal));
+    subcommands.add("apply", () -> new ApplyCommand(connection, terminal));
+    subcommands.add("export", () -> new ExportCommand(connection, terminal));
+    subcommands.add("import", () -> new ImportCommand(connection, terminal));
+    subcommands.add("search", () -> new SearchCommand(connection, terminal));
+    subcommands.add("changes", () -> new ChangesCommand(connection, terminal));
+    subcommands.add("rollback", () -> new RollbackCommand(connection, terminal));
+    subcommands.add("source", () -> new SourceCommands(connection, terminal));
+    subcommands.add("promote", () -> new PromoteCommand(connection, terminal));
+    subcommands.add("request", () -> new RequestCommands(connection, terminal));
+    subcommands.add("rollout", () -> new RolloutCommands(connection, terminal));
+    subcommands.add("sync", () -> new SyncCommand(connection, terminal));
+    subcommands.add("run", () -> new RunCommand(connection, terminal));
+    subcommands.add("services", () -> new ServicesCommand(connection, terminal));
+    subcommands.add("drain", () -> new DrainCommand(connection, terminal));
+    subcommands.add("register", () -> new RegisterCommand(connection, terminal));
+    subcommands.add("deregister", () -> new DeregisterCommand(connection, terminal));
+    subcommands.add("maintenance", () -> new MaintenanceCommands(connection, terminal));
+    subcommands.add("lock", () -> new LockCommand(connection, terminal));
+    subcommands.add("token", () -> new TokenCommands(connection, terminal));
+    subcommands.add("user", () -> new UserCommands(connection, terminal));
+    subcommands.add("role", () -> new RoleCommands(connection, terminal));
+    subcommands.add("audit", () -> new AuditCommand(connection, terminal));
+    subcommands.add("cluster", () -> new ClusterCommand(connection, terminal));
+    subcommands.add("backup", () -> new BackupCommands(connection, terminal));
+    subcommands.add("restore", () -> new RestoreCommands(connection, terminal));
+    subcommands.add("migrate", () -> new MigrateCommands(connection, terminal));
+    subcommands.add("bridge", () -> new BridgeCommands(connection, terminal));
+    subcommands.add("compare", () -> new CompareCommands(connection, terminal));
+    subcommands.add("zookeeper", () -> new ZooKeeperCommands(terminal));
+    subcommands.add("doctor", () -> new DoctorCommand(connection, terminal));
   }
 
   private CommandLine configure(List<String> arguments) {
     var scope = new CommandScope(connection, terminal);
-    subcommandsFor(arguments).forEach(commands::addSubcommand);
+    subcommands.register(commands, arguments);
     commands
         .setExpandAtFiles(false)
         .setAllowSubcommandsAsOptionParameters(true)
@@ -195,24 +177,25 @@ public final class Cli {
 
   /** Removes a mixin's inherited options from the commands that do not use them. */
   private void removeOptions(Object mixin, String... commandNames) {
-    List<OptionSpec> options = CommandSpec.forAnnotatedObject(mixin).options();
     for (String name : commandNames) {
-      String[] words = name.split(" ", -1);
-      if (!commands.getSubcommands().containsKey(words[0])) {
-        continue;
+      CommandLine command = commands;
+      for (String word : name.split(" ", -1)) {
+        command = command == null ? null : command.getSubcommands().get(word);
       }
-      CommandSpec command = commands.getCommandSpec();
-      for (String word : words) {
-        command = Objects.requireNonNull(command.subcommands().get(word)).getCommandSpec();
-      }
-      for (OptionSpec option : options) {
-        command.remove(command.findOption(option.longestName()));
+      if (command != null) {
+        CommandSpec spec = command.getCommandSpec();
+        for (OptionSpec option : CommandSpec.forAnnotatedObject(mixin).options()) {
+          spec.remove(spec.findOption(option.longestName()));
+        }
       }
     }
   }
 
   /** Runs a command line and returns its exit code. */
   public static int run(Runnable server, String... arguments) {
+    // Picocli would search the class path for Groovy, and load JDBC, for each command.
+    System.setProperty("picocli.disable.closures", "true");
+    System.setProperty("picocli.converters.excludes", "java.sql.*");
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     // Java cannot detect which streams go to a terminal, so bin/muster sets these properties.
     // A batch file cannot detect it either, so on Windows the console stands for both.
