@@ -76,7 +76,9 @@ class PortabilityTest {
         "src/main/dist/bin/muster",
         "src/main/dist/bin/muster-cluster",
         "src/main/dist/bin/muster-install",
+        "src/main/dist/jvm/command",
         "src/main/dist/jvm/launch",
+        "src/main/dist/jvm/startup-cache",
         "src/main/dist/jvm/train"
       })
   void scriptsNeedOnlyBash3AndBsdTools(String script) throws IOException {

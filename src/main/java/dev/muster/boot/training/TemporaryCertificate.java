@@ -9,9 +9,11 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
-/** A self-signed certificate for the loopback address. */
+/** Certificates for a server on loopback. */
 final class TemporaryCertificate {
   static final String CERTIFICATE_FILE = "certificate.pem";
   static final String KEY_FILE = "key.pem";
@@ -20,19 +22,14 @@ final class TemporaryCertificate {
   private static final String NAME = "training";
 
   private static final String KEYTOOL_ARGUMENTS =
-      "-J-XX:TieredStopAtLevel=1 -genkeypair -groupname secp256r1 -keyalg EC -ext san=ip:127.0.0.1"
-          + " -dname CN=%1$s -keystore %1$s -storepass %1$s -alias %1$s".formatted(NAME);
+      "-J-XX:TieredStopAtLevel=1 -genkeypair -groupname secp256r1 -keyalg EC"
+          + " -keystore %1$s -storepass %1$s".formatted(NAME);
 
   private TemporaryCertificate() {}
 
   /** Writes the two files, and returns a context that trusts only this certificate. */
   static SSLContext create(Path directory) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(KEYTOOL_ARGUMENTS.split(" ", -1)));
-    command.add(0, Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-    if (new ProcessBuilder(command).directory(directory.toFile()).inheritIO().start().waitFor()
-        != 0) {
-      throw new IOException("keytool could not create a certificate");
-    }
+    generate(directory, "-alias %1$s -dname CN=%1$s -ext san=ip:127.0.0.1".formatted(NAME));
     try {
       KeyStore store = KeyStore.getInstance(directory.resolve(NAME).toFile(), NAME.toCharArray());
       byte[] certificate = store.getCertificate(NAME).getEncoded();
@@ -43,6 +40,33 @@ final class TemporaryCertificate {
       return Certificates.clientContext(directory.resolve(CERTIFICATE_FILE));
     } catch (GeneralSecurityException e) {
       throw new IOException("Cannot read the certificate that keytool created", e);
+    }
+  }
+
+  /** Writes a CA to {@link #CERTIFICATE_FILE}, and returns a server's context that it has signed. */
+  static SSLContext serve(Path directory)
+      throws IOException, InterruptedException, GeneralSecurityException {
+    generate(directory, "-alias ca -dname CN=ca -ext bc:c");
+    generate(directory, "-alias server -dname CN=localhost -ext san=dns:localhost -signer ca");
+    KeyStore store = KeyStore.getInstance(directory.resolve(NAME).toFile(), NAME.toCharArray());
+    byte[] authority = store.getCertificate("ca").getEncoded();
+    Files.writeString(directory.resolve(CERTIFICATE_FILE), Pem.encode("CERTIFICATE", authority));
+    store.deleteEntry("ca");
+    var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keys.init(store, NAME.toCharArray());
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(keys.getKeyManagers(), new TrustManager[0], null);
+    return context;
+  }
+
+  private static void generate(Path directory, String arguments)
+      throws IOException, InterruptedException {
+    List<String> command =
+        new ArrayList<>(List.of((KEYTOOL_ARGUMENTS + " " + arguments).split(" ", -1)));
+    command.add(0, Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+    if (new ProcessBuilder(command).directory(directory.toFile()).inheritIO().start().waitFor()
+        != 0) {
+      throw new IOException("keytool could not create a certificate");
     }
   }
 }

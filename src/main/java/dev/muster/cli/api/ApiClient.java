@@ -1,8 +1,8 @@
 package dev.muster.cli.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.certificate.Certificates;
 import java.io.IOException;
@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +28,8 @@ import org.jspecify.annotations.Nullable;
  * cluster, one request fails with {@code wrong-cluster}, so that no command carries a revision or a
  * request's number over to it. Later requests go to the new cluster.
  */
-public final class ApiClient {
+public final class ApiClient implements LazyMapper {
   public static final String WRONG_CLUSTER = "wrong-cluster";
-  public static final ObjectMapper JSON = new ObjectMapper();
 
   private final List<URI> servers;
   private final Supplier<@Nullable String> token;
@@ -53,15 +53,30 @@ public final class ApiClient {
     this.prefersLocal = prefersLocal;
     this.servers = servers;
     this.token = token;
-    this.http = client(caFile);
+    boolean isPlain = servers.stream().allMatch(server -> "http".equals(server.getScheme()));
+    this.http =
+        isPlain && caFile == null ? builder().sslContext(trustingNobody()).build() : client(caFile);
   }
 
   public static HttpClient client(@Nullable Path caFile) {
-    HttpClient.Builder builder =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(3));
-    return (caFile == null ? builder : builder.sslContext(sslContextTrusting(caFile))).build();
+    return (caFile == null ? builder() : builder().sslContext(sslContextTrusting(caFile))).build();
+  }
+
+  private static HttpClient.Builder builder() {
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .connectTimeout(Duration.ofSeconds(3));
+  }
+
+  /** Without a context, even a client for plain HTTP would parse all of the JVM's CAs. */
+  private static SSLContext trustingNobody() {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, new TrustManager[0], null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("Every JVM has TLS.", e);
+    }
   }
 
   /** Returns the identity of the cluster, or an empty string if no response has had one. */
@@ -75,7 +90,7 @@ public final class ApiClient {
 
   public static JsonNode json(HttpResponse<InputStream> response) {
     try (InputStream body = response.body()) {
-      return JSON.readTree(body);
+      return JsonTrees.read(body);
     } catch (IOException e) {
       throw new CliException(
           "The response from %s (HTTP %d) is not valid JSON."
@@ -114,7 +129,7 @@ public final class ApiClient {
 
   public Entries listVisible(String field, String cursorParameter, Supplier<ApiRequest> request) {
     boolean isFiltered = false;
-    ArrayNode all = JSON.createArrayNode();
+    ArrayNode all = JsonNodeFactory.instance.arrayNode();
     String cursor = null;
     do {
       JsonNode page = json(request.get().param("limit", 1000).param(cursorParameter, cursor));
