@@ -49,7 +49,8 @@ public final class CommandMain {
   private static void searchForProviders() throws IOException {
     SelectorProvider.provider();
     var unusedHandler = URI.create("http://localhost").toURL();
-    // This class creates one of the JDK's own loggers. Any other logger would start the log manager.
+    // This class creates one of the JDK's own loggers. Any other logger would start the log
+    // manager.
     var unusedLogger = ObjectInputFilter.Config.getSerialFilter();
     try {
       var unusedResolver = InetAddress.getByName("localhost");

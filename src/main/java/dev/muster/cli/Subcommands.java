@@ -45,7 +45,9 @@ final class Subcommands {
    * the command unchanged if it has no such subcommand, or may have options of its own.
    */
   private static Object narrow(Object command, String word) {
-    if (!(command instanceof Record) || command instanceof Runnable || command instanceof Callable) {
+    if (!(command instanceof Record)
+        || command instanceof Runnable
+        || command instanceof Callable) {
       return command;
     }
     for (Method method : command.getClass().getDeclaredMethods()) {

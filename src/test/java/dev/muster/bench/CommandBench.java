@@ -133,7 +133,8 @@ final class CommandBench {
     Benchmarks.print("Medians of %d reads: CPU time, and its ratio to Consul's.", ROUNDS);
     for (int i = 0; i < readers.size(); i++) {
       double[] own = millis[i];
-      double[] ratios = IntStream.range(0, ROUNDS).mapToDouble(r -> own[r] / millis[0][r]).toArray();
+      double[] ratios =
+          IntStream.range(0, ROUNDS).mapToDouble(r -> own[r] / millis[0][r]).toArray();
       Benchmarks.print(
           "  %-20s %,6.0f ms %6.2f",
           readers.get(i).title, Latencies.median(own), Latencies.median(ratios));

@@ -69,7 +69,10 @@ class StartupCacheIT {
     assertTrue(isCached(classes));
     assertEquals(
         List.of(),
-        classes.lines().filter(line -> line.matches(".* (io\\.quarkus|.*ObjectMapper ).*")).toList(),
+        classes
+            .lines()
+            .filter(line -> line.matches(".* (io\\.quarkus|.*ObjectMapper ).*"))
+            .toList(),
         "A read needs neither Quarkus nor an ObjectMapper.");
 
     for (Path shared : List.of(cache, cache.getParent(), home)) {
@@ -108,12 +111,18 @@ class StartupCacheIT {
         .environment()
         .putAll(
             Map.of(
-                "PATH", "/usr/bin:/bin",
-                "HOME", home.toString(),
-                "JAVA_HOME", System.getProperty("java.home"),
-                "JAVA_OPTS", javaOptions,
-                "SERVER_JAR", MusterProcess.jar().toString(),
-                "MUSTER_URL", "http://127.0.0.1:" + muster.getAddress().getPort()));
+                "PATH",
+                "/usr/bin:/bin",
+                "HOME",
+                home.toString(),
+                "JAVA_HOME",
+                System.getProperty("java.home"),
+                "JAVA_OPTS",
+                javaOptions,
+                "SERVER_JAR",
+                MusterProcess.jar().toString(),
+                "MUSTER_URL",
+                "http://127.0.0.1:" + muster.getAddress().getPort()));
     return builder.start();
   }
 

@@ -40,7 +40,8 @@ public final class CommandTraining {
   public static void main(String... arguments) throws Exception {
     CommandMain.completeClassPath();
     Files.writeString(Path.of("token"), "training");
-    var server = HttpsServer.create(new InetSocketAddress(InetAddress.getByName("localhost"), 0), 0);
+    var server =
+        HttpsServer.create(new InetSocketAddress(InetAddress.getByName("localhost"), 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(TemporaryCertificate.serve(Path.of("."))));
     server.createContext("/", CommandTraining::respond);
     server.start();

@@ -43,7 +43,9 @@ final class TemporaryCertificate {
     }
   }
 
-  /** Writes a CA to {@link #CERTIFICATE_FILE}, and returns a server's context that it has signed. */
+  /**
+   * Writes a CA to {@link #CERTIFICATE_FILE}, and returns a server's context that it has signed.
+   */
   static SSLContext serve(Path directory)
       throws IOException, InterruptedException, GeneralSecurityException {
     generate(directory, "-alias ca -dname CN=ca -ext bc:c");
