@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three stubs stand for clusters, and record which token reaches which of them. */
 class ContextCommandsTest {
-  private static final String WRITE = "drain cart c1 --cancel";
+  private static final String WRITE = "deregister cart c1";
 
   private final Map<String, String> environment = new HashMap<>();
   private final Map<String, String> urls = new HashMap<>();
