@@ -29,7 +29,7 @@ class FreePortsTest {
 
   @Test
   void aPortInUseNeedsAnOperator() throws IOException {
-    try (var taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
       var http = TestConfig.of("quarkus.http.host=127.0.0.1 quarkus.http.port=" + port);
       assertFalse(isRestarted(() -> FreePorts.checkHttp(http.all())));
