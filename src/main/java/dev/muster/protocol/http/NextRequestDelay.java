@@ -8,6 +8,7 @@ import io.netty.channel.ChannelPipeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Holds back the next request of a connection whose long poll has just been answered, until the
@@ -17,6 +18,9 @@ import java.util.concurrent.Executor;
 final class NextRequestDelay extends ChannelInboundHandlerAdapter {
   /** More than an ordinary poll. A larger request is passed on at once. */
   static final int HELD_BYTES_MAX = 8 << 10;
+
+  /** A proxy or a client's pool may send a heartbeat on this connection next. */
+  static final long HELD_MILLIS_MAX = 500;
 
   private final List<Object> held = new ArrayList<>(2);
   private int heldBytes;
@@ -41,6 +45,10 @@ final class NextRequestDelay extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
+    if (held.isEmpty()) {
+      Runnable release = () -> release(context.pipeline());
+      var unused = context.executor().schedule(release, HELD_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    }
     held.add(message);
     heldBytes += ((ByteBuf) message).readableBytes();
     if (heldBytes > HELD_BYTES_MAX) {

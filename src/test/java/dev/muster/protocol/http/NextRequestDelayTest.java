@@ -10,6 +10,8 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class NextRequestDelayTest {
@@ -17,6 +19,11 @@ class NextRequestDelayTest {
   private long nowNanos;
   private final LoopTasks tasks = new LoopTasks(loop::add, loop::add, () -> nowNanos);
   private final EmbeddedChannel connection = new EmbeddedChannel();
+
+  @BeforeEach
+  void freezeTime() {
+    connection.freezeTime();
+  }
 
   /** Runs a batch that answers the connection's poll, and leaves the other tasks for later ones. */
   private void answerBefore(int others) {
@@ -58,6 +65,15 @@ class NextRequestDelayTest {
     receive(1);
     assertEquals(List.of(1), passedOn());
     assertNull(connection.pipeline().first());
+  }
+
+  @Test
+  void aRequestDoesNotWaitForALongDelivery() {
+    answerBefore(1);
+    receive(1);
+    connection.advanceTimeBy(NextRequestDelay.HELD_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    connection.runScheduledPendingTasks();
+    assertEquals(List.of(1), passedOn());
   }
 
   @Test
