@@ -196,7 +196,10 @@ public final class ChangeAnalysis {
     return failures(readers.isEmpty() ? mayReadThroughSecrets(secrets) : readers, secrets, false);
   }
 
-  /** The index cannot see which items a secret includes, so each secret is read here, once. */
+  /**
+   * The index cannot see which items a secret includes, or selects through a placeholder in another
+   * file. Each secret is read here once.
+   */
   private List<IndexedApplication> mayReadThroughSecrets(SecretReader secrets) {
     Map<String, Boolean> isIncluding = new HashMap<>();
     List<IndexedApplication> found = new ArrayList<>();
@@ -204,7 +207,9 @@ public final class ChangeAnalysis {
       Predicate<String> includes =
           file ->
               isIncluding.computeIfAbsent(file, first -> isIncludingSecret(entry, file, secrets));
-      if (entry.hasSecret() && entry.application().files().stream().anyMatch(includes)) {
+      boolean dependsOnValues = entry.outlines().isEmpty();
+      if (entry.hasSecret()
+          && (dependsOnValues || entry.application().files().stream().anyMatch(includes))) {
         found.add(entry);
       }
     }

@@ -29,6 +29,7 @@ import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.harm.Harm;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
@@ -175,6 +176,23 @@ class BreakCheckTest {
 
     assertEquals(List.of("cart"), failures.stream().map(each -> each.client().app()).toList());
     assertTrue(searched.size() <= 2, searched::toString);
+  }
+
+  @Test
+  void theWarningsFollowAnImportThatASecretSelects() {
+    fixture.put("cart.yml", "spring.config.import: tenants/${tenant}.yml");
+    fixture.putSecret("application.yml", "tenant: acme");
+    var broken = new Content("application/yaml", Bytes.utf8("a: ["));
+    var analysis =
+        ChangeAnalysis.of(
+            fixture.store.local(), "n", List.of(new Preview.Edit("tenants/acme.yml", broken)));
+    var configs = new EffectiveConfigs(fixture.secrets);
+
+    var failures =
+        analysis.failures(
+            (client, item, node) -> configs.readSecret(analysis.after(), client, item, node));
+
+    assertEquals(List.of("cart"), failures.stream().map(each -> each.client().app()).toList());
   }
 
   @Test
