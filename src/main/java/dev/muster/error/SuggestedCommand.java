@@ -18,6 +18,11 @@ public final class SuggestedCommand {
 
   /** Escapes a name for the end of a command. A name that looks like an option follows "--". */
   public static String operand(String name) {
-    return (name.startsWith("-") ? "-- " : "") + SPECIAL.matcher(name).replaceAll("\\\\$0");
+    return (name.startsWith("-") ? "-- " : "") + escape(name);
+  }
+
+  /** Escapes a text, so that a shell takes it as one word. */
+  public static String escape(String word) {
+    return SPECIAL.matcher(word).replaceAll("\\\\$0");
   }
 }

@@ -85,6 +85,17 @@ public final class ConnectionOptions {
     return Optional.ofNullable(context).map(ClusterContext::name);
   }
 
+  /** Returns the options with which another command in the same shell reaches this cluster. */
+  public List<String> asOptions() {
+    return Stream.of(
+            usedContext().map(name -> "--context=" + name),
+            Optional.ofNullable(urls).map(given -> "--url=" + given),
+            Optional.ofNullable(tokenFile).map(given -> "--token-file=" + given),
+            Optional.ofNullable(caFile).map(given -> "--ca-file=" + given))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
   /** Chooses the context only once, so that a running command never changes its cluster. */
   private synchronized Optional<ClusterContext> context() {
     if (!hasChosenContext) {

@@ -39,7 +39,7 @@ final class TlsDiagnosis {
           .formatted(server);
     }
     if (has(chain, CertPathBuilderException.class) || lacksTrustedSignature(chain)) {
-      return "The certificate of %s is from an unknown CA. Pass the cluster's CA certificate in --ca-file or MUSTER_CA_FILE."
+      return "The certificate of %s is from an unknown CA. Pass the cluster's CA certificate in --ca-file, which 'muster context set' also takes. Without a context, MUSTER_CA_FILE works too."
           .formatted(server);
     }
     if (has(chain, CertificateException.class) && says(chain, WRONG_NAME)) {

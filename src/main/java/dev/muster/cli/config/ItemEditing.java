@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -192,7 +193,12 @@ final class ItemEditing {
             .orElse(System.getProperty("java.io.tmpdir")));
   }
 
+  /** Names the cluster too, or a pasted command would publish the text to the current context. */
   private String suggest(String arguments) {
-    return SuggestedCommand.in(connection.namespace(), arguments);
+    String cluster =
+        connection.asOptions().stream()
+            .map(option -> SuggestedCommand.escape(option) + " ")
+            .collect(Collectors.joining());
+    return SuggestedCommand.in(connection.namespace(), cluster + arguments);
   }
 }

@@ -40,7 +40,9 @@ public final class DiscoveryErrors {
             + key.id()
             + "' of service '"
             + key.service()
-            + "' is not registered or its lease has expired; register it again");
+            + "' is not registered in namespace '"
+            + key.namespace()
+            + "'. If its lease has expired, its process must register again.");
   }
 
   public static MusterException unknownHost(String address) {

@@ -102,6 +102,15 @@ class EditAndSetTest extends EditFixture {
     assertNothingIsLeft();
   }
 
+  @Test
+  void theSuggestedCommandKeepsTheContext() throws IOException {
+    environment.put("MUSTER_CONTEXTS_FILE", file("contexts.json", "{}"));
+    ok("context", "set", "stage", "--url", url());
+    editorSaves("db: [");
+    Run refused = exits(1, "--context", "stage", "config", "edit", "cart.yaml");
+    assertContains("--context=stage config edit --resume", refused.err());
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"--message=direct", "--review"})
   void aColleaguesChangeIsNeverOverwritten(String option) throws Exception {
@@ -124,14 +133,17 @@ class EditAndSetTest extends EditFixture {
   }
 
   @Test
-  void theTextOutlastsAnOutage() throws Exception {
-    Run failed;
+  void theTextOutlastsAnOutageAndGoesToTheSameCluster() throws Exception {
     try (var proxy = new RunProxy(URI.create(url()))) {
-      failed = failingEdit("--url=http://127.0.0.1:" + proxy.port(), () -> proxy.isDown = true);
+      String cluster = "--url=http://127.0.0.1:" + proxy.port();
+      Run failed = failingEdit(cluster, () -> proxy.isDown = true);
+      assertEquals(EDITED, Files.readString(draft(failed.err())));
+      assertContains(cluster + " config edit --resume", failed.err());
+      environment.put("EDITOR", "true");
+      assertEquals(List.of(1), paste(failed).stream().map(Run::exit).toList());
+      proxy.isDown = false;
+      assertEquals(List.of(0), paste(failed).stream().map(Run::exit).toList());
     }
-    assertEquals(EDITED, Files.readString(draft(failed.err())));
-    environment.put("EDITOR", "true");
-    assertEquals(List.of(0), paste(failed).stream().map(Run::exit).toList());
     assertEquals(EDITED, published());
   }
 

@@ -38,7 +38,8 @@ class InstanceCommandsTest extends CliFixture {
 
     assertContains("No instance of 'cart' is serving", ok("deregister", "cart", "c1").err());
     assertEquals(0, ok("services", "cart", "--json").json().size());
-    assertContains("c1", exits(1, "deregister", "cart", "c1").err());
+    assertContains(
+        "not registered in namespace '" + namespace, exits(1, "deregister", "cart", "c1").err());
     exits(2, "register", "cart", "c1", "--port", "81");
   }
 
