@@ -1,50 +1,45 @@
 package dev.muster.bench;
 
+import static dev.muster.bench.RoundScript.APPLICATION;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.muster.bench.BreadthBench.Timing;
+import dev.muster.config.secret.Secrets;
+import dev.muster.store.core.Limits;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Sends the requests of {@code breadth.txt} to a server once, and times each of them. */
 final class ApiRound {
-  private static final Path SCRIPT = Path.of("src/test/resources/bench/breadth.txt");
   private static final Path DOCUMENT = Path.of("docs/reference/openapi.yaml");
-  private static final Pattern VARIABLE = Pattern.compile("(?<!\\$)\\{(\\w+)}");
-  private static final String APPLICATION = "app-7";
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-
-  /** The time of one line, and of the slowest heartbeat meanwhile. */
-  record Timing(String step, boolean concernsOne, double millis, long heartbeatMillis) {}
 
   private record Route(String method, String template, String type, boolean onlyStreams) {}
 
   private final FleetServer server;
   private final Fleet fleet;
-  private final int number;
+  private final RoundScript script;
   private final Map<String, Route> routes = new TreeMap<>();
-  private final Map<String, String> variables = new HashMap<>();
   private final List<Timing> timings = new ArrayList<>();
   private final Set<String> called = new TreeSet<>();
   private final List<String> refused = new ArrayList<>();
@@ -52,7 +47,7 @@ final class ApiRound {
   ApiRound(FleetServer server, Fleet fleet, int number) throws IOException {
     this.server = server;
     this.fleet = fleet;
-    this.number = number;
+    script = new RoundScript("breadth.txt", Integer.toString(number));
     for (var path : new YAMLMapper().readTree(DOCUMENT.toFile()).get("paths").properties()) {
       for (var method : path.getValue().properties()) {
         JsonNode operation = method.getValue();
@@ -68,20 +63,34 @@ final class ApiRound {
       }
     }
     routes.remove("");
-    String item = APPLICATION + "/" + FleetServer.FILE;
-    variables.putAll(
-        Map.of("app", APPLICATION, "service", APPLICATION, "item", item, "target", item));
-    variables.putAll(
-        Map.of("namespace", "default", "address", "192.0.2.1", "admin", FleetServer.ADMIN));
-    variables.put("shared", FleetServer.properties("shared", 200));
-    variables.put("url", server.node.uri() + "/q/health/live");
+    Map.of("app", APPLICATION, "service", APPLICATION, "target", RoundScript.ITEM)
+        .forEach(script::set);
+    Map.of("namespace", "default", "address", "192.0.2.1", "admin", FleetServer.ADMIN, "secret", "")
+        .forEach(script::set);
+    script.set("shared", FleetServer.properties("shared", 200));
+    script.set("url", server.node.uri() + "/q/health/live");
+    setLargestInputs();
+  }
+
+  private void setLargestInputs() {
+    script.set("largestItem", properties(Limits.NODE_DATA_BYTES_MAX));
+    script.set("largestYaml", properties(Limits.NODE_DATA_BYTES_MAX - 32_000).replace("=", ": "));
+    script.set("largestSecret", properties(Secrets.BYTES_MAX));
+    script.set(
+        "mostChanges",
+        IntStream.range(0, 1_000)
+            .mapToObj(i -> "{\"item\":\"many/" + i + ".properties\",\"content\":\"a=1\"}")
+            .collect(joining(",")));
+  }
+
+  /** Returns a file that leaves room for one more line. */
+  private static String properties(int bytesMax) {
+    String text = FleetServer.properties("large", bytesMax / 30);
+    return text.substring(0, text.lastIndexOf('\n', bytesMax - 100));
   }
 
   List<Timing> run() throws IOException, InterruptedException {
-    List<String> lines =
-        Files.readAllLines(SCRIPT).stream()
-            .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-            .toList();
+    List<String> lines = script.lines;
     for (String line : lines) {
       if (line.equals("*")) {
         readTheRest(lines);
@@ -106,7 +115,9 @@ final class ApiRound {
 
   /** Such a line is a second case of its operation. */
   private static boolean concernsOthers(String line) {
-    return line.contains("=" + FleetServer.FILE) || line.startsWith("listTimeline");
+    return line.contains("=" + FleetServer.FILE)
+        || line.contains("of=largest")
+        || line.startsWith("listTimeline");
   }
 
   /** Returns the operations without a line, and those that the server has refused. */
@@ -126,7 +137,7 @@ final class ApiRound {
       String[] parts = assignment.split("=", 2);
       template = template.replace("{" + parts[0] + "}", parts[1]);
     }
-    String target = expand(template + (cells[1].isEmpty() ? "" : "?" + cells[1]));
+    String target = script.expand(template + (cells[1].isEmpty() ? "" : "?" + cells[1]));
     byte[] body = body(route, cells[2]);
 
     fleet.takeSlowestRenewalMillis();
@@ -139,11 +150,10 @@ final class ApiRound {
       refused.add(line + ": " + new String(response.body(), UTF_8).strip());
       return;
     }
-    for (String assignment : cells[3].isEmpty() ? new String[0] : cells[3].split(" ", -1)) {
-      String[] parts = assignment.split("=", 2);
-      variables.put(parts[0], new ObjectMapper().readTree(response.body()).path(parts[1]).asText());
+    if (!cells[3].isEmpty()) {
+      script.capture(cells[3], new ObjectMapper().readTree(response.body()));
     }
-    if (line.startsWith("putConfig item=" + FleetServer.FILE)) {
+    if (line.matches("(putConfig|putRollout|dropRollout) item=" + FleetServer.FILE + ".*")) {
       Thread.sleep(2_000); // The deliveries would slow down the next lines.
       fleet.await("all have reported", SimulatedProcess::isSettled);
     }
@@ -164,16 +174,7 @@ final class ApiRound {
       return exchange("GET", "/api/v1" + text.substring(1), "text/plain", new byte[0]).body();
     }
     boolean needsObject = text.isEmpty() && route.type.endsWith("json");
-    return (needsObject ? "{}" : expand(text.replace("\\n", "\n"))).getBytes(UTF_8);
-  }
-
-  private String expand(String text) {
-    return VARIABLE
-        .matcher(text)
-        .replaceAll(
-            name ->
-                Matcher.quoteReplacement(
-                    variables.getOrDefault(name.group(1), name.group(1) + number)));
+    return (needsObject ? "{}" : script.expand(text.replace("\\n", "\n"))).getBytes(UTF_8);
   }
 
   private HttpResponse<byte[]> exchange(String method, String target, String type, byte[] body)
@@ -182,7 +183,7 @@ final class ApiRound {
         HttpRequest.newBuilder(server.uri.resolve(target))
             .method(method, BodyPublishers.ofByteArray(body))
             .headers("Authorization", "Bearer " + FleetServer.ADMIN, "Content-Type", type)
-            .header("Muster-Session-Secret", variables.getOrDefault("secret", ""))
+            .header("Muster-Session-Secret", script.expand("{secret}"))
             .headers(
                 method.equals("GET")
                     ? new String[] {"Accept", "*/*"}

@@ -1,6 +1,5 @@
 package dev.muster.bench;
 
-import dev.muster.bench.ApiRound.Timing;
 import dev.muster.bench.FleetServer.Subject;
 import dev.muster.store.raft.tls.MemberTlsFiles;
 import java.io.IOException;
@@ -11,9 +10,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
- * Times the operations of the API in a company of 100 applications and in one of 1,000, and prints
+ * Times the API and the commands in a company of 100 applications and in one of 1,000, and prints
  * how each grows. See {@code docs/reference/performance.md}.
  */
 public final class BreadthBench implements AutoCloseable {
@@ -25,7 +25,11 @@ public final class BreadthBench implements AutoCloseable {
 
   private final FleetServer server;
   private final Fleet fleet;
+  private final Path directory;
   private final Map<String, List<Timing>> timings = new LinkedHashMap<>();
+
+  /** The time of one step, and of the slowest heartbeat meanwhile. */
+  record Timing(String step, boolean concernsOne, double millis, long heartbeatMillis) {}
 
   private record Growth(
       String step, double smallMillis, double largeMillis, int factorMax, double heartbeatMillis) {
@@ -41,6 +45,7 @@ public final class BreadthBench implements AutoCloseable {
   private BreadthBench(Path directory, MemberTlsFiles tls) throws IOException {
     server = new FleetServer(Subject.JAVA_CLIENT, directory, tls);
     fleet = new Fleet(server.uri);
+    this.directory = directory;
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -75,12 +80,15 @@ public final class BreadthBench implements AutoCloseable {
   /** Runs a round, and returns the operations that it has not measured. */
   private List<String> run(int number) throws IOException, InterruptedException {
     var round = new ApiRound(server, fleet, number);
-    List<Timing> measured = round.run();
+    var commands =
+        new CommandRound(server, fleet, number, Files.createTempDirectory(directory, "round-"));
+    List<Timing> measured = new ArrayList<>(round.run());
+    measured.addAll(commands.run());
     if (number >= WARM_ROUNDS) {
       measured.forEach(
           each -> timings.computeIfAbsent(each.step(), first -> new ArrayList<>()).add(each));
     }
-    return round.unmeasured();
+    return Stream.concat(round.unmeasured().stream(), commands.unmeasured().stream()).toList();
   }
 
   private static void print(BreadthBench small, BreadthBench large) {

@@ -95,7 +95,20 @@ public final class FleetBench {
 
     measurePublishes(size);
     add("Resident memory, MiB", (double) (Jvm.residentBytes(server.node.pid()) >> 20));
+    measureHeap(Integer.getInteger("bench.publishes", 0));
     measureRestart();
+  }
+
+  /** Publishes many times, and measures the live heap after each quarter of the publishes. */
+  private void measureHeap(int publishes) throws Exception {
+    for (int done = 1; done <= publishes && subject != Subject.CONSUL; done++) {
+      publish();
+      if (done % Math.max(1, publishes / 4) == 0) {
+        settle();
+        long liveBytes = Jvm.liveHeapBytes(server.node.pid());
+        add("Live heap after " + done + " more publishes, KiB", (double) (liveBytes >> 10));
+      }
+    }
   }
 
   /**

@@ -51,8 +51,8 @@ public class EffectiveConfigs {
   }
 
   /**
-   * Returns a reader that also decrypts secrets. They are parsed every time, so that no plaintext
-   * is cached.
+   * Returns a reader that also decrypts secrets. They are parsed every time, so that the cache of
+   * parsed items has no plaintext.
    */
   private ParsedItemCache.Reader decryptingReader(
       State state, String namespace, ParsedItemCache parser, ParsedItemCache.Reader plain) {

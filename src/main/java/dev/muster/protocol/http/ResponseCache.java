@@ -2,6 +2,7 @@ package dev.muster.protocol.http;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Scheduler;
 import dev.muster.format.json.Json;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Workers;
@@ -27,7 +28,7 @@ public class ResponseCache {
 
   private static final Duration LARGE_SHARED_FOR = Duration.ofSeconds(10);
 
-  /** A key may name a version, whose response nobody asks for after the next publish. */
+  /** A response may contain a secret, or a version that nobody asks for after the next publish. */
   private static final Duration UNUSED_KEPT_FOR = Duration.ofMinutes(1);
 
   private record Entry(
@@ -39,6 +40,7 @@ public class ResponseCache {
   private final Cache<String, Entry> entries =
       Caffeine.newBuilder()
           .executor(Runnable::run)
+          .scheduler(Scheduler.systemScheduler())
           .expireAfterAccess(UNUSED_KEPT_FOR)
           .maximumWeight(Math.min(RequestLimits.ENCODED_BYTES_MAX, Heap.RESPONSE_CACHE_BYTES))
           .weigher(

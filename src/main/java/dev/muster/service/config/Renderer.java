@@ -12,7 +12,7 @@ public interface Renderer<T, R> {
   /** A cache key. The same query on the same source object ({@code ==}) gives the same result. */
   record CacheKey(String query, Object source) {}
 
-  /** Renders a result. The key is null if the result must not be cached, as for secrets. */
+  /** Renders a result. The key is null if the result must not be cached. */
   R render(@Nullable CacheKey key, Supplier<T> result);
 
   /** Returns whether rendering is known to be cheap enough for an event loop. */

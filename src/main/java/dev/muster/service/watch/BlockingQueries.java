@@ -32,6 +32,7 @@ public class BlockingQueries {
   private final Vertx vertx;
   private final SharedReads reads;
   private final SharedBuilds<State> builds;
+  private final PollWorkers pollWorkers;
   private final Map<EventLoop, LoopTasks> loopTasks = new ConcurrentHashMap<>();
 
   public BlockingQueries(ReplicatedStore store, WaitingCalls waiting, Vertx vertx) {
@@ -39,9 +40,9 @@ public class BlockingQueries {
     this.waiting = waiting;
     this.vertx = vertx;
     this.reads = new SharedReads(store);
-    this.builds =
-        new SharedBuilds<>(
-            store::local, task -> Infrastructure.getDefaultWorkerPool().execute(task));
+    Executor pool = task -> Infrastructure.getDefaultWorkerPool().execute(task);
+    this.builds = new SharedBuilds<>(store::local, pool);
+    this.pollWorkers = new PollWorkers(pool);
   }
 
   /** Reads a value once. The result has a revision but no version. */
@@ -212,6 +213,10 @@ public class BlockingQueries {
                   var unused = loop.schedule(task, 0, TimeUnit.MILLISECONDS);
                 },
                 System::nanoTime));
+  }
+
+  PollWorkers pollWorkers() {
+    return pollWorkers;
   }
 
   ReplicatedStore store() {

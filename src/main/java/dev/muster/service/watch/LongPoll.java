@@ -2,7 +2,6 @@ package dev.muster.service.watch;
 
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
-import dev.muster.service.Workers;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -48,8 +47,8 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
       return BlockingQueries.evaluate(call.view(state), query::observe);
     }
 
-    Uni<Observation<T>> observeOnWorker(State state) {
-      return Workers.offload(() -> observe(state));
+    Uni<Observation<T>> observeOnWorker(BlockingQueries queries, State state) {
+      return queries.pollWorkers().run(point, () -> observe(state));
     }
 
     /** Continues after an asynchronous step, whose data a wait must not retain. */
@@ -89,7 +88,7 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
         BlockingQueries queries, State state, Observation<T> found, @Nullable Bytes known) {
       String key = found.cacheKey();
       return key == null
-          ? Workers.offload(() -> evaluate(state, found, known))
+          ? queries.pollWorkers().run(point, () -> evaluate(state, found, known))
           : queries.buildShared(
               List.of(point, key), newest -> evaluate(newest, observe(newest), known));
     }
@@ -121,7 +120,8 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
     return inline != null
         ? respondOrWait(queries, request, state, inline)
         : request.flatMap(
-            request.observeOnWorker(state), found -> respondOrWait(queries, request, state, found));
+            request.observeOnWorker(queries, state),
+            found -> respondOrWait(queries, request, state, found));
   }
 
   private static <T> Uni<Versioned<T>> respondOrWait(
@@ -205,7 +205,7 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
     if (inline != null) {
       compare(state, inline);
     } else {
-      then(request.observeOnWorker(state), found -> compare(state, found));
+      then(request.observeOnWorker(queries(), state), found -> compare(state, found));
     }
   }
 

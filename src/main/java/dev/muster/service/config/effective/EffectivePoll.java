@@ -14,9 +14,11 @@ import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.DeliveryTracker;
+import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWatches;
 import dev.muster.service.config.Renderer;
 import dev.muster.service.config.Renderer.CacheKey;
+import dev.muster.service.config.SecretAccess;
 import dev.muster.service.config.Tracking;
 import dev.muster.service.config.effective.EffectiveService.Resolved;
 import dev.muster.service.watch.Observation;
@@ -141,12 +143,15 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>> {
     return new CallerView(state, call, query, acceptsCanaries);
   }
 
-  /** Returns null if the caller must be sent a secret, which only its own search decrypts. */
+  /** Returns null if the caller must be sent a secret that the search no longer has. */
   private @Nullable Observation<Resolved<R>> reuse(CallerView caller, SharedSearch search) {
-    if (search.layers != null) {
-      return observation(caller, search, search.layers);
+    if (!search.secrets.isEmpty()) {
+      call.markSecretRevealed(); // Even "not modified" tells something about them.
     }
-    call.markSecretRevealed(); // Even "not modified" tells something about it.
+    Layers layers = search.layers();
+    if (layers != null) {
+      return observation(caller, search, layers);
+    }
     long version = search.version(caller);
     return confirm(search, version, search.fingerprint(caller))
         ? Observation.unchanged(version)
@@ -176,8 +181,9 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>> {
       return Observation.unchanged(version);
     }
     Layers own = layers.filterIgnored(caller::mayRead).dependingOn(version);
+    search.secrets.forEach(item -> SecretAccess.tryReveal(call, new ItemKey(namespace, item)));
     CacheKey key =
-        search.layers == null
+        search.layers() == null || !layers.withheld().isEmpty()
             ? null
             : new CacheKey(search.request + '\n' + version + fingerprint, caller.root());
     return Observation.of(version, () -> deliver(caller, search, own, key))

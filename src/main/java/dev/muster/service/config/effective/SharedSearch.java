@@ -28,13 +28,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a layer search, for all callers that have the same query, canaries and rights. It
- * holds until one of its own names changes, and keeps no text of a secret. Thread-safe.
+ * holds until one of its own names changes. Thread-safe.
  */
 final class SharedSearch {
-  /**
-   * Null if one of them is secret. A caller that needs the values must then decrypt them itself.
-   */
-  final @Nullable Layers layers;
+  private volatile @Nullable Layers layers;
+
+  /** The secret items that the search has asked to reveal. */
+  final List<String> secrets;
 
   final ItemWatches.Names names;
   final String request;
@@ -61,7 +61,8 @@ final class SharedSearch {
 
   SharedSearch(CallerView searcher, Layers found, ItemWatches watches) {
     String namespace = searcher.query.client().namespace();
-    layers = searcher.secrets.isEmpty() ? found : null;
+    layers = found;
+    secrets = List.copyOf(searcher.secrets);
     request = searcher.query.cacheKey();
     names =
         watches.items(
@@ -94,6 +95,16 @@ final class SharedSearch {
     return Stream.concat(
         stems.stream(),
         profiles.stream().flatMap(profile -> stems.stream().map(stem -> stem + "-" + profile)));
+  }
+
+  /** Returns null after {@link #forgetLayers}. A caller that needs the values must then search. */
+  @Nullable Layers layers() {
+    return layers;
+  }
+
+  /** Drops the values. The search can still confirm that a caller's configuration is current. */
+  void forgetLayers() {
+    layers = null;
   }
 
   boolean isOutdated() {

@@ -6,6 +6,9 @@ import dev.muster.config.effective.layer.Layers;
 import dev.muster.service.config.ItemWatches;
 import dev.muster.store.memory.Heap;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +26,11 @@ final class SharedSearches {
     }
   }
 
+  /** Long enough for a change to reach a fleet. */
+  private static final long SECRETS_KEPT_SECONDS = 10;
+
   private final ItemWatches watches;
+  private final Executor afterDeliveries;
 
   /** The values are soft, because they keep parsed items that their own cache may have dropped. */
   private final Cache<Key, List<SharedSearch>> searches =
@@ -39,7 +46,19 @@ final class SharedSearches {
           .build();
 
   SharedSearches(ItemWatches watches) {
+    this(
+        watches,
+        CompletableFuture.delayedExecutor(SECRETS_KEPT_SECONDS, TimeUnit.SECONDS, Runnable::run));
+  }
+
+  /**
+   * Creates an empty cache.
+   *
+   * @param afterDeliveries runs a task once a search's secrets have been kept for long enough
+   */
+  SharedSearches(ItemWatches watches, Executor afterDeliveries) {
     this.watches = watches;
+    this.afterDeliveries = afterDeliveries;
   }
 
   /** Returns a search that the caller may use in place of its own, or null. */
@@ -53,6 +72,9 @@ final class SharedSearches {
   /** Returns a caller's finished search, and shares it unless it lacks a secret. */
   SharedSearch add(CallerView searcher, Layers layers) {
     var search = new SharedSearch(searcher, layers, watches);
+    if (!search.secrets.isEmpty()) {
+      afterDeliveries.execute(search::forgetLayers);
+    }
     if (layers.withheld().isEmpty()) {
       searches
           .asMap()

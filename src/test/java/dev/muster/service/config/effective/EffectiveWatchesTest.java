@@ -6,6 +6,7 @@ import static dev.muster.service.config.effective.WatchFixture.plan;
 import static dev.muster.service.config.effective.WatchFixture.yaml;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -58,6 +59,7 @@ class EffectiveWatchesTest {
           "lib/deep/pool.yml");
 
   private final WatchFixture world = new WatchFixture();
+  private boolean expiresAtOnce;
 
   @AfterEach
   void close() {
@@ -78,6 +80,7 @@ class EffectiveWatchesTest {
   /** In this history, a client's own search for a secret is newer than the shared one. */
   @Test
   void aClientWithASecretIsNotSentTheSameConfigurationForever() {
+    expiresAtOnce = true;
     runHistory(75, world::startNode);
   }
 
@@ -117,7 +120,7 @@ class EffectiveWatchesTest {
     try (var silent = new LocalStore()) {
       assertThrows(
           AssertionError.class,
-          () -> runHistory(1, () -> new SharedSearches(new ItemWatches(silent))));
+          () -> runHistory(1, () -> new SharedSearches(new ItemWatches(silent), Runnable::run)));
     }
   }
 
@@ -135,6 +138,9 @@ class EffectiveWatchesTest {
         nodes.set(random.nextInt(2), newNode.get());
       }
       for (Client client : clients) {
+        if (expiresAtOnce || (step + clients.indexOf(client)) % 20 == 0) {
+          world.expireSecrets();
+        }
         Served expected = client.evaluateFully();
         switch (random.nextInt(12)) {
           case 0, 1, 2 -> {
@@ -279,14 +285,37 @@ class EffectiveWatchesTest {
   }
 
   @Test
-  void aSharedSearchKeepsNoSecretAndServesNoCallerWithoutTheRight() {
+  void aChangeIsDecryptedOnceAndThenForgotten() {
+    world.put("application.yml", "password: a", true);
+    SharedSearches node = world.startNode();
+    List<Client> clients =
+        IntStream.range(0, 10)
+            .mapToObj(i -> world.new Client("c" + i, "cart", true, node))
+            .toList();
+    world.put("application.yml", "password: hunter2", true);
+    world.searches = 0;
+    clients.forEach(Client::catchUp);
+    assertEquals(2, world.searches, "a secret moves the one search to a worker");
+    assertTrue(clients.stream().allMatch(each -> each.outcome().contains("hunter2")));
+
+    world.expireSecrets();
+    assertNull(node.find(viewOf(clients.get(0))).layers());
+    assertTrue(world.new Client("late", "cart", true, node).outcome().contains("hunter2"));
+    assertNull(node.find(viewOf(clients.get(0))).layers());
+  }
+
+  private CallerView viewOf(Client client) {
+    return new CallerView(
+        world.store.local(), client.call, new AppQuery(client.spec, false, false), true);
+  }
+
+  @Test
+  void aSharedSecretServesNoCallerWithoutTheRight() {
     world.put("application.yml", "password: hunter2", true);
     Client client = world.new Client("c", "cart", true, world.startNode());
-    var caller =
-        new CallerView(
-            world.store.local(), client.call, new AppQuery(client.spec, false, false), true);
+    CallerView caller = viewOf(client);
     assertTrue(client.outcome().contains("hunter2"));
-    assertNull(client.node.find(caller).layers);
+    assertNotNull(client.node.find(caller).layers());
 
     client.grant(Verb.READ);
     assertNull(client.node.find(caller));

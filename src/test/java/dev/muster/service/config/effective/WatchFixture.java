@@ -42,6 +42,7 @@ import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
 import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.replicated.write.WriteQueues;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,6 +59,7 @@ final class WatchFixture implements AutoCloseable {
   final Secrets secrets = new Secrets(TestMasterKeys.of("a"));
   final DirectChanges items = new DirectChanges(store, secrets).withRevealPermission();
   final RolloutWriter rollouts = new RolloutWriter(store, secrets);
+  final List<Runnable> secretExpiries = new ArrayList<>();
   int searches;
   int evaluations;
 
@@ -83,7 +85,13 @@ final class WatchFixture implements AutoCloseable {
 
   /** Returns the memory of a node that has just started. */
   SharedSearches startNode() {
-    return new SharedSearches(new ItemWatches(store));
+    return new SharedSearches(new ItemWatches(store), secretExpiries::add);
+  }
+
+  /** Lets the time pass for which the nodes keep decrypted layers. */
+  void expireSecrets() {
+    secretExpiries.forEach(Runnable::run);
+    secretExpiries.clear();
   }
 
   static Content yaml(String text) {
