@@ -7,12 +7,11 @@
   <parent>
     <groupId>dev.muster</groupId>
     <artifactId>muster-parent</artifactId>
-    <version>0.9.0</version>
+    <version>${revision}</version>
     <relativePath>parent/pom.xml</relativePath>
   </parent>
 
   <artifactId>muster</artifactId>
-  <version>0.9.0</version>
   <name>Muster</name>
   <description>Configuration and service-discovery center on a Raft-replicated tree</description>
 
@@ -434,6 +433,15 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>src/main/filtered</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>io.quarkus</groupId>

@@ -2,7 +2,7 @@
 name: muster
 
 x-node: &node
-  image: &image ${MUSTER_IMAGE:-muster:0.9.0}
+  image: &image ${MUSTER_IMAGE:-muster:0.10.0}
   depends_on:
     setup: {condition: service_completed_successfully}
   # A node that has had TLS never falls back to plain text: without its credentials, it does not start.

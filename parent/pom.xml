@@ -7,7 +7,7 @@
   <!-- Build settings of every module. It is published with the clients, so it has no dependencies and imports no BOM. -->
   <groupId>dev.muster</groupId>
   <artifactId>muster-parent</artifactId>
-  <version>0.9.0</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Muster parent</name>
   <licenses>
@@ -18,6 +18,9 @@
   </licenses>
 
   <properties>
+    <!-- The version of every module. Change it with ./set-version. -->
+    <revision>0.10.0</revision>
+
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -162,6 +165,24 @@
                 </requirePluginVersions>
               </rules>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Puts the version into the POMs that are installed or deployed. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>

@@ -33,8 +33,8 @@ jobs:
         id: names
         run: |
           version=${GITHUB_REF_NAME#v}
-          if ! grep -qxF "  <version>$version</version>" pom.xml || ! grep -qxF "## $version" CHANGELOG.md; then
-            echo "::error::pom.xml and CHANGELOG.md must have the tag's version, $version."
+          if ! grep -qF "<revision>$version</revision>" parent/pom.xml || ! grep -qxF "## $version" CHANGELOG.md; then
+            echo "::error::parent/pom.xml and CHANGELOG.md must have the tag's version, $version."
             exit 1
           fi
           echo "version=$version" >>"$GITHUB_OUTPUT"

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.muster</groupId>
     <artifactId>muster-parent</artifactId>
-    <version>0.9.0</version>
+    <version>${revision}</version>
     <relativePath>../../parent/pom.xml</relativePath>
   </parent>
 
@@ -53,7 +53,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <client.version>${project.version}</client.version>
             <jdk.net.hosts.file>${project.basedir}/src/test/hosts</jdk.net.hosts.file>
             <!-- As on two cores, where the JDK starts a thread for each asynchronous task. -->
             <java.util.concurrent.ForkJoinPool.common.parallelism>1</java.util.concurrent.ForkJoinPool.common.parallelism>
@@ -66,6 +65,7 @@
           <!-- The tests mostly wait, so two JVMs save time. -->
           <forkCount>2</forkCount>
           <systemPropertyVariables>
+            <client.version>${project.version}</client.version>
             <muster.jar>${muster.jar}</muster.jar>
             <!-- The leading 0 stops Maven from resolving the lone placeholder to null. -->
             <test.fork>0${surefire.forkNumber}</test.fork>

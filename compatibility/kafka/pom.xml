@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.muster</groupId>
     <artifactId>muster-compatibility</artifactId>
-    <version>0.9.0</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>muster-compatibility-kafka</artifactId>

@@ -28008,7 +28008,7 @@ security:
 - bearer: []
 info:
   title: Muster
-  version: 0.9.0
+  version: 0.10.0
   description: Configuration and service discovery on one replicated tree
   license:
     name: Apache-2.0

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.muster.examples</groupId>
     <artifactId>muster-examples</artifactId>
-    <version>0.9.0</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>cart</artifactId>

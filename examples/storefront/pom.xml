@@ -8,7 +8,7 @@
   <parent>
     <groupId>dev.muster</groupId>
     <artifactId>muster-parent</artifactId>
-    <version>0.9.0</version>
+    <version>${revision}</version>
     <relativePath>../../parent/pom.xml</relativePath>
   </parent>
 
@@ -46,7 +46,7 @@
     <dependency>
       <groupId>dev.muster</groupId>
       <artifactId>muster-spring-boot-starter</artifactId>
-      <version>0.9.0</version>
+      <version>0.10.0</version>
     </dependency>
   </dependencies>
 

@@ -16,4 +16,4 @@ labels:
     includeTemplates: true
 images:
   - name: muster
-    newTag: "0.9.0"
+    newTag: "0.10.0"

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.muster</groupId>
     <artifactId>muster-spring-boot-parent</artifactId>
-    <version>0.9.0</version>
+    <version>${revision}</version>
   </parent>
 
   <!-- A module of its own, because gateways and a database would change every other test application. -->

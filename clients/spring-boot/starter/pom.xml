@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.muster</groupId>
     <artifactId>muster-spring-boot-parent</artifactId>
-    <version>0.9.0</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>muster-spring-boot-starter</artifactId>

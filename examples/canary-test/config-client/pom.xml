@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.muster</groupId>
     <artifactId>muster-parent</artifactId>
-    <version>0.9.0</version>
+    <version>${revision}</version>
     <relativePath>../../../parent/pom.xml</relativePath>
   </parent>
 

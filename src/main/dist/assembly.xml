@@ -40,6 +40,7 @@
       </includes>
       <excludes>
         <exclude>**/target/**</exclude>
+        <exclude>**/.flattened-pom.xml</exclude>
       </excludes>
     </fileSet>
     <fileSet>

@@ -38,15 +38,17 @@ final class ApiRound {
 
   private final FleetServer server;
   private final Fleet fleet;
+  private final HeartbeatProbe probe;
   private final RoundScript script;
   private final Map<String, Route> routes = new TreeMap<>();
   private final List<Timing> timings = new ArrayList<>();
   private final Set<String> called = new TreeSet<>();
   private final List<String> refused = new ArrayList<>();
 
-  ApiRound(FleetServer server, Fleet fleet, int number) throws IOException {
+  ApiRound(FleetServer server, Fleet fleet, HeartbeatProbe probe, int number) throws IOException {
     this.server = server;
     this.fleet = fleet;
+    this.probe = probe;
     script = new RoundScript("breadth.txt", Integer.toString(number));
     for (var path : new YAMLMapper().readTree(DOCUMENT.toFile()).get("paths").properties()) {
       for (var method : path.getValue().properties()) {
@@ -140,7 +142,7 @@ final class ApiRound {
     String target = script.expand(template + (cells[1].isEmpty() ? "" : "?" + cells[1]));
     byte[] body = body(route, cells[2]);
 
-    fleet.takeSlowestRenewalMillis();
+    probe.takeSlowestMillis();
     long startNanos = System.nanoTime();
     var response = exchange(route.method, target, route.type, body);
     double millis = (System.nanoTime() - startNanos) / 1e6;
@@ -157,8 +159,7 @@ final class ApiRound {
       Thread.sleep(2_000); // The deliveries would slow down the next lines.
       fleet.await("all have reported", SimulatedProcess::isSettled);
     }
-    timings.add(
-        new Timing(line, concernsOne(route, line), millis, fleet.takeSlowestRenewalMillis()));
+    timings.add(new Timing(line, concernsOne(route, line), millis, probe.takeSlowestMillis()));
   }
 
   private static boolean concernsOne(Route route, String line) {

@@ -10,6 +10,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -55,13 +57,14 @@ public final class BreadthBench implements AutoCloseable {
         var large = new BreadthBench(directory.resolve("large"), tls)) {
       small.start(100);
       large.start(1_000);
-      List<String> unmeasured = List.of();
+      Supplier<Stream<String>> unmeasured = Stream::of;
       for (int round = 0; round < WARM_ROUNDS + Integer.getInteger("bench.rounds", 5); round++) {
         small.run(round);
         unmeasured = large.run(round);
       }
       print(small, large);
-      Benchmarks.print("%nNot measured:%n  %s", String.join("\n  ", unmeasured));
+      Benchmarks.print(
+          "%nNot measured:%n  %s", unmeasured.get().collect(Collectors.joining("\n  ")));
     }
     Benchmarks.delete(directory); // A failed run keeps the logs.
   }
@@ -78,17 +81,20 @@ public final class BreadthBench implements AutoCloseable {
   }
 
   /** Runs a round, and returns the operations that it has not measured. */
-  private List<String> run(int number) throws IOException, InterruptedException {
-    var round = new ApiRound(server, fleet, number);
-    var commands =
-        new CommandRound(server, fleet, number, Files.createTempDirectory(directory, "round-"));
-    List<Timing> measured = new ArrayList<>(round.run());
-    measured.addAll(commands.run());
-    if (number >= WARM_ROUNDS) {
-      measured.forEach(
-          each -> timings.computeIfAbsent(each.step(), first -> new ArrayList<>()).add(each));
+  private Supplier<Stream<String>> run(int number) throws Exception {
+    try (var probe = new HeartbeatProbe(server)) {
+      var requests = new ApiRound(server, fleet, probe, number);
+      var commands =
+          new CommandRound(server, probe, number, Files.createTempDirectory(directory, "round-"));
+      List<Timing> measured = new ArrayList<>(requests.run());
+      measured.addAll(commands.run());
+      probe.requireSuccess();
+      if (number >= WARM_ROUNDS) {
+        measured.forEach(
+            each -> timings.computeIfAbsent(each.step(), first -> new ArrayList<>()).add(each));
+      }
+      return () -> Stream.concat(requests.unmeasured().stream(), commands.unmeasured().stream());
     }
-    return Stream.concat(round.unmeasured().stream(), commands.unmeasured().stream()).toList();
   }
 
   private static void print(BreadthBench small, BreadthBench large) {

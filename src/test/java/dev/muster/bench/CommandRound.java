@@ -19,15 +19,16 @@ import java.util.stream.Stream;
 /** Runs the commands of {@code commands.txt} once, and times each without the start of a JVM. */
 final class CommandRound {
   private final FleetServer server;
-  private final Fleet fleet;
+  private final HeartbeatProbe probe;
   private final RoundScript script;
   private final List<String> refused = new ArrayList<>();
 
   private record Run(int exitCode, String out, String err) {}
 
-  CommandRound(FleetServer server, Fleet fleet, int number, Path directory) throws IOException {
+  CommandRound(FleetServer server, HeartbeatProbe probe, int number, Path directory)
+      throws IOException {
     this.server = server;
-    this.fleet = fleet;
+    this.probe = probe;
     script = new RoundScript("commands.txt", "c" + number);
     script.set("dir", directory.toString());
     Files.writeString(directory.resolve("a.properties"), "a=1\nb=" + number);
@@ -41,7 +42,7 @@ final class CommandRound {
     List<Timing> timings = new ArrayList<>();
     for (String line : script.lines) {
       String[] cells = line.split(" \\| ", 2);
-      fleet.takeSlowestRenewalMillis();
+      probe.takeSlowestMillis();
       long startNanos = System.nanoTime();
       Run run = execute(script.expand(cells[0]));
       double millis = (System.nanoTime() - startNanos) / 1e6;
@@ -53,9 +54,8 @@ final class CommandRound {
       if (cells.length > 1) {
         script.capture(cells[1], new ObjectMapper().readTree(run.out));
       }
-      boolean concernsOne = line.matches(".*(app-7|\\{item}|\\{number}).*");
-      timings.add(
-          new Timing("muster " + line, concernsOne, millis, fleet.takeSlowestRenewalMillis()));
+      boolean concernsOne = line.matches(".*(app-7|\\{item}|\\{number}|\\{revision}).*");
+      timings.add(new Timing("muster " + line, concernsOne, millis, probe.takeSlowestMillis()));
     }
     server.send("DELETE", script.expand("/api/v1/namespaces/{other}?force=true"), "").expect(200);
     return timings;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the Java client's own connection and failover code on the fleet's event loop. */
 final class JavaClientTransport implements Timer {
-  static final String USER_AGENT = "User-Agent: muster-java/0.9.0\r\n";
+  static final String USER_AGENT = "User-Agent: muster-java/unknown\r\n";
 
   final Connections connections;
   private final SimulatedProcess process;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.muster.store.codec.Version;
 import io.fabric8.certmanager.api.model.v1.Certificate;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -137,9 +138,7 @@ class HelmChartTest {
 
   @Test
   void defaultImageIsThisVersion() throws Exception {
-    String version =
-        Files.readString(Path.of("pom.xml"))
-            .replaceFirst("(?s).*?<version>([\\d.]+)(-SNAPSHOT)?</version>.*", "$1");
+    String version = Version.CURRENT;
     JsonNode chart = new YAMLMapper().readTree(Path.of(CHART, "Chart.yaml").toFile());
     assertEquals(version, chart.path("version").asText());
     assertEquals("muster:" + version, render("muster", "muster", "").container().getImage());
@@ -234,7 +233,7 @@ class HelmChartTest {
         """
         StatefulSet/config/spec/selector/matchLabels/app.kubernetes.io/name="registry"
         StatefulSet/config/spec/template/metadata/labels/team="platform"
-        POD/containers/muster/image="muster:0.9.0@%s"
+        POD/containers/muster/image="muster:%s@%s"
         POD/containers/muster/livenessProbe/tcpSocket/port="http"
         POD/containers/muster/readinessProbe/httpGet/path="/q/health/ready"
         POD/containers/muster/readinessProbe/periodSeconds=1
@@ -261,7 +260,7 @@ class HelmChartTest {
         HTTPRoute/config/spec/rules/0/timeouts/request="0s"
         ServiceMonitor/config/spec/endpoints/0/relabelings/0/replacement="muster-config"
         """
-            .formatted(digest));
+            .formatted(Version.CURRENT, digest));
     assertEquals(
         List.of(),
         matching(

@@ -1,9 +1,12 @@
 package dev.muster.store.codec;
 
-/** The product version. A test checks it against {@code pom.xml}. */
+import java.util.ResourceBundle;
+
+/** The product version, which the build takes from {@code parent/pom.xml}. */
 public final class Version {
   /** Recorded in every entry and snapshot that this node writes. */
-  public static final String CURRENT = "0.9.0";
+  public static final String CURRENT =
+      ResourceBundle.getBundle("dev.muster.store.codec.version").getString("version");
 
   private Version() {}
 }

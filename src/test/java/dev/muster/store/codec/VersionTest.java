@@ -13,8 +13,9 @@ class VersionTest {
     var pom =
         DocumentBuilderFactory.newInstance()
             .newDocumentBuilder()
-            .parse(Path.of("pom.xml").toFile());
+            .parse(Path.of("parent", "pom.xml").toFile());
     assertEquals(
-        XPathFactory.newInstance().newXPath().evaluate("/project/version", pom), Version.CURRENT);
+        XPathFactory.newInstance().newXPath().evaluate("/project/properties/revision", pom),
+        Version.CURRENT);
   }
 }

@@ -14,18 +14,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class ClientNameTest {
   @Test
-  void sendsLibraryVersionAsUserAgent() throws Exception {
-    try (FakeServer server = new FakeServer();
-        Muster client = Muster.builder().server(server.uri()).build()) {
-      server.always(FakeServer.json(200, 12, "{\"service\":\"cart\",\"instances\":[]}"));
-      client.instances("cart");
-      assertEquals(
-          "muster-java/" + System.getProperty("client.version"),
-          server.awaitRequest(0).header("User-Agent"));
-    }
-  }
-
-  @Test
   void watchConfirmsRevisionUnderClientName() throws Exception {
     try (FakeServer server = new FakeServer();
         Muster client =

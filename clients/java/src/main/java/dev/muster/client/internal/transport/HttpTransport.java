@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends one request to one server asynchronously, trying each address of its name. */
 public final class HttpTransport {
   public static final int RESPONSE_BYTES_MAX = 32 << 20;
-  private static final String USER_AGENT = "muster-java/0.9.0";
+  private static final String USER_AGENT = "muster-java/" + ClientVersion.read();
 
   private final HttpClients clients;
   private final ServerAddresses addresses = new ServerAddresses();
