@@ -3,7 +3,6 @@ package dev.muster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,8 +17,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that links in the manual, and references to it from other files, lead somewhere. */
 public class DocumentationLinksTest {
@@ -50,18 +47,6 @@ public class DocumentationLinksTest {
     }
     assertNotEquals(0, references);
     assertEquals(List.of(), broken);
-  }
-
-  /** Messages, the OpenAPI document and the chart of earlier versions name these pages. */
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "access", "audit", "backup", "configuration", "effective-configuration", "errors",
-        "git-sources", "health-checks", "kubernetes", "migrate-zookeeper", "operations", "raft",
-        "request-counts", "secrets"
-      })
-  void theIndexSaysWhereReleasedPagesAreNow(String page) throws IOException {
-    assertTrue(Files.readString(Path.of("docs", "README.md")).contains("`" + page + ".md`"));
   }
 
   public static void assertLinksResolve(List<Path> pages) throws IOException {

@@ -11,6 +11,7 @@ import dev.muster.access.permission.Address;
 import dev.muster.access.permission.ResourceAddresses;
 import dev.muster.cluster.Await;
 import dev.muster.protocol.http.HttpCalls;
+import dev.muster.protocol.rest.binding.Endpoint;
 import dev.muster.protocol.rest.binding.Endpoints;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.service.Action;
@@ -28,12 +29,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -44,12 +42,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Calls every endpoint without permissions, and checks the permission and audit tables in the docs
- * against what each service required. Run it with {@code -Ddocs.update} to rewrite them.
+ * Calls every endpoint without permissions, and checks the tables of endpoints in the docs against
+ * what each service required. Run it with {@code -Ddocs.update} to rewrite them.
  */
 @QuarkusTest
 @TestProfile(TokensOnly.class)
 class EndpointPolicyTest {
+  private static final String NAMESPACE = "/namespaces/{namespace}";
   private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
 
   /** The query string, JSON body or both that each operation needs to pass validation. */
@@ -229,55 +228,62 @@ class EndpointPolicyTest {
 
   @Test
   void everyEndpointEnforcesItsDocumentedPolicy() throws IOException {
-    Map<String, Map<String, Set<String>>> permissions = new TreeMap<>();
-    Map<String, String> audited = new TreeMap<>();
-    Map<String, String> auditedIfDenied = new TreeMap<>();
-    assertAll(
-        endpoints.all().stream()
-            .map(
-                endpoint ->
-                    () -> {
-                      String method = endpoint.httpMethod();
-                      String path = endpoint.template().replaceAll("^/api/v1|:[^}]*", "");
-                      String sample =
-                          SAMPLES.getOrDefault(
-                              endpoint.method().getAnnotation(Operation.class).operationId(), "");
-                      if (!path.matches("/access/(session|sign-on)")) {
-                        assertEquals(401, send(null, method, path, sample).statusCode(), path);
-                      }
-                      ServiceOperation operation = call(method, path, sample);
-                      Action action = operation.action();
-                      permissions
-                          .computeIfAbsent(path, key -> new TreeMap<>())
-                          .computeIfAbsent(requires(operation), key -> new TreeSet<>())
-                          .add(method);
-                      // Single sign-on is audited when it completes, which SingleSignOnTest checks.
-                      boolean always = action.isAlwaysAudited() || action == Action.SSO_STEP;
-                      if (always || !method.equals("GET")) {
-                        assertEquals(
-                            action, endpoint.method().getAnnotation(Performs.class).value(), path);
-                        (always ? audited : auditedIfDenied)
-                            .put(
-                                path + method,
-                                "| `%s %s` | `%s` |".formatted(method, path, action.auditName()));
-                      }
-                    }));
-    List<String> rows = new ArrayList<>();
-    permissions.forEach(
+    // The audit action of each method, by path and required permissions.
+    Map<String, Map<String, Map<String, String>>> policies = new TreeMap<>();
+    assertAll(endpoints.all().stream().map(endpoint -> () -> check(endpoint, policies)));
+    List<String> general = new ArrayList<>();
+    List<String> inNamespace = new ArrayList<>();
+    policies.forEach(
         (path, groups) ->
             groups.forEach(
-                (required, methods) ->
-                    rows.add(
-                        "| `%s %s` | %s |".formatted(String.join(", ", methods), path, required))));
-    assertTable("Requires", rows);
-    assertTable("Action", audited.values());
-    assertTable("Action if denied", auditedIfDenied.values());
+                (required, actions) -> {
+                  String row = row(path, required, actions);
+                  if (path.startsWith(NAMESPACE + "/")) {
+                    inNamespace.add(row.replace(NAMESPACE + "/", ""));
+                  } else {
+                    general.add(row);
+                  }
+                }));
+    assertTable("Endpoint", general);
+    assertTable("Endpoint in a namespace", inNamespace);
   }
 
-  private static void assertTable(String column, Collection<String> rows) throws IOException {
+  private void check(Endpoint endpoint, Map<String, Map<String, Map<String, String>>> policies) {
+    String method = endpoint.httpMethod();
+    String path = endpoint.template().replaceAll("^/api/v1|:[^}]*", "");
+    String sample =
+        SAMPLES.getOrDefault(endpoint.method().getAnnotation(Operation.class).operationId(), "");
+    if (!path.matches("/access/(session|sign-on)")) {
+      assertEquals(401, send(null, method, path, sample).statusCode(), path);
+    }
+    ServiceOperation operation = call(method, path, sample);
+    Action action = operation.action();
+    // Single sign-on is audited when it completes, which SingleSignOnTest checks.
+    boolean always = action.isAlwaysAudited() || action == Action.SSO_STEP;
+    String audited = "";
+    if (always || !method.equals("GET")) {
+      assertEquals(action, endpoint.method().getAnnotation(Performs.class).value(), path);
+      audited = (always ? "`%s`" : "(`%s`)").formatted(action.auditName());
+    }
+    policies
+        .computeIfAbsent(path, key -> new TreeMap<>())
+        .computeIfAbsent(requires(operation), key -> new TreeMap<>())
+        .put(method, audited);
+  }
+
+  private static String row(String path, String required, Map<String, String> actions) {
+    return "| `%s %s` | %s | %s |"
+        .formatted(
+            String.join(", ", actions.keySet()),
+            path,
+            required.replace(" on `" + path + "`", ""),
+            actions.values().stream().filter(each -> !each.isEmpty()).collect(joining(", ")));
+  }
+
+  private static void assertTable(String heading, List<String> rows) throws IOException {
     Path file = Path.of("docs/reference/permissions.md");
     List<String> lines = new ArrayList<>(Files.readAllLines(file));
-    int start = lines.indexOf("| Endpoint | " + column + " |") + 2;
+    int start = lines.indexOf("| " + heading + " | Requires | Audit action |") + 2;
     List<String> table =
         lines.subList(
             start,

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -74,13 +75,25 @@ class WhoGetsTrafficTest {
     String expected =
         page.replaceFirst(
             "(?m)^\\| State \\|.*\n(\\|.*\n)*",
-            Matcher.quoteReplacement(String.join("\n", table) + "\n"));
+            Matcher.quoteReplacement(String.join("\n", mergeEqualStates(table)) + "\n"));
     if (System.getProperty("docs.update") != null) {
       Files.writeString(REFERENCE, expected);
     }
     assertTrue(expected.contains(table.get(0)), "the reference has no table of states");
     assertEquals(expected, Files.readString(REFERENCE));
     assertEquals(CHANGES, differences(Files.readAllLines(RELEASED), table));
+  }
+
+  /** Gives one row to the states that all readers treat alike. */
+  private static List<String> mergeEqualStates(List<String> table) {
+    Map<List<String>, String> states = new LinkedHashMap<>();
+    for (String row : table.subList(2, table.size())) {
+      List<String> cells = cells(row);
+      states.merge(cells.subList(1, cells.size()), cells.get(0), (a, b) -> a + "<br>" + b);
+    }
+    List<String> merged = new ArrayList<>(table.subList(0, 2));
+    states.forEach((cells, names) -> merged.add(row(names, cells)));
+    return merged;
   }
 
   private static String differences(List<String> released, List<String> table) {

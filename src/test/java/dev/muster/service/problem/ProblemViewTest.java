@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -70,21 +69,22 @@ class ProblemViewTest {
         Stream.of(ProblemKind.values())
             .map(kind -> kind.at("NAMESPACE", "NAME", "…").ofChange(List.of("ITEM"), 0))
             .toList();
-    String rows =
-        view.list(all, true).problems().stream()
-            .map(
-                at ->
-                    "| `%s` | %s | %s | `%s` | %s | %s |\n"
-                        .formatted(
-                            at.kind(),
-                            at.harm(),
-                            at.severity(),
-                            at.check(),
-                            at.summary(),
-                            at.remedy()))
-            .collect(Collectors.joining());
+    StringBuilder tables = new StringBuilder();
+    String heading = "";
+    for (var problem : view.list(all, true).problems()) {
+      String next = "Harm `%s`, severity `%s`".formatted(problem.harm(), problem.severity());
+      if (!next.equals(heading)) {
+        heading = next;
+        tables.append(
+            "\n## %s\n\n| Kind | Check | Summary | Remedy |\n|---|---|---|---|\n"
+                .formatted(heading));
+      }
+      tables.append(
+          "| `%s` | `%s` | %s | %s |\n"
+              .formatted(problem.kind(), problem.check(), problem.summary(), problem.remedy()));
+    }
     Path page = Path.of("docs/reference/problems.md");
-    String expected = Files.readString(page).replaceFirst("(?s)(?<=---\\|\n).*", "") + rows;
+    String expected = Files.readString(page).replaceFirst("(?s)\n## .*", "") + tables;
     if (System.getProperty("docs.update") != null) {
       Files.writeString(page, expected);
     }
