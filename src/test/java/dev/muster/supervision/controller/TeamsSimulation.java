@@ -45,7 +45,10 @@ final class TeamsSimulation implements AutoCloseable {
   private static final Pattern RESTART_REQUEST =
       Pattern.compile("[Rr]estart (?:[a-z ]+ of|[^:]+ until then\\.) (app\\d+)");
 
-  /** How long each good commit has taken, as a multiple of the plan's duration. */
+  /**
+   * How long each good commit has taken, as a multiple of the plan's duration. A team's commit does
+   * not age while a bad shared value is published, because its application may be unable to start.
+   */
   final List<Double> teamDurations = new ArrayList<>();
 
   final List<Double> sharedDurations = new ArrayList<>();
@@ -64,7 +67,11 @@ final class TeamsSimulation implements AutoCloseable {
   private final SimulatedSource source;
   private final Map<String, File> files = new TreeMap<>();
   private final Set<List<Bytes>> inGit = new HashSet<>();
+  private final Set<Bytes> badContents = new HashSet<>();
   private long checkedRevision;
+
+  /** For how long bad values of the shared file have been published. */
+  long sharedBadMillis;
 
   /** A file in Git, with its commits that are not published yet. */
   private final class File {
@@ -83,6 +90,11 @@ final class TeamsSimulation implements AutoCloseable {
       this.name = name;
       this.owner = owner;
       this.head = published(name);
+    }
+
+    /** Returns the clock by which this file's commits age. */
+    long clockMillis() {
+      return fleet.now() - (owner == null ? 0 : sharedBadMillis);
     }
 
     boolean isBad() {
@@ -115,7 +127,11 @@ final class TeamsSimulation implements AutoCloseable {
       assertTrue(
           fleet.now() < start + 24 * HOUR,
           () -> "Still pending: " + source.pending() + fleet.outcome());
+      long before = fleet.now();
       world.tick(false);
+      if (badContents.contains(published(SHARED))) {
+        sharedBadMillis += fleet.now() - before;
+      }
       fleet.takeEvents();
       source.syncIfNeeded();
       checkPublications();
@@ -144,8 +160,10 @@ final class TeamsSimulation implements AutoCloseable {
     file.effect = effect;
     file.actedMillis = fleet.now();
     file.unheldMillis = fleet.now();
-    if (!file.isBad()) {
-      file.pending.add(Map.entry(file.head, fleet.now()));
+    if (file.isBad()) {
+      badContents.add(file.head);
+    } else {
+      file.pending.add(Map.entry(file.head, file.clockMillis()));
     }
     files.values().forEach(own -> inGit.add(List.of(files.get(SHARED).head, own.head)));
     source.commit(file.name, content);
@@ -166,7 +184,7 @@ final class TeamsSimulation implements AutoCloseable {
         arrived.forEach(
             commit ->
                 (file.owner == null ? sharedDurations : teamDurations)
-                    .add((double) (fleet.now() - commit.getValue()) / planMillis));
+                    .add((double) (file.clockMillis() - commit.getValue()) / planMillis));
         arrived.clear();
       }
     }

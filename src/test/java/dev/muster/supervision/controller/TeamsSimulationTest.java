@@ -39,15 +39,18 @@ class TeamsSimulationTest {
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void teamsDoNotWaitForEachOther() {
     try (var simulation = new TeamsSimulation(SEED, PLAN, true)) {
-      for (int day = DAYS; day > 0; day--) {
-        simulation.runDay();
-      }
-      String score = score(simulation);
-      assertEquals(Set.of(), simulation.heldUp);
-      assertEquals(List.of(), simulation.untriedMixes);
-      assertTrue(percentile(simulation.teamDurations, 50) <= TEAMS_MEDIAN_MAX, score);
-      assertTrue(percentile(simulation.teamDurations, 95) <= TEAMS_PERCENTILE_95_MAX, score);
-      assertTrue(percentile(simulation.sharedDurations, 50) <= SHARED_MEDIAN_MAX, score);
+      runWithinLimits(simulation, DAYS);
+    }
+  }
+
+  /** With this seed, {@code untried=publish} publishes a value with which no process can start. */
+  @Test
+  @Tag("release")
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void teamsGoOnOnceABadSharedValueIsCorrected() {
+    try (var simulation = new TeamsSimulation(4108, PLAN, true)) {
+      runWithinLimits(simulation, 2);
+      assertTrue(simulation.sharedBadMillis > 60 * HostileWorld.MINUTE);
     }
   }
 
@@ -62,12 +65,26 @@ class TeamsSimulationTest {
     }
   }
 
+  private static void runWithinLimits(TeamsSimulation simulation, int days) {
+    for (int day = 0; day < days; day++) {
+      simulation.runDay();
+    }
+    String score = score(simulation);
+    assertEquals(Set.of(), simulation.heldUp);
+    assertEquals(List.of(), simulation.untriedMixes);
+    assertTrue(percentile(simulation.teamDurations, 50) <= TEAMS_MEDIAN_MAX, score);
+    assertTrue(percentile(simulation.teamDurations, 95) <= TEAMS_PERCENTILE_95_MAX, score);
+    assertTrue(percentile(simulation.sharedDurations, 50) <= SHARED_MEDIAN_MAX, score);
+  }
+
   private static String score(TeamsSimulation simulation) {
     String score =
         "Teams: "
             + describe(simulation.teamDurations)
             + ". Shared file: "
-            + describe(simulation.sharedDurations);
+            + describe(simulation.sharedDurations)
+            + ". Minutes with a bad shared value: "
+            + simulation.sharedBadMillis / HostileWorld.MINUTE;
     System.out.println(score);
     return score;
   }
