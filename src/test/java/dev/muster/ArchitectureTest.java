@@ -90,11 +90,12 @@ class ArchitectureTest {
       error
       concurrent
       file
+      version
       certificate
       store.core
       store.hash
       store.memory
-      store.codec store.core store.hash
+      store.codec store.core store.hash version
       store.namespace store.core
       store.watch store.core store.memory store.namespace
       store.replicated store.core store.watch
@@ -116,7 +117,7 @@ class ArchitectureTest {
       store.watch
       discovery certificate config.secret format.selector outbound outbox store.core store.leader store.memory store.namespace \
       store.replicated store.session store.watch
-      backup config store.codec store.core store.hash store.namespace store.raft store.replicated
+      backup config store.codec store.core store.hash store.namespace store.raft store.replicated version
       service certificate access audit backup config coordination discovery format subscription supervision store.codec \
       store.core store.hash store.memory store.namespace store.replicated store.session \
       store.tree store.watch
@@ -134,7 +135,7 @@ class ArchitectureTest {
       store.replicated supervision
       protocol access audit backup bridge compat config coordination discovery format gitsource \
       service subscription supervision webhook store.core store.memory store.namespace \
-      store.replicated store.session store.watch
+      store.replicated store.session store.watch version
       migration backup compat store.core
       setup certificate access.token config.secret
       cli certificate backup config.effective config.harm config.transfer discovery format migration setup store.core

@@ -2,12 +2,12 @@ package dev.muster.backup;
 
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.DataKeys;
-import dev.muster.store.codec.Version;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.core.Tree;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.version.Version;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package dev.muster.bench;
 
 import dev.muster.bench.FleetServer.Subject;
 import dev.muster.cluster.Await;
-import dev.muster.store.codec.Version;
+import dev.muster.version.Version;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

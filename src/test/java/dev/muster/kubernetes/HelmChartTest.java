@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.muster.store.codec.Version;
+import dev.muster.version.Version;
 import io.fabric8.certmanager.api.model.v1.Certificate;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.kubernetes.Dockerfile.Instruction;
 import dev.muster.kubernetes.Dockerfile.Stage;
-import dev.muster.store.codec.Version;
+import dev.muster.version.Version;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.VolumeMount;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.cluster.MusterProcess;
 import dev.muster.cluster.Prerequisites;
-import dev.muster.store.codec.Version;
+import dev.muster.version.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

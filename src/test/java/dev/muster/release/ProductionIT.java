@@ -11,7 +11,7 @@ import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterProcess;
 import dev.muster.cluster.Ports;
 import dev.muster.cluster.Prerequisites;
-import dev.muster.store.codec.Version;
+import dev.muster.version.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

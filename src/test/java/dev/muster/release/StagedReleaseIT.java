@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.DocumentationLinksTest;
 import dev.muster.cluster.MusterProcess;
 import dev.muster.cluster.Ports;
-import dev.muster.store.codec.Version;
+import dev.muster.version.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static dev.muster.store.codec.Wire.list;
 
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Entry;
+import dev.muster.version.Version;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package dev.muster.store.codec;
 
 import dev.muster.store.core.Command;
+import dev.muster.version.Version;
 
 /**
  * Builds an entry incrementally, so that a batcher knows its size after each command without

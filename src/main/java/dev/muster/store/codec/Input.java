@@ -3,6 +3,7 @@ package dev.muster.store.codec;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.InvalidPathException;
 import dev.muster.store.core.Path;
+import dev.muster.version.Version;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -2,6 +2,7 @@ package dev.muster.store.codec;
 
 import dev.muster.store.core.State;
 import dev.muster.store.hash.Sha256;
+import dev.muster.version.Version;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

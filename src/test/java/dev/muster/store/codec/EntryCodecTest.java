@@ -13,6 +13,7 @@ import dev.muster.store.core.Entry;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.RandomStates;
+import dev.muster.version.Version;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

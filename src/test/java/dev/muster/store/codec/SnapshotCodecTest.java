@@ -13,6 +13,7 @@ import dev.muster.store.core.Entry;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.RandomStates;
 import dev.muster.store.core.State;
+import dev.muster.version.Version;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.muster.store.codec;
+package dev.muster.version;
 
 import java.util.ResourceBundle;
 
@@ -6,7 +6,7 @@ import java.util.ResourceBundle;
 public final class Version {
   /** Recorded in every entry and snapshot that this node writes. */
   public static final String CURRENT =
-      ResourceBundle.getBundle("dev.muster.store.codec.version").getString("version");
+      ResourceBundle.getBundle("dev.muster.version.version").getString("version");
 
   private Version() {}
 }

@@ -1,4 +1,4 @@
-package dev.muster.store.codec;
+package dev.muster.version;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
