@@ -70,12 +70,13 @@ class NativeImageProcessorTest {
     return USES.stream().filter(use).map(Use::type).collect(toSet());
   }
 
-  /** The client has none, so it needs no metadata in the native image of any framework. */
+  /** The client needs no metadata from any framework, because its jar registers its resource. */
   @Test
   void allReflectionRunsInTheBuildOrIsRegistered() {
     String factory = "dev.muster.quarkus.config.MusterConfigSourceFactory";
     assertEquals(
         Set.of(
+            "dev.muster.client.internal.transport.ClientVersion",
             "dev.muster.quarkus.Classpath", // In its static initializer.
             "dev.muster.quarkus.config.BeanScanner", // In Quarkus's static initialization.
             "dev.muster.quarkus.config.BuildTimeSettings", // Its resource is registered.
