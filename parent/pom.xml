@@ -51,6 +51,25 @@
     <pluginManagement>
       <plugins>
         <plugin>
+          <!-- Puts the version into the POMs that are installed or deployed. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.7.3</version>
+          <configuration>
+            <flattenMode>resolveCiFriendliesOnly</flattenMode>
+            <updatePomFile>true</updatePomFile>
+          </configuration>
+          <executions>
+            <execution>
+              <id>flatten</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>flatten</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
           <artifactId>maven-assembly-plugin</artifactId>
           <version>3.7.1</version>
         </plugin>
@@ -169,20 +188,14 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Puts the version into the POMs that are installed or deployed. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
-        <configuration>
-          <flattenMode>resolveCiFriendliesOnly</flattenMode>
-          <updatePomFile>true</updatePomFile>
-        </configuration>
         <executions>
           <execution>
-            <phase>verify</phase>
-            <goals>
-              <goal>flatten</goal>
-            </goals>
+            <!-- This POM defines the version itself, and Quarkus cannot find it in a flattened one. -->
+            <id>flatten</id>
+            <inherited>false</inherited>
+            <phase>none</phase>
           </execution>
         </executions>
       </plugin>
