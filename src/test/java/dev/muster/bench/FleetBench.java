@@ -104,6 +104,9 @@ public final class FleetBench {
     for (int done = 1; done <= publishes && subject != Subject.CONSUL; done++) {
       publish();
       if (done % Math.max(1, publishes / 4) == 0) {
+        // A cache drops the values of collected keys only when it is next written.
+        Jvm.liveHeapBytes(server.node.pid());
+        publish();
         settle();
         long liveBytes = Jvm.liveHeapBytes(server.node.pid());
         add("Live heap after " + done + " more publishes, KiB", (double) (liveBytes >> 10));

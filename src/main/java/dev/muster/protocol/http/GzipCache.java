@@ -18,6 +18,8 @@ final class GzipCache {
       Caffeine.newBuilder()
           .executor(Runnable::run)
           .weakKeys()
+          // An input that has reached the old generation may not be collected for hours.
+          .expireAfterAccess(ResponseCache.UNUSED_KEPT_FOR)
           .maximumWeight(Math.min(RequestLimits.ENCODED_BYTES_MAX, Heap.RESPONSE_CACHE_BYTES))
           .weigher((byte[] plain, byte[] gzip) -> ResponseCache.ENTRY_OVERHEAD_BYTES + gzip.length)
           .buildAsync();

@@ -29,7 +29,7 @@ public class ResponseCache {
   private static final Duration LARGE_SHARED_FOR = Duration.ofSeconds(10);
 
   /** A response may contain a secret, or a version that nobody asks for after the next publish. */
-  private static final Duration UNUSED_KEPT_FOR = Duration.ofMinutes(1);
+  static final Duration UNUSED_KEPT_FOR = Duration.ofMinutes(1);
 
   private record Entry(
       Predicate<Object> isSource,

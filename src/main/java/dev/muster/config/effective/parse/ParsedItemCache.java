@@ -10,6 +10,7 @@ import dev.muster.format.parse.Document;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.memory.Heap;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +75,12 @@ public final class ParsedItemCache {
       EffectiveLimits.PARSED_BYTES_MAX / EffectiveLimits.PARSED_ENTRIES_MAX;
 
   /**
+   * Each publish leaves a version that nobody reads again. The files of running applications are
+   * not parsed again after this time, because their searches keep them in {@link #BY_CONTENT}.
+   */
+  private static final Duration UNUSED_KEPT_FOR = Duration.ofMinutes(1);
+
+  /**
    * The results by their content, for as long as a cache holds them. The check parses a content
    * before it is written, and the polls then find the result for the copy that the log delivers.
    */
@@ -91,6 +98,7 @@ public final class ParsedItemCache {
     this(
         Caffeine.newBuilder()
             .executor(Runnable::run)
+            .expireAfterAccess(UNUSED_KEPT_FOR)
             .maximumWeight(Math.min(EffectiveLimits.PARSED_BYTES_MAX, Heap.PARSED_CACHE_BYTES))
             .weigher(
                 (Key key, ParsedItem item) ->
