@@ -24,32 +24,32 @@
     <!-- Newer releases of libraries in the Quarkus BOM that see network input. Remove each once the BOM has caught up.
          Vert.x is not among them, because Quarkus's native support fits only the BOM's version.
          Nor is OpenTelemetry: Quarkus uses internal classes that its fixed release has moved. -->
-    <netty.version>4.1.141.Final</netty.version>
-    <jackson.version>2.21.9</jackson.version>
+    <netty.version>4.1.142.Final</netty.version>
+    <jackson.version>2.21.10</jackson.version>
     <protobuf.version>4.33.6</protobuf.version>
     <jose4j.version>0.9.7</jose4j.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <brotli4j.version>1.24.0</brotli4j.version>
-    <micrometer.version>1.16.7</micrometer.version>
+    <micrometer.version>1.16.9</micrometer.version>
     <pcollections.version>5.0.0</pcollections.version>
     <!-- The formats of items; Jackson comes with the Quarkus BOM. -->
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <tomlj.version>2.2.0</tomlj.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
-    <re2j.version>1.8</re2j.version>
-    <zookeeper.version>3.9.6</zookeeper.version>
-    <kerby.version>2.0.3</kerby.version>
+    <re2j.version>1.9</re2j.version>
+    <zookeeper.version>3.9.7</zookeeper.version>
+    <kerby.version>2.1.2</kerby.version>
     <curator.version>5.9.0</curator.version>
     <!-- ZooKeeper's server needs Dropwizard Metrics and Snappy, but its POM does not bring them in. -->
-    <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
-    <dnsjava.version>3.6.5</dnsjava.version>
-    <java-diff-utils.version>4.16</java-diff-utils.version>
+    <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
+    <dnsjava.version>3.7.1</dnsjava.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <picocli.version>4.7.7</picocli.version>
-    <bucket4j.version>8.21.0</bucket4j.version>
-    <jgit.version>7.8.1.202611041320-r</jgit.version>
-    <sshd.version>2.20.1</sshd.version>
-    <archunit.version>1.4.1</archunit.version>
+    <bucket4j.version>8.24.0</bucket4j.version>
+    <jgit.version>8.0.0.202612020050-r</jgit.version>
+    <sshd.version>2.21.0</sshd.version>
+    <archunit.version>1.5.1</archunit.version>
     <!-- The BOM's version is missing from some repositories. -->
     <certmanager-model.version>7.5.2</certmanager-model.version>
 
@@ -573,7 +573,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <!-- Writes the third-party notices for the archive and the images. It needs the SBOM. -->

@@ -36,7 +36,3 @@ for program in consul gitea tofu helm kubectl kube-apiserver kube-controller-man
   }
 done
 [ ! -x "$tools/bin/prometheus" ] || export PROMETHEUS=$tools/bin/prometheus
-# The container images use a newer JDK than the build.
-for jdk in /usr/lib/jvm/*-25-*; do
-  [ ! -x "$jdk/bin/java" ] || export JAVA25_HOME=$jdk
-done

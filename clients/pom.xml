@@ -30,6 +30,8 @@
   </modules>
 
   <properties>
+    <!-- The clients run inside other people's applications, which may be on an older Java. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <quarkus.bom-group>io.quarkus</quarkus.bom-group>
 
     <!-- The packaged server that the integration tests start. -->

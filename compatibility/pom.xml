@@ -32,6 +32,8 @@
   </modules>
 
   <properties>
+    <!-- Some of the tested frameworks cannot read newer class files. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <jackson.version>2.20.0</jackson.version>
     <awaitility.version>4.3.0</awaitility.version>
 

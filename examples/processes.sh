@@ -44,7 +44,7 @@ prepare() {
   local program service repository=${MUSTER_REPOSITORY:-$(dirname "$root")/maven}
   [[ $1 = '' || $1 = --no-build ]] || fail "Usage: $0 [--no-build]"
   for program in "${jdk}jar" curl; do
-    command -v "$program" >/dev/null || fail "The examples need JDK 17 or newer and curl, but $program was not found."
+    command -v "$program" >/dev/null || fail "The examples need JDK 25 or newer and curl, but $program was not found."
   done
   require_free "$server_port" SERVER_PORT
   require_free "$cart_port" CART_PORT

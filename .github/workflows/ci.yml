@@ -20,7 +20,7 @@ jobs:
     timeout-minutes: 45
     container:
       # .ci/tools.sh installs Debian's packages, and simulated pods need network namespaces.
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     strategy:
       matrix:
@@ -50,7 +50,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - uses: actions/cache@v5
         with:
           path: /root/.m2

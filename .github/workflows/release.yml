@@ -55,7 +55,7 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       # As in ci.yml. The native executable links against this image's glibc.
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     env:
       LC_ALL: C.UTF-8
@@ -64,7 +64,7 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
-      # The same line of Mandrel as in Dockerfile.native. The next step puts JDK 17 before it on the PATH.
+      # The same line of Mandrel as in Dockerfile.native. The next step puts Temurin before it on the PATH.
       - uses: graalvm/setup-graalvm@v1
         if: matrix.kind == 'native'
         with:
@@ -74,7 +74,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

@@ -16,7 +16,9 @@
   <description>Configuration, service discovery and coordination with Muster, for any Java 17 program; no dependencies</description>
 
   <properties>
-    <bouncycastle.version>1.83</bouncycastle.version>
+    <!-- The clients run inside other people's applications, which may be on an older Java. -->
+    <maven.compiler.release>17</maven.compiler.release>
+    <bouncycastle.version>1.87</bouncycastle.version>
 
     <!-- The packaged server that the integration tests start. -->
     <muster.jar>${project.basedir}/../../target/quarkus-app/quarkus-run.jar</muster.jar>

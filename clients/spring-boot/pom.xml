@@ -24,6 +24,8 @@
   </modules>
 
   <properties>
+    <!-- The clients run inside other people's applications, which may be on an older Java. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <spring-boot4.version>4.2.0</spring-boot4.version>
     <grpc.version>1.84.1</grpc.version>
     <spring-cloud-boot4.version>2026.0.0</spring-cloud-boot4.version>

@@ -13,7 +13,7 @@ export const JAR =
   resolve(import.meta.dirname, "../../target/quarkus-app/quarkus-run.jar");
 export const JAVA = process.env.JAVA_HOME ? join(process.env.JAVA_HOME, "bin/java") : "java";
 /** The startup cache that `./verify build` creates. */
-const CACHE = resolve(JAR, "../../cache/server.jsa");
+const CACHE = resolve(JAR, "../../cache/server.aot");
 /** JVM options that favor fast startup, since test servers are short-lived. */
 const JVM = [
   "-Xmx384m",
@@ -22,7 +22,9 @@ const JVM = [
   "-XX:MetaspaceSize=256m",
   "-XX:+UnlockDiagnosticVMOptions",
   "-XX:-BytecodeVerificationRemote",
-  ...(existsSync(CACHE) ? [`-XX:SharedArchiveFile=${CACHE}`, "-Xlog:cds*=off"] : []),
+  "-XX:+UseCompactObjectHeaders",
+  "-XX:-AOTReplayTraining",
+  ...(existsSync(CACHE) ? [`-XX:AOTCache=${CACHE}`, "-Xlog:aot*=off"] : []),
 ];
 const READY_MILLIS = 90_000;
 

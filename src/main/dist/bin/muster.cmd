@@ -10,9 +10,8 @@ if not exist "%_java%" goto missing
 set "_jar=%~dp0..\lib\quarkus-run.jar"
 if defined SERVER_JAR set "_jar=%SERVER_JAR%"
 
-rem Without jdk.console, Java 22 to 24 report a console even if the output is redirected.
-set _options=-XX:TieredStopAtLevel=1 -Djdk.console=java.base
-if "%~1"=="server" set _options="@%~dp0..\jvm\options"
+set _options=-XX:TieredStopAtLevel=1
+if "%~1"=="server" set _options="@%~dp0..\jvm\options" "@%~dp0..\jvm\options-25"
 set "_help="
 if "%~1"=="" set _help=--help
 
@@ -26,5 +25,5 @@ rem JAVA_OPTS is left to the program that the command runs.
 exit /b %ERRORLEVEL%
 
 :missing
-echo Muster needs Java 17 or newer, but java.exe was not found. Install a JRE or set JAVA_HOME. 1>&2
+echo Muster needs Java 25 or newer, but java.exe was not found. Install a JRE or set JAVA_HOME. 1>&2
 exit /b 1

@@ -18,8 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Measures the CPU time of {@code muster config get} beside {@code consul kv get}, each with TLS
- * and a token. It runs the release archive's {@code bin/muster} on this JDK and on the one in
- * {@code JAVA25_HOME}, and the native executable that an argument names.
+ * and a token. It runs the release archive's {@code bin/muster}, and the native executable that an argument names.
  */
 final class CommandBench {
   private static final int ROUNDS = Integer.getInteger("bench.rounds", 21);
@@ -89,27 +88,18 @@ final class CommandBench {
       throw new IOException("Cannot unpack the release archive.");
     }
     List<String> command = read(directory.resolve(release + "/bin/muster"));
-    Map<String, String> jdks = new TreeMap<>();
-    jdks.put("JDK " + Runtime.version().feature(), System.getProperty("java.home"));
-    if (System.getenv("JAVA25_HOME") != null) {
-      jdks.put("JDK 25", System.getenv("JAVA25_HOME"));
-    }
-    List<Reader> readers = new ArrayList<>();
-    for (var jdk : jdks.entrySet()) {
-      Map<String, String> environment = new HashMap<>(connection);
-      environment.put("JAVA_HOME", jdk.getValue());
-      Reader homeless = new Reader(jdk.getKey() + ", no cache", command, Map.copyOf(environment));
-      Path home = Files.createTempDirectory(directory, "home");
-      environment.put("HOME", home.toString());
-      Reader reader = new Reader(jdk.getKey(), command, environment);
-      reader.cpuMillis();
-      Await.that("the first command has created the startup cache")
-          .atMost(Duration.ofMinutes(3))
-          .ignoreExceptions()
-          .until(() -> hasCache(home));
-      readers.addAll(List.of(reader, homeless));
-    }
-    return readers;
+    Map<String, String> environment = new HashMap<>(connection);
+    environment.put("JAVA_HOME", System.getProperty("java.home"));
+    Reader homeless = new Reader("JVM, no cache", command, Map.copyOf(environment));
+    Path home = Files.createTempDirectory(directory, "home");
+    environment.put("HOME", home.toString());
+    Reader reader = new Reader("JVM", command, environment);
+    reader.cpuMillis();
+    Await.that("the first command has created the startup cache")
+        .atMost(Duration.ofMinutes(3))
+        .ignoreExceptions()
+        .until(() -> hasCache(home));
+    return List.of(reader, homeless);
   }
 
   private static List<String> read(Path muster) {

@@ -138,8 +138,7 @@ class StartupCacheIT {
 
   private List<Path> caches() throws IOException {
     try (Stream<Path> folders = Files.list(home.resolve(".cache/muster/jvm"))) {
-      String name = Runtime.version().feature() < 25 ? "command.jsa" : "command.aot";
-      return folders.map(folder -> folder.resolve(name)).filter(Files::exists).toList();
+      return folders.map(folder -> folder.resolve("command.aot")).filter(Files::exists).toList();
     }
   }
 

@@ -185,14 +185,14 @@ public final class MusterProcess implements AutoCloseable {
   private static List<String> testJvm(Path build) {
     Path target = build.getParent().getParent();
     Path options = target.resolveSibling("src/main/dist/jvm/options");
-    Path cache = target.resolve("cache/server.jsa");
+    Path cache = target.resolve("cache/server.aot");
     List<String> all = new ArrayList<>();
     all.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     if (Files.exists(options)) {
-      all.add("@" + options);
+      all.addAll(List.of("@" + options, "@" + options + "-25"));
     }
     if (Files.exists(cache)) {
-      all.addAll(List.of("-XX:SharedArchiveFile=" + cache, "-Xlog:cds*=off"));
+      all.addAll(List.of("-XX:AOTCache=" + cache, "-XX:-AOTReplayTraining", "-Xlog:aot*=off"));
     }
     return all;
   }

@@ -35,7 +35,7 @@ class PackageIT {
       assertTrue(
           Files.readString(Path.of("/proc", Long.toString(node.pid()), "maps"))
               .contains(
-                  Runtime.version().feature() < 25 ? "/cache/server.jsa" : "/cache/server.aot"),
+                  "/cache/server.aot"),
           "The JVM maps the startup cache.");
       shell(
           "./muster namespace create shop; printf 'a: 1' | ./muster config put a.yaml -; ./muster backup save saved; printf 'a: 2' | ./muster config put a.yaml -");

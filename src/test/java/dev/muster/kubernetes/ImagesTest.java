@@ -32,12 +32,6 @@ class ImagesTest {
   private static final Pattern JAVA = Pattern.compile("(?:temurin:|:jdk-)(\\d+)");
   private static final Pattern NODE = Pattern.compile("/node:(\\d+)");
 
-  /**
-   * The first Java version that can create and use the AOT cache of {@code
-   * src/main/dist/jvm/train}.
-   */
-  private static final int JAVA_WITH_AOT_CACHE = 25;
-
   @ParameterizedTest
   @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
   void allStagesUseOneSupportedJavaVersion(String file) throws IOException {
@@ -45,9 +39,6 @@ class ImagesTest {
     Set<Integer> versions = versions(dockerfile, JAVA);
     assertEquals(1, versions.size(), versions::toString);
     int needed = number(Path.of("parent", "pom.xml"), "<maven.compiler.release>(\\d+)<");
-    if (dockerfile.image().all("RUN").toString().contains("AOTCache")) {
-      needed = Math.max(needed, JAVA_WITH_AOT_CACHE);
-    }
     assertTrue(versions.iterator().next() >= needed, versions + " is older than " + needed);
   }
 

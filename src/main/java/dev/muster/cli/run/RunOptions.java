@@ -125,10 +125,10 @@ final class RunOptions {
       description = "At least 16 random bytes that encrypt cached secrets. Default: the token.")
   @Nullable Path cacheKeyFile;
 
-  /** For a user ID without an account, as in many containers, Java 17 gives "?" as the home. */
+  /** Java gives "?" as the home of a user ID without an account or {@code HOME}. */
   private static String home() {
     String home = System.getProperty("user.home");
-    return home.equals("?") ? System.getenv().getOrDefault("HOME", "/") : home;
+    return home.equals("?") ? "/" : home;
   }
 
   void validate() {

@@ -154,7 +154,10 @@ public final class MusterNode {
                 "-XX:+UseSerialGC",
                 "-XX:MetaspaceSize=256m",
                 // The JVM ignores a startup cache that is missing or does not fit.
-                "-XX:SharedArchiveFile=" + jar.getParent().resolveSibling("cache/server.jsa"),
+                "-XX:AOTCache=" + jar.getParent().resolveSibling("cache/server.aot"),
+                "-XX:+UseCompactObjectHeaders",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-AOTReplayTraining",
                 "-Dmuster.secrets.keys=test:" + Base64.getEncoder().encodeToString(new byte[32]),
                 "-Dmuster.data.dir=" + directory.resolve("data"),
                 "-Dquarkus.http.host=127.0.0.1",

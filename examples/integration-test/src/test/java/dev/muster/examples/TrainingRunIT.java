@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,12 +29,10 @@ class TrainingRunIT {
   @CsvSource({"AppCDS, app-cds.jsa", "AOT, app.aot"})
   void needsNoServerAndLeavesNothingOnOne(String type, String archive, @TempDir Path directory)
       throws Exception {
-    String jdk = Objects.requireNonNull(System.getenv("JAVA25_HOME"), "Set JAVA25_HOME");
     SecuredShop shop = new SecuredShop(directory);
     try {
       Path cache = directory.resolve("cache-of-the-build");
       Map<String, String> environment = new HashMap<>(shop.environment(cache));
-      environment.put("JAVA_HOME", jdk);
       Files.deleteIfExists(Shop.ROOT.resolve(APPLICATION + archive));
       String output =
           CatalogBuild.run(

@@ -169,8 +169,9 @@ final class Servers implements AutoCloseable {
     List<String> command = javaCommand();
     if (jar.equals(MUSTER_JAR)) {
       // The JVM ignores a startup cache that is missing or does not fit.
-      command.add("-XX:SharedArchiveFile=" + Path.of(jar).resolveSibling("../cache/server.jsa"));
-      command.add("-Xlog:cds*=off");
+      command.add("-XX:AOTCache=" + Path.of(jar).resolveSibling("../cache/server.aot"));
+      command.add("-XX:+UseCompactObjectHeaders");
+      command.add("-Xlog:aot*=off");
     }
     properties.forEach(property -> command.add("-D" + property));
     command.addAll(List.of("-jar", jar));
