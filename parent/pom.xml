@@ -44,7 +44,8 @@
     <lint.error-prone>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.muster -XepOpt:NullAway:CheckOptionalEmptiness=true</lint.error-prone>
     <!-- ReferenceEquality is off because the code detects changes by comparing references to immutable values. -->
     <lint.main>${lint.error-prone} -Xep:ReferenceEquality:OFF</lint.main>
-    <lint.test>${lint.error-prone} -Xep:ReferenceEquality:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:OFF</lint.test>
+    <!-- UnnamedVariable is off because some test sources are also compiled for Java 17. -->
+    <lint.test>${lint.error-prone} -Xep:ReferenceEquality:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:OFF -Xep:UnnamedVariable:OFF</lint.test>
   </properties>
 
   <build>
@@ -153,7 +154,7 @@
           <configuration>
             <java>
               <googleJavaFormat>
-                <version>1.28.0</version>
+                <version>2.0.0</version>
               </googleJavaFormat>
               <removeUnusedImports/>
             </java>

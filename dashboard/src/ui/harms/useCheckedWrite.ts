@@ -61,7 +61,7 @@ export function useCheckedWrite({
   if (decision.key !== key) forget();
 
   const mutation = useMutation({
-    mutationFn: ({ allowed }: { key: string; allowed?: Verdict }) => write(allowed?.allow),
+    mutationFn: (sent: { key: string; allowed?: Verdict }) => write(sent.allowed?.allow),
     onSuccess: forget,
     onError: (problem, sent) => {
       const refusal = verdictOf(problem, sent.allowed);

@@ -41,6 +41,7 @@ public final class LimitsPage {
    *
    * @param bound a format string for the numbers, or literal text if there are none
    */
+  @SuppressWarnings("AnnotateFormatMethod") // Literal text need not be a valid format.
   public static String row(String limit, String bound, Object... numbers) {
     String text = numbers.length == 0 ? bound : String.format(Locale.ROOT, bound, numbers);
     return "| " + limit + " | " + text + " |";

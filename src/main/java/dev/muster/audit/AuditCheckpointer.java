@@ -41,7 +41,7 @@ final class AuditCheckpointer {
       storeCheckpoint(head);
       return;
     }
-    var unused =
+    var _ =
         store
             .linearizable()
             .thenAcceptAsync(
@@ -63,7 +63,7 @@ final class AuditCheckpointer {
   }
 
   private void storeCheckpoint(ChainHead head) {
-    var unused =
+    var _ =
         store
             .submit(head.toCheckpointCommand(node))
             .whenComplete(

@@ -116,7 +116,7 @@ public record AuditEntry(
       numbered.put("part", (entries.size() + 1) + "/" + parts.size());
       entries.add(with(numbered, part));
     }
-    return entries;
+    return Collections.unmodifiableList(entries);
   }
 
   /** Creates an entry for the node's own maintenance of its audit log. */

@@ -226,7 +226,7 @@ public final class AuditLog implements AutoCloseable {
   void endFailureWindow() {
     int count = failureLimiter.startWindow();
     if (count > 0) {
-      var unused = record(AuditEntry.system("audit.leave-out", countFacts(count)));
+      var _ = record(AuditEntry.system("audit.leave-out", countFacts(count)));
     }
   }
 

@@ -116,7 +116,7 @@ public final class AuditOutbox implements LeaderTask {
     List<String> names = events.children().keySet().stream().limit(BATCH_MAX).toList();
     boolean isFull = events.children().size() > AuditLimits.OUTBOX_EVENTS_MAX;
     // Starting from a completed future turns any exception into a retry.
-    var unused =
+    var _ =
         CompletableFuture.completedFuture(events)
             .thenCompose(all -> write(all, names))
             .thenApply(

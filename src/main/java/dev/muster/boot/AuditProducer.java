@@ -40,7 +40,7 @@ class AuditProducer {
     } catch (IOException failure) {
       throw StartFailures.storeFailure(failure, directory.toAbsolutePath(), "");
     }
-    var unused =
+    var _ =
         auditLog.record(
             AuditEntry.system(
                 "start",

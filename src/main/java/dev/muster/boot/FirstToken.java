@@ -120,7 +120,7 @@ class FirstToken {
    * @param done receives whether the token is valid, whichever node created it
    */
   private void propose(String token, Runnable save, Consumer<Boolean> done) {
-    var unused =
+    var _ =
         tokens
             .createFirst(token, save)
             .whenComplete(
@@ -147,7 +147,7 @@ class FirstToken {
   }
 
   private void audit() {
-    var unused =
+    var _ =
         auditLog.record(
             AuditEntry.system(
                 "token.create", "access/tokens/" + NAME, Map.of("roles", Role.ADMIN.name())));

@@ -190,7 +190,7 @@ class StoreProducer {
                       clock,
                       entry -> {
                         // The audit log reports its own failures.
-                        var unused = auditLog.get().record(withItems(entry));
+                        var _ = auditLog.get().record(withItems(entry));
                       },
                       metrics,
                       requests,
@@ -311,7 +311,7 @@ class StoreProducer {
       BridgeMetrics.register(registry, node.store, node.regionLag);
       NotificationMetrics.register(registry, node.store, node.webhooks);
       RolloutMetrics.register(registry, node.store, node.rollbacks);
-      var unused = node.raftStore.removed().thenRun(StoreProducer::exitAfterRemoval);
+      var _ = node.raftStore.removed().thenRun(StoreProducer::exitAfterRemoval);
       return node;
     } catch (Exception failure) {
       throw StartFailures.storeFailure(

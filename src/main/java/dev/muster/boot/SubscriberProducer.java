@@ -74,7 +74,7 @@ class SubscriberProducer {
             new RegisteredInstances(),
             entry -> {
               // The audit log reports its own failures.
-              var unused = auditLog.get().record(entry);
+              var _ = auditLog.get().record(entry);
             });
     return DeliveryRecorder.open(store, peers.self(), store.clock(), rollouts::haltIfFailed);
   }

@@ -22,12 +22,12 @@ public final class Scheduler extends ScheduledThreadPoolExecutor {
   /** Runs the job with a fixed delay between runs, which also precedes the first run. */
   public void repeat(Duration delay, Runnable job) {
     long nanos = delay.toNanos();
-    var unused = scheduleWithFixedDelay(() -> runLoggingFailure(job), nanos, nanos, NANOSECONDS);
+    var _ = scheduleWithFixedDelay(() -> runLoggingFailure(job), nanos, nanos, NANOSECONDS);
   }
 
   /** Runs the job now and then once per period. A slow run is followed by the next at once. */
   public void repeatAtFixedRate(Duration period, Runnable job) {
-    var unused =
+    var _ =
         scheduleAtFixedRate(() -> runLoggingFailure(job), 0, period.toNanos(), NANOSECONDS);
   }
 

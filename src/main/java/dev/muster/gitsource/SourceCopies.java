@@ -1,5 +1,6 @@
 package dev.muster.gitsource;
 
+import java.util.Collections;
 import dev.muster.bridge.engine.RegionExport.Exported;
 import dev.muster.config.JsonRecords;
 import dev.muster.config.change.source.Backlog;
@@ -186,7 +187,7 @@ public class SourceCopies implements SourceTransfer {
             Fingerprints.decode(Bytes.utf8(copy.fingerprints())),
             encrypted.getOrDefault(Source.KEY_OWNER, "")));
     changes.add(Source.putTrigger(namespace, false));
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 
   /** A former primary keeps its own credentials if it got none, and the settings are its own. */

@@ -54,7 +54,7 @@ record SourceFiles(SourceSettings settings, Commit commit, Map<String, Checkout>
             parts.values(),
             Comparator.comparing((Commit part) -> !known.contains(part.id()))
                 .thenComparing(part -> latest != null && part.id().equals(latest.id()))
-                .thenComparing(Commit::timeMillis));
+                .thenComparingLong(Commit::timeMillis));
     if (settings.repositories().isEmpty()) {
       return new SourceFiles(settings, last, checkouts);
     }

@@ -94,7 +94,7 @@ public final class OutboundHttp implements AutoCloseable {
       return this;
     }
     return byCertificates.get(
-        pem, unused -> new OutboundHttp(ownVertx(), policy, optionsTrusting(pem), timeout));
+        pem, _ -> new OutboundHttp(ownVertx(), policy, optionsTrusting(pem), timeout));
   }
 
   private HttpClientOptions optionsTrusting(String pem) {
@@ -182,9 +182,9 @@ public final class OutboundHttp implements AutoCloseable {
                   .onSuccess(head -> onResponse.handle(head.exceptionHandler(fail)));
               if (!result
                   .isDone()) { // An abandoned request could arrive after the caller's next one.
-                var unused = body == null ? request.end() : request.end(body);
+                var _ = body == null ? request.end() : request.end(body);
               }
-              var unused =
+              var _ =
                   result.whenComplete(
                       (value, failure) -> {
                         if (failure != null) {

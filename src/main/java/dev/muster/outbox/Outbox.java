@@ -1,5 +1,6 @@
 package dev.muster.outbox;
 
+import java.util.Collections;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -96,7 +97,7 @@ public record Outbox(State state, Webhook webhook) {
     }
     Bytes data = delivery.status() == Delivery.Status.FAILED ? delivery.data() : Bytes.EMPTY;
     changes.add(new Change.Put(logPath(delivery), data, delivery.attributes()));
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 
   /** Returns the changes that move a failed event from the log to the end of the queue. */

@@ -500,7 +500,7 @@ public final class Call {
 
   /** Marks a result with a secret that is no item, such as a credential. */
   public void markSecretRevealed() {
-    var unused = reveals();
+    var _ = reveals();
   }
 
   /** Marks a result that may contain the secrets of an item. */

@@ -230,7 +230,7 @@ public final class ServiceOperation {
 
   private void auditLateWrite(long revision, List<String> items) {
     AuditOutcome outcome = revision == 0 ? AuditOutcome.UNKNOWN : AuditOutcome.DONE;
-    var unused = record(action, outcome, null, revision, items);
+    var _ = record(action, outcome, null, revision, items);
   }
 
   /** Waits for a copy, because cancellation must not reach the audit log's future. */

@@ -49,7 +49,7 @@ public final class SharedReads {
   private void read(List<Request> waiting, Executor loop) {
     List<Request> requests = List.copyOf(waiting);
     waiting.clear();
-    var unused =
+    var _ =
         store
             .linearizable()
             .whenCompleteAsync(

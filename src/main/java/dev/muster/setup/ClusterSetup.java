@@ -12,6 +12,7 @@ import static java.util.stream.Collectors.joining;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_clientAuth;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_serverAuth;
 
+import java.util.Collections;
 import dev.muster.access.token.BearerSecret;
 import dev.muster.access.token.Tokens;
 import dev.muster.config.secret.KeyRing;
@@ -239,7 +240,7 @@ public final class ClusterSetup {
     if (existing.size() == 1) {
       shared.removeIf(line -> nameOf(line).endsWith("_ADDRESS"));
     }
-    return shared;
+    return Collections.unmodifiableList(shared);
   }
 
   /** Appends lines to the settings, and removes the settings that they replace. */

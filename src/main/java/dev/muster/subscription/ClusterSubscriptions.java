@@ -107,7 +107,7 @@ public final class ClusterSubscriptions {
     for (int i = 0; i < clients.size(); i += SubscriptionCodec.ARRIVALS_PER_REQUEST) {
       int end = Math.min(clients.size(), i + SubscriptionCodec.ARRIVALS_PER_REQUEST);
       var request = SubscriptionCodec.arrivals(clients.subList(i, end));
-      var unused = send(otherNodes(), request, SubscriptionRegistry.SCAN_TIMEOUT_MILLIS);
+      var _ = send(otherNodes(), request, SubscriptionRegistry.SCAN_TIMEOUT_MILLIS);
     }
   }
 

@@ -93,7 +93,7 @@ public final class SubscriptionRegistry implements AutoCloseable {
 
   private void readStartRevision() {
     if (startRevisionRequested.compareAndSet(false, true)) {
-      var unused =
+      var _ =
           store
               .linearizable()
               .thenAccept(state -> startRevision = state.revision())

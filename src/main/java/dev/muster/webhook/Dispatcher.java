@@ -122,7 +122,7 @@ public final class Dispatcher implements LeaderTask {
     CompletableFuture<Attempt> sent =
         CompletableFuture.completedFuture(outbox.state())
             .thenCompose(state -> sender.send(state, webhook, delivery));
-    var unused =
+    var _ =
         sent.thenCompose(attempt -> commit(term, outbox, after(webhook, delivery, attempt)))
             .exceptionally(failure -> false)
             .thenAcceptBoth(

@@ -1,5 +1,6 @@
 package dev.muster.webhook;
 
+import java.util.Collections;
 import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.TrafficCounts;
 import dev.muster.outbox.EventType;
@@ -129,7 +130,7 @@ public final class ServiceMonitor implements LeaderTask {
     if (marker != null || !isUp) {
       changes.addAll(Outbox.emit(state, event(namespace, name, isUp, counts.instances())));
     }
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 
   private boolean isStarting(Node service) {

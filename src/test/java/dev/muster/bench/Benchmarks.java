@@ -1,5 +1,6 @@
 package dev.muster.bench;
 
+import com.google.errorprone.annotations.FormatMethod;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.util.Locale;
 final class Benchmarks {
   private Benchmarks() {}
 
+  @FormatMethod
   static void print(String format, Object... arguments) {
     System.out.println(String.format(Locale.ROOT, format, arguments));
   }

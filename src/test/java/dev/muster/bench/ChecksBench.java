@@ -37,11 +37,7 @@ public final class ChecksBench {
 
   private static final Duration SETTLED_WITHIN = Duration.ofMinutes(4);
   private static final MusterClient HTTP = new MusterClient(Duration.ofSeconds(90));
-  private static final String REGISTRATION =
-      """
-      {"ID": "s%1$d-%2$d", "Name": "s%1$d", "Address": "127.0.0.1", "Port": %2$d,
-       "Check": {"HTTP": "http://127.0.0.1:%3$d/health", "Interval": "10s", "Timeout": "10s"}}
-      """;
+  
 
   private record Subject(String name, HttpCluster cluster, CheckTargets targets) {}
 
@@ -124,7 +120,10 @@ public final class ChecksBench {
   private static void register(Subject subject) throws IOException {
     for (int service = 0; service < SERVICES; service++) {
       for (int i = 1; i <= INSTANCES; i++) {
-        String body = REGISTRATION.formatted(service, i, subject.targets.port(service));
+        String body = """
+      {"ID": "s%1$d-%2$d", "Name": "s%1$d", "Address": "127.0.0.1", "Port": %2$d,
+       "Check": {"HTTP": "http://127.0.0.1:%3$d/health", "Interval": "10s", "Timeout": "10s"}}
+      """.formatted(service, i, subject.targets.port(service));
         HTTP.put(subject.cluster.leader().uri(), "/v1/agent/service/register", body).expect(200);
       }
     }

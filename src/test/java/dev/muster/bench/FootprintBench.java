@@ -85,9 +85,8 @@ public final class FootprintBench {
   /** Returns the mean CPU time of a command, which the shell reports for its children. */
   private static double cpuMillis(URI server, String... command)
       throws IOException, InterruptedException {
-    String script =
-        "TIMEFORMAT='%%U %%S'; time for _ in {1..%d}; do \"$0\" \"$@\" >/dev/null; done";
-    ProcessBuilder builder = new ProcessBuilder("bash", "-ec", script.formatted(COMMANDS));
+    
+    ProcessBuilder builder = new ProcessBuilder("bash", "-ec", "TIMEFORMAT='%%U %%S'; time for _ in {1..%d}; do \"$0\" \"$@\" >/dev/null; done".formatted(COMMANDS));
     builder.command().addAll(List.of(command));
     builder.environment().put("LC_ALL", "C");
     builder.environment().put("MUSTER_URL", server.toString());

@@ -22,13 +22,7 @@ import java.util.Map;
 record HttpCluster(List<Node> nodes, Node leader, List<HttpApi> apis, double readyMillis)
     implements AutoCloseable {
   private static final MusterClient HTTP = new MusterClient(Duration.ofSeconds(10));
-  private static final String CONSUL_SETTINGS =
-      """
-      disable_update_check = true
-      limits { http_max_conns_per_client = 20000 }
-      performance { raft_multiplier = 1 }
-      ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1 }
-      """;
+  
 
   record Node(URI uri, ProcessHandle process) {
     static Node of(MusterProcess node) {
@@ -84,7 +78,12 @@ record HttpCluster(List<Node> nodes, Node leader, List<HttpApi> apis, double rea
                   "-retry-join=127.0.0.1:" + joinPort,
                   "-retry-interval=100ms",
                   "-hcl="
-                      + CONSUL_SETTINGS.formatted(
+                      + """
+      disable_update_check = true
+      limits { http_max_conns_per_client = 20000 }
+      performance { raft_multiplier = 1 }
+      ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1 }
+      """.formatted(
                           httpPort, raftPort, i == 0 ? joinPort : Ports.free()))
               .redirectErrorStream(true)
               .redirectOutput(directory.resolve("c" + i + ".log").toFile())

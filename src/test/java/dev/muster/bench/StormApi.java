@@ -9,11 +9,10 @@ enum StormApi {
   REST {
     @Override
     Call register(String service, int serial) {
-      String body =
-          """
-          {"address":"%s","port":8080,"ttlSeconds":3600,"metadata":%s}""";
+      
       return new Call(
-          "PUT", path(service, serial), body.formatted(address(serial), metadata(serial)));
+          "PUT", path(service, serial), """
+          {"address":"%s","port":8080,"ttlSeconds":3600,"metadata":%s}""".formatted(address(serial), metadata(serial)));
     }
 
     @Override
@@ -40,13 +39,12 @@ enum StormApi {
   CONSUL {
     @Override
     Call register(String service, int serial) {
-      String body =
-          """
-          {"Node":"%s","Address":"%s","Service":{"ID":"%1$s","Service":"%s","Port":8080,"Meta":%s}}""";
+      
       return new Call(
           "PUT",
           "/v1/catalog/register",
-          body.formatted(id(serial), address(serial), service, metadata(serial)));
+          """
+          {"Node":"%s","Address":"%s","Service":{"ID":"%1$s","Service":"%s","Port":8080,"Meta":%s}}""".formatted(id(serial), address(serial), service, metadata(serial)));
     }
 
     @Override
@@ -76,16 +74,15 @@ enum StormApi {
   EUREKA {
     @Override
     Call register(String service, int serial) {
-      String body =
-          """
-          {"instance":{"app":"%s","instanceId":"%s","hostName":"%s","ipAddr":"%3$s","status":"UP",
-          "port":{"$":8080,"@enabled":"true"},"metadata":%s,"leaseInfo":{"durationInSecs":3600},
-          "dataCenterInfo":{"@class":"com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo","name":"MyOwn"}}}""";
+      
       String app = service.toUpperCase(Locale.ROOT);
       return new Call(
           "POST",
           "/eureka/apps/" + app,
-          body.formatted(app, id(serial), address(serial), metadata(serial)));
+          """
+          {"instance":{"app":"%s","instanceId":"%s","hostName":"%s","ipAddr":"%3$s","status":"UP",
+          "port":{"$":8080,"@enabled":"true"},"metadata":%s,"leaseInfo":{"durationInSecs":3600},
+          "dataCenterInfo":{"@class":"com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo","name":"MyOwn"}}}""".formatted(app, id(serial), address(serial), metadata(serial)));
     }
 
     @Override

@@ -17,8 +17,8 @@ class SecretsProducerTest {
 
   @Test
   void mixesInlineAndCommandKeys() {
-    String settings = "muster.secrets.keys=b:command,%s muster.secrets.key-command=/bin/sh";
-    assertEquals("b", keys(settings.formatted(TestMasterKeys.text("a"))).currentId());
+    
+    assertEquals("b", keys("muster.secrets.keys=b:command,%s muster.secrets.key-command=/bin/sh".formatted(TestMasterKeys.text("a"))).currentId());
     assertEquals(MasterKeys.NONE, keys(""));
   }
 

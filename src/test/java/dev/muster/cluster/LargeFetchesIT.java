@@ -87,14 +87,13 @@ class LargeFetchesIT {
   }
 
   private static String eureka(int instances) {
-    String instance =
-        "{'instanceId':'i%1$d','app':'A%2$d','hostName':'h%1$d','ipAddr':'127.0.0.1','status':'UP','port':{'$':%3$d,'@enabled':'true'},'dataCenterInfo':{'name':'MyOwn'},'metadata':{%4$s}}";
+    
     String metadata =
         IntStream.range(0, 12)
             .mapToObj(i -> "'key" + i + "':'" + "v".repeat(60) + "'")
             .collect(Collectors.joining(","));
     return "{'applications':{'application':[{'instance':%s}]}}"
-        .formatted(repeat(instances, i -> instance.formatted(i, i / 100, 1 + i, metadata)));
+        .formatted(repeat(instances, i -> "{'instanceId':'i%1$d','app':'A%2$d','hostName':'h%1$d','ipAddr':'127.0.0.1','status':'UP','port':{'$':%3$d,'@enabled':'true'},'dataCenterInfo':{'name':'MyOwn'},'metadata':{%4$s}}".formatted(i, i / 100, 1 + i, metadata)));
   }
 
   @Test

@@ -222,9 +222,8 @@ class ProxiesIT {
         scgi_temp_path temp;
         uwsgi_temp_path temp;
         """);
-    String script =
-        "exec nginx -p %s -e stderr -g 'daemon off; pid nginx.pid; error_log stderr;' \"$@\"";
-    String nginx = Files.writeString(home.resolve("nginx"), script.formatted(home)).toString();
+    
+    String nginx = Files.writeString(home.resolve("nginx"), "exec nginx -p %s -e stderr -g 'daemon off; pid nginx.pid; error_log stderr;' \"$@\"".formatted(home)).toString();
     proxy.check = "sh " + nginx + " -t -c {}";
     proxy.command = List.of("sh", nginx, "-c", proxy.file.toString());
     proxy.reload = List.of("sh", nginx, "-c", proxy.file.toString(), "-s", "reload");

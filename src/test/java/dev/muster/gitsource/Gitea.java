@@ -18,8 +18,19 @@ import java.util.Map;
 
 /** The {@code gitea} on the PATH, offline on 127.0.0.1, with the administrator {@code ann}. */
 final class Gitea implements AutoCloseable {
-  private static final String SETTINGS =
-      """
+  
+
+  private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
+  private final URI uri = URI.create("http://127.0.0.1:" + Ports.free() + "/");
+  private final Path directory;
+  private final Path log;
+  private final String token;
+  private final Process server;
+
+  Gitea(Path directory) throws IOException {
+    this.directory = Files.createDirectories(directory);
+    this.log = directory.resolve("output.log");
+    Files.writeString(directory.resolve("app.ini"), """
       I_AM_BEING_UNSAFE_RUNNING_AS_ROOT = true
       [server]
       HTTP_ADDR = 127.0.0.1
@@ -36,19 +47,7 @@ final class Gitea implements AutoCloseable {
       DELIVER_TIMEOUT = 30
       [cron.update_checker]
       ENABLED = false
-      """;
-
-  private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
-  private final URI uri = URI.create("http://127.0.0.1:" + Ports.free() + "/");
-  private final Path directory;
-  private final Path log;
-  private final String token;
-  private final Process server;
-
-  Gitea(Path directory) throws IOException {
-    this.directory = Files.createDirectories(directory);
-    this.log = directory.resolve("output.log");
-    Files.writeString(directory.resolve("app.ini"), SETTINGS.formatted(uri.getPort(), uri));
+      """.formatted(uri.getPort(), uri));
     run("migrate");
     String created =
         run(

@@ -477,18 +477,17 @@ class KubernetesBridgeIT {
   /** No lease of these registrations ends during the tests. */
   private static void registerByEveryProtocol(String address) throws IOException {
     register("by-rest", "self", address);
-    String eureka =
-        """
-        {"instance": {"instanceId": "self", "app": "BY-EUREKA", "hostName": "pay-1", "ipAddr": "%s",
-         "status": "UP", "port": {"$": 8080, "@enabled": "true"}, "dataCenterInfo": {"name": "MyOwn"},
-         "leaseInfo": {"durationInSecs": 3600}}}
-        """;
+    
     CLIENT
         .send(
             muster.uri(),
             "POST",
             "/eureka/apps/BY-EUREKA",
-            eureka.formatted(address),
+            """
+        {"instance": {"instanceId": "self", "app": "BY-EUREKA", "hostName": "pay-1", "ipAddr": "%s",
+         "status": "UP", "port": {"$": 8080, "@enabled": "true"}, "dataCenterInfo": {"name": "MyOwn"},
+         "leaseInfo": {"durationInSecs": 3600}}}
+        """.formatted(address),
             "Content-Type",
             "application/json")
         .expect(204);

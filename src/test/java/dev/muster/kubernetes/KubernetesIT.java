@@ -309,11 +309,10 @@ class KubernetesIT {
   }
 
   private static void putRole(String name, String holder) throws IOException {
-    String role =
-        """
+    
+    admin("PUT", "/api/v1/access/roles/" + name, """
         {"grants": [{"verbs": ["read"], "on": "/namespaces/shop"}], "holders": ["%s"]}
-        """;
-    admin("PUT", "/api/v1/access/roles/" + name, role.formatted(holder)).expect(200, 201);
+        """.formatted(holder)).expect(200, 201);
   }
 
   private static void assertRejected(String token, String reason) throws IOException {

@@ -123,11 +123,10 @@ class SupervisionStepsTest {
   }
 
   private void putRecord(String end, String reason) {
-    String json =
-        """
+    
+    put(RECORD, """
         {"origin":{"kind":"DIRECT"},"request":0,"items":["cart.yml"],
-         "canary":{"end":"%s","revision":5,"reason":"%s","suspects":["cart.yml"],"failed":[]}}""";
-    put(RECORD, json.formatted(end, reason), Map.of());
+         "canary":{"end":"%s","revision":5,"reason":"%s","suspects":["cart.yml"],"failed":[]}}""".formatted(end, reason), Map.of());
   }
 
   private Reason recordedReason() {

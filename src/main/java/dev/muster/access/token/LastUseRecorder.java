@@ -41,7 +41,7 @@ public final class LastUseRecorder {
     }
 
     lastAttempts.put(path, now);
-    var unused =
+    var _ =
         store.submit(
             new Command.Transact(
                 List.of(new Guard.Created(path, node.stat().createdRevision())),

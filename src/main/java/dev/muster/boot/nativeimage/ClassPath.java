@@ -70,7 +70,7 @@ final class ClassPath {
     try {
       Class<?> type = Class.forName(name, false, loader);
       // Each call resolves the types in the signatures.
-      var unused =
+      var _ =
           List.of(
               type.getDeclaredConstructors(), type.getDeclaredMethods(), type.getDeclaredFields());
       return Stream.of(type);

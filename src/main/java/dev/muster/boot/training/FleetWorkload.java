@@ -31,9 +31,7 @@ final class FleetWorkload {
   private static final String CONFIGURATION = NAMESPACE + "/effective/app#?resolve=false";
   private static final String SERVICE =
       NAMESPACE + "/services/app#/instances?health=passing&limit=1000";
-  private static final String POLL =
-      """
-      {"content":true,"items":[],"watches":[{"path":"%s","etag":%s},{"path":"%s","etag":%s}]}""";
+  
   private static final String ROLE =
       """
       {"grants":[{"verbs":["read","register"],"on":"/namespaces/fleet"}]}""";
@@ -87,7 +85,8 @@ final class FleetWorkload {
   private String deliver(List<String> services) {
     var polls =
         sendAll(
-            "POST", "poll", i -> POLL.formatted(CONFIGURATION, applied, SERVICE, services.get(i)));
+            "POST", "poll", i -> """
+      {"content":true,"items":[],"watches":[{"path":"%s","etag":%s},{"path":"%s","etag":%s}]}""".formatted(CONFIGURATION, applied, SERVICE, services.get(i)));
     await(sendAll("PUT", INSTANCE + "/lease", i -> "")); // Meanwhile, the polls start to wait.
     String revision = publish();
     await(polls);

@@ -1,5 +1,6 @@
 package dev.muster.bridge.engine;
 
+import java.util.Objects;
 import dev.muster.bridge.engine.Bridge.Retired;
 import dev.muster.bridge.engine.RegionMonitor.Contact;
 import dev.muster.bridge.engine.RegionMonitor.Link;
@@ -84,7 +85,7 @@ public final class BridgeScheduler implements LeaderTask {
       Set<Path> paths = bridges.stream().map(Bridge::path).collect(Collectors.toSet());
       for (Path deleted : List.copyOf(schedules.keySet())) {
         if (!paths.contains(deleted)) {
-          schedules.remove(deleted).cancel();
+          Objects.requireNonNull(schedules.remove(deleted)).cancel();
         }
       }
     }

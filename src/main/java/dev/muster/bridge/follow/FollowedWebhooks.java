@@ -1,5 +1,6 @@
 package dev.muster.bridge.follow;
 
+import java.util.Collections;
 import dev.muster.bridge.follow.NamespaceSetup.SetupWebhook;
 import dev.muster.outbound.HttpUrl;
 import dev.muster.outbound.RemoteException;
@@ -90,7 +91,7 @@ record FollowedWebhooks(StandbyRecord record) {
           new Change.Create(
               path, Bytes.EMPTY, settings.attributes(), NodeLifetime.persistent(), false));
     }
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 
   private List<Change> store(NavigableMap<String, Webhook.Settings> waiting) {

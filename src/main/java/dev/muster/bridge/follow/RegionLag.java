@@ -112,7 +112,7 @@ public final class RegionLag {
       if (!node.equals(peers.self())) {
         // Counting from before the request adds the time in transit to the lag.
         long askedMillis = nowMillis();
-        var unused =
+        var _ =
             peers
                 .request(node, Peers.Topic.REGION_LAG, new byte[0], TIMEOUT)
                 .thenAccept(response -> merge(response, askedMillis));

@@ -1,5 +1,6 @@
 package dev.muster.bridge.follow;
 
+import java.util.Collections;
 import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.BridgeWriter;
@@ -157,7 +158,7 @@ public class RoleChanges {
             StandbyNodes.served(namespace).name(),
             StandbyRecord.OLD_PRIMARY,
             StandbyRecord.EPOCHS));
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 
   /** A source that an operator has given the standby stays, whereas a former primary's is stale. */
@@ -189,7 +190,7 @@ public class RoleChanges {
             exists ? new Guard.Unchanged(path, state.revision()) : new Guard.Absent(path)));
     changes.addAll(
         activation.isEmpty() && exists ? List.of(new Change.DeleteSubtree(path)) : activation);
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 
   /**
@@ -333,6 +334,6 @@ public class RoleChanges {
     List<Change> changes = new ArrayList<>(record.delete(StandbyNodes.demotion(namespace).name()));
     changes.addAll(
         settings.put(namespace, settings.withOtherGates().plus(StandbyNodes.SUPERSEDED, "true")));
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.bridge.follow;
 
+import java.util.Collections;
 import dev.muster.bridge.follow.NamespaceSetup.LabelSnapshot;
 import dev.muster.bridge.follow.NamespaceSetup.SetupAccess;
 import dev.muster.bridge.follow.NamespaceSetup.SetupLabel;
@@ -207,7 +208,7 @@ public record SetupReader(
                 settings.events()));
       }
     }
-    return followed;
+    return Collections.unmodifiableList(followed);
   }
 
   private List<SetupLabel> labels() {

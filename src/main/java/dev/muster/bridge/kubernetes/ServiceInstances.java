@@ -79,7 +79,7 @@ final class ServiceInstances {
     String defaultName = defaultPortName(service, order, slices);
     for (EndpointSlice slice : slices) {
       List<ServicePort> ports = new ArrayList<>(slice.ports());
-      ports.sort(Comparator.comparing(port -> position(order, port.name())));
+      ports.sort(Comparator.comparingInt(port -> position(order, port.name())));
       List<Port> named = namedPorts(service, ports);
       OptionalInt number =
           ports.stream()

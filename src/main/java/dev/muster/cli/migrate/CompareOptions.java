@@ -90,7 +90,7 @@ final class CompareOptions {
 
   ComparedServer old() {
     return new ComparedServer(
-        "The old server", baseUrls(), ApiClient.client(caFile), timeout(), unused -> Map.of());
+        "The old server", baseUrls(), ApiClient.client(caFile), timeout(), _ -> Map.of());
   }
 
   /** Returns the old server's credentials from the file, the URL or the environment. */
@@ -112,7 +112,7 @@ final class CompareOptions {
             connection.servers(),
             ApiClient.client(connection.caFile()),
             timeout(),
-            unused -> headers),
+            _ -> headers),
         connection.namespace());
   }
 

@@ -60,7 +60,7 @@ final class CompareOutput {
                 CompareOutput::line, LinkedHashMap::new, mapping(Difference::subject, toList())))
         .forEach(
             (line, subjects) ->
-                bySubjects.computeIfAbsent(subjects, unused -> new ArrayList<>()).add(line));
+                bySubjects.computeIfAbsent(subjects, _ -> new ArrayList<>()).add(line));
     List<String> lines = new ArrayList<>();
     bySubjects.forEach(
         (subjects, differences) -> {

@@ -285,7 +285,7 @@ final class Migration {
    * run.
    */
   void compareImported(String importStep, CompareOptions.Planner planner) throws IOException {
-    var unused = comparison.baseUrls(); // Rejects a malformed URL.
+    var _ = comparison.baseUrls(); // Rejects a malformed URL.
     boolean isNewNamespace = !hasNamespace();
     if (isNewNamespace && !dryRun) {
       createNamespace();

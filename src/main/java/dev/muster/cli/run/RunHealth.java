@@ -131,7 +131,7 @@ final class RunHealth {
       try (InputStream body =
           status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
         if (body != null) {
-          var unused = body.readNBytes(BODY_BYTES_MAX);
+          var _ = body.readNBytes(BODY_BYTES_MAX);
         }
       }
       return status;

@@ -161,7 +161,7 @@ final class RunOptions {
    */
   private void requireRegistrable(int port) {
     try {
-      var unused =
+      var _ =
           new Instance(
               "localhost",
               port,

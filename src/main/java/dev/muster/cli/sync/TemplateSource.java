@@ -179,10 +179,10 @@ final class TemplateSource implements SyncSource {
     try {
       var polls = new ExecutorCompletionService<Boolean>(threads);
       for (var poll : lists.polls()) {
-        var unused = polls.submit(poll);
+        var _ = polls.submit(poll);
       }
       if (values != null) {
-        var unused = polls.submit(values::awaitChange);
+        var _ = polls.submit(values::awaitChange);
       }
       Future<Boolean> first = polls.poll(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
       if (first != null) {

@@ -183,13 +183,13 @@ final class Templates {
   private static ValueResolver function(
       String name, BiFunction<EvalContext, List<Object>, Object> body) {
     return new ValueResolver() {
-      /** Precedes the resolver of maps, which would return an instance's metadata as a whole. */
+      // Precedes the resolver of maps, which would return an instance's metadata as a whole.
       @Override
       public int getPriority() {
         return DEFAULT_PRIORITY + 1;
       }
 
-      /** Without arguments, "service" and "config" may be variables. */
+      // Without arguments, "service" and "config" may be variables.
       @Override
       public boolean appliesTo(EvalContext context) {
         return context.getName().equals(name)

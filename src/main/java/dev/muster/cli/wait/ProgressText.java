@@ -1,5 +1,6 @@
 package dev.muster.cli.wait;
 
+import java.util.Collections;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.output.KeyText;
 import dev.muster.cli.output.Terminal;
@@ -211,7 +212,7 @@ public final class ProgressText {
       }
     }
 
-    return lines;
+    return Collections.unmodifiableList(lines);
   }
 
   private static String counts(JsonNode clients, JsonNode progress) {

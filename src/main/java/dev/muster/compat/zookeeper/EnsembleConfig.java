@@ -30,7 +30,7 @@ public final class EnsembleConfig implements LeaderTask {
   private static final long POLL_MILLIS = 1_000;
 
   /** Elections use the cluster port, but ZooKeeper's parser requires two different ports. */
-  private static final String LINE_FORMAT = "server.%s=%s:0:%s\n";
+  
 
   private static final Pattern LINE = Pattern.compile("server\\.(\\d{1,9})=(.+):0:[a-z]+\n");
 
@@ -98,7 +98,7 @@ public final class EnsembleConfig implements LeaderTask {
         lastId = Math.max(lastId, id);
         lines.put(
             id,
-            LINE_FORMAT.formatted(
+            "server.%s=%s:0:%s\n".formatted(
                 id, address, member.role() == Role.VOTER ? "participant" : "observer"));
       }
     }

@@ -124,7 +124,7 @@ public final class ZnodeSessions {
    */
   private void createSystemNodes() {
     if (store.local().tree().find(ZnodePaths.CONFIG) == null) {
-      var unused =
+      var _ =
           store.submit(
               new Command.Transact(
                   List.of(new Guard.Absent(ZnodePaths.CONFIG)),

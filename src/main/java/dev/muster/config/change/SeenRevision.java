@@ -20,9 +20,8 @@ public final class SeenRevision {
     if (overwrites
         || seen > plan.state().revision()
         || plan.endedRollouts().stream().anyMatch(at -> at.first().revision() > seen)) {
-      String detail =
-          "Precondition failed: the rollback is not the one of revision %d any more. Repeat the dry run.";
-      throw new MusterException(ErrorCode.REVISION_CONFLICT, detail.formatted(seen));
+      
+      throw new MusterException(ErrorCode.REVISION_CONFLICT, "Precondition failed: the rollback is not the one of revision %d any more. Repeat the dry run.".formatted(seen));
     }
   }
 }

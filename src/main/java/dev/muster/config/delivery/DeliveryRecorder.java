@@ -112,7 +112,7 @@ public final class DeliveryRecorder implements AutoCloseable {
     Timer timer =
         (task, delayMillis) -> {
           long aligned = alignedDelayMillis(clock.monotonicMillis(), delayMillis);
-          var unused = thread.schedule(task, aligned, TimeUnit.MILLISECONDS);
+          var _ = thread.schedule(task, aligned, TimeUnit.MILLISECONDS);
         };
     return new DeliveryRecorder(store, node, clock, timer, thread::shutdownNow, failures);
   }
@@ -393,7 +393,7 @@ public final class DeliveryRecorder implements AutoCloseable {
       }
     }
     Set<DeliveryRecord> dropped = ConcurrentHashMap.newKeySet();
-    var unused =
+    var _ =
         CompletableFuture.completedFuture(entries)
             .thenCompose(
                 batch ->

@@ -1,5 +1,6 @@
 package dev.muster.config.effective;
 
+import java.util.Objects;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.EffectiveLimits;
@@ -146,7 +147,7 @@ public final class KeySearch {
                 names.add(item.name);
               }
               if (found.size() > limit + 1) {
-                List<String> dropped = found.remove(found.lastKey());
+                List<String> dropped = Objects.requireNonNull(found.pollLastEntry()).getValue();
                 resultChars -= dropped.stream().mapToLong(String::length).sum();
               }
             }

@@ -61,7 +61,7 @@ public final class EvictingStore extends ForwardingStore {
         .thenApply(this::withAdvice)
         .whenComplete(
             (applied, failure) -> {
-              var unused = eviction.run(publishingBytes.addAndGet(-growth), false);
+              var _ = eviction.run(publishingBytes.addAndGet(-growth), false);
             });
   }
 
@@ -70,7 +70,7 @@ public final class EvictingStore extends ForwardingStore {
         .thenApply(
             applied -> {
               boolean full = isOverBudget(applied);
-              var unused = eviction.run(full ? growthBytes(transaction) : 0, full);
+              var _ = eviction.run(full ? growthBytes(transaction) : 0, full);
               return applied;
             });
   }

@@ -238,7 +238,7 @@ public final class HistoryReaper implements LeaderTask {
   private void propose(Path path, Command command) {
     inFlight.add(path);
     LeaderTerm proposedIn = leaderTerm;
-    var unused =
+    var _ =
         store.submit(command).whenComplete((reply, failure) -> onCompleted(proposedIn, path));
   }
 

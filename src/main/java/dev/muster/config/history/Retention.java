@@ -1,5 +1,6 @@
 package dev.muster.config.history;
 
+import java.util.Collections;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.NamespaceAttributes;
 import dev.muster.store.core.Limits;
@@ -198,6 +199,6 @@ public record Retention(int releasesMax, int days, int deletedDays) {
       bytes -= release.getValue().data().length();
       release = next;
     }
-    return pruned;
+    return Collections.unmodifiableList(pruned);
   }
 }

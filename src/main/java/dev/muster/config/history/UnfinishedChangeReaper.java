@@ -51,7 +51,7 @@ public final class UnfinishedChangeReaper implements LeaderTask {
 
   /** Deletes a node unless a batch has written to it since. The next pass repeats a failure. */
   private void delete(State state, Path path) {
-    var unused =
+    var _ =
         store.submit(
             new Command.Transact(
                 List.of(leaderTerm.fence(), new Guard.Unchanged(path, state.revision())),

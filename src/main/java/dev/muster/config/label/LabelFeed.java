@@ -41,7 +41,7 @@ public final class LabelFeed implements ChangeFeed {
               State state = store.local();
               return isLabel(state) ? new Changes.Compacted(state.revision()) : changes;
             });
-    var unused = result.whenComplete((changes, failure) -> next.cancel(false));
+    var _ = result.whenComplete((changes, failure) -> next.cancel(false));
     return result;
   }
 

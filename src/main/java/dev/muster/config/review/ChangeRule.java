@@ -1,5 +1,6 @@
 package dev.muster.config.review;
 
+import java.util.Collections;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.DisplayText;
 import dev.muster.config.RejectedWriteException;
@@ -262,7 +263,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes, boolean requiresCa
     if (frozen != null && reviewStatus != ReviewStatus.FORCED) {
       all.add(frozen);
     }
-    return all;
+    return Collections.unmodifiableList(all);
   }
 
   /** Returns whether the change only pauses, halts or aborts a rollout. */

@@ -83,7 +83,7 @@ public final class CanaryFeed implements ChangeFeed {
         nextItemChanges.applyToEither(
             nextRolloutChanges.<Changes>thenApply(any -> new Changes.Batch(after, List.of())),
             changes -> merge(changes, after));
-    var unused =
+    var _ =
         next.whenComplete(
             (changes, failure) -> {
               nextItemChanges.cancel(false);

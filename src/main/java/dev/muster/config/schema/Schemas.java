@@ -1,5 +1,6 @@
 package dev.muster.config.schema;
 
+import java.util.Collections;
 import dev.muster.config.ListPage;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.error.ErrorCode;
@@ -94,7 +95,7 @@ public final class Schemas {
       add(all, item.substring(0, slash), Scope.PREFIX, covering);
     }
     add(all, item, Scope.ITEM, covering);
-    return covering;
+    return Collections.unmodifiableList(covering);
   }
 
   private static void add(Node all, String target, Scope scope, List<Schema> covering) {

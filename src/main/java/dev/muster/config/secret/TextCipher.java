@@ -124,7 +124,7 @@ public final class TextCipher {
           }
           return key;
         };
-    var unused = locator.locate(Map.of());
+    var _ = locator.locate(Map.of());
     return new TextCipher(locator);
   }
 

@@ -428,7 +428,7 @@ public final class Claims {
     if (!canGrantNext(current, key)) {
       return;
     }
-    var unused =
+    var _ =
         writer
             .run(
                 key.path(),

@@ -104,7 +104,7 @@ public final class FencedStore implements ReplicatedStore {
         .linearizable()
         .thenApply(
             latest -> {
-              var unused = fenceGuards(latest); // Throws if a token is stale.
+              var _ = fenceGuards(latest); // Throws if a token is stale.
               return latest;
             });
   }

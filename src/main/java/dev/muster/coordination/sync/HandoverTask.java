@@ -224,7 +224,7 @@ public final class HandoverTask implements LeaderTask {
     CompletableFuture<Reply> proposed = store.submit(command);
     inFlight.add(key);
     LeaderTerm proposedIn = leaderTerm;
-    var unused = proposed.whenComplete((reply, failure) -> onReply(proposedIn, key));
+    var _ = proposed.whenComplete((reply, failure) -> onReply(proposedIn, key));
   }
 
   /** Schedules another check, whether the command succeeded or not. */

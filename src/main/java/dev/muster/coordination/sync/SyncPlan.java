@@ -1,5 +1,6 @@
 package dev.muster.coordination.sync;
 
+import java.util.Collections;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -204,7 +205,7 @@ final class SyncPlan {
     }
     Set<SyncKey> keys = new TreeSet<>();
     waiter.together().keySet().forEach(name -> keys.add(key.sibling(name)));
-    return keys;
+    return Collections.unmodifiableSet(keys);
   }
 
   /**

@@ -124,7 +124,7 @@ public final class CriticalReaper implements LeaderTask {
   /** Deletes the instance. The next scan retries a failure. Any lease expires by itself. */
   private void remove(Path path, Node node, String component) {
     var unchanged = new Guard.Modified(path, node.stat().modifiedRevision());
-    var unused =
+    var _ =
         store
             .submit(
                 new Command.Transact(

@@ -1,5 +1,6 @@
 package dev.muster.discovery.instance;
 
+import java.util.Collections;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
@@ -156,7 +157,7 @@ public final class Copies {
                 changes.add(new Change.Delete(path));
               }
             });
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 
   /**

@@ -165,7 +165,7 @@ final class LeaseStatusWriter {
     writing = true;
     batchesLeftInTick--;
     LeaderTerm term = leaderTerm;
-    var unused =
+    var _ =
         CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new))
             .whenComplete(
                 (all, failed) ->

@@ -306,7 +306,7 @@ final class MassFailureProtector {
     Path parent = changes.get(0).path().parent();
     List<Guard> guards = List.of(leaderTerm.fence(), new Guard.Exists(parent));
     failures.onWriteSubmitted(nowMillis);
-    var unused = store.submit(new Command.Transact(guards, changes));
+    var _ = store.submit(new Command.Transact(guards, changes));
   }
 
   /** Returns the changes that store the domains' protections, for those that were never stored. */

@@ -63,7 +63,7 @@ public final class DisplacedProcesses {
               out.writeUTF(requester.source() == null ? "an unknown address" : requester.source());
               out.writeLong(ttlMillis);
             });
-    var unused =
+    var _ =
         new PeerBroadcast(store, peers, Peers.Topic.DISPLACED)
             .send(peers.reachable(), message, TIMEOUT_MILLIS);
   }

@@ -83,7 +83,7 @@ public final class OverrideReaper implements LeaderTask {
   /** Deletes the override without waiting. The next scan retries a failure. */
   private void remove(Orphan orphan, Path instance) {
     Path path = InstanceOverrides.ALL.child(orphan.name);
-    var unused =
+    var _ =
         store.submit(
             new Command.Transact(
                 List.of(

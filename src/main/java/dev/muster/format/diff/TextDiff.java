@@ -1,5 +1,6 @@
 package dev.muster.format.diff;
 
+import java.util.Collections;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.algorithm.myers.MyersDiffWithLinearSpace;
 import com.github.difflib.patch.AbstractDelta;
@@ -291,7 +292,7 @@ public final class TextDiff {
               newIndex,
               newIndex + delta.getTarget().size()));
     }
-    return blocks;
+    return Collections.unmodifiableList(blocks);
   }
 
   /**

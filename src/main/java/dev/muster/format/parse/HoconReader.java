@@ -71,7 +71,7 @@ final class HoconReader {
   /** Checks the syntax without resolving substitutions. */
   static void check(SourceText source) {
     try {
-      var unused = ParseLimit.call(source, () -> HoconLeaves.of(parse(source)));
+      var _ = ParseLimit.call(source, () -> HoconLeaves.of(parse(source)));
     } catch (ConfigException e) {
       throw toFormatException(source, e);
     }

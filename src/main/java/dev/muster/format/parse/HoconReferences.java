@@ -262,7 +262,7 @@ final class HoconReferences {
         value = value instanceof ConfigObject object ? object.get(name) : null;
       }
       if (value != null) {
-        var unused = value.valueType(); // Throws if it is unresolved.
+        var _ = value.valueType(); // Throws if it is unresolved.
       }
       return value;
     } catch (ConfigException.NotResolved e) {

@@ -150,16 +150,17 @@ final class XmlReader {
     StringBuilder text = new StringBuilder();
     int event = reader.next();
     while (event != XMLStreamConstants.END_ELEMENT) {
-      if (event == XMLStreamConstants.START_ELEMENT) {
+      switch (event) {
+case XMLStreamConstants.START_ELEMENT  -> {
         String name = name(reader.getPrefix(), reader.getLocalName());
         Span childSpan = currentTagSpan();
         add(parts, name, new Member(childSpan, element(childSpan, depth + 1)));
-      } else if (event == XMLStreamConstants.CHARACTERS || event == XMLStreamConstants.CDATA) {
-        text.append(reader.getText());
-      } else if (event == XMLStreamConstants.ENTITY_REFERENCE) {
-        throw new FormatException(
-            currentTagSpan(), "The entity &" + reader.getLocalName() + "; is not defined.");
       }
+case XMLStreamConstants.CHARACTERS,XMLStreamConstants.CDATA  -> text.append(reader.getText());
+case XMLStreamConstants.ENTITY_REFERENCE  -> throw new FormatException(
+            currentTagSpan(), "The entity &" + reader.getLocalName() + "; is not defined.");
+default -> {}
+}
       event = reader.next();
     }
     Scalar ownText = new Scalar(ScalarType.STRING, text.toString().strip(), span);

@@ -1,5 +1,6 @@
 package dev.muster.format.schema;
 
+import java.util.Collections;
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
 import dev.muster.format.Value;
@@ -40,7 +41,7 @@ final class ProfileOverlays {
           .reduce(ProfileOverlays::merge)
           .ifPresent(overlays::add);
     }
-    return overlays;
+    return Collections.unmodifiableList(overlays);
   }
 
   private static Value merge(Value lower, Value upper) {

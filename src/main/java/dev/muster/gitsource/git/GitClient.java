@@ -1,5 +1,6 @@
 package dev.muster.gitsource.git;
 
+import java.util.Collections;
 import dev.muster.error.MusterException;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.store.memory.FetchMemory;
@@ -133,7 +134,7 @@ public final class GitClient {
           added.forEach(each -> commits.add(0, Commit.of(each, each.getTree().name(), refNames)));
           steps.add(new BranchStep(commits, changedPaths(commit.getParent(0), commit)));
         }
-        return steps;
+        return Collections.unmodifiableList(steps);
       }
     }
 

@@ -156,7 +156,7 @@ public record ComparedServer(
                         failure(name, url, "more than " + (RESPONSE_BYTES_MAX >> 20) + " MiB"));
                   }
                 }));
-    var unused =
+    var _ =
         exchange.handle(
             (response, failure) ->
                 failure != null

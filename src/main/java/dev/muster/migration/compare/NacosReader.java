@@ -1,5 +1,6 @@
 package dev.muster.migration.compare;
 
+import java.util.Collections;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.muster.migration.compare.ComparedServer.Response;
@@ -220,7 +221,7 @@ public final class NacosReader {
     if (!selector.isEmpty()) {
       rules.add("service %s selector %s".formatted(service, selector));
     }
-    return rules;
+    return Collections.unmodifiableList(rules);
   }
 
   /** Returns a service's enabled instances. */

@@ -1,5 +1,6 @@
 package dev.muster.protocol.apollo;
 
+import java.util.Collections;
 import dev.muster.config.transfer.archive.ApolloNames;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -63,7 +64,7 @@ record ApolloRelease(List<SelectedItem> items, long version) {
         throw unreadable(item, "a properties file");
       }
     }
-    return merged;
+    return Collections.unmodifiableMap(merged);
   }
 
   String asProperties() {

@@ -38,7 +38,7 @@ final class QueryHandler {
 
   /** Retries until this node has caught up with the cluster. */
   void catchUp() {
-    var unused =
+    var _ =
         catalog
             .catchUp()
             .whenComplete(

@@ -72,14 +72,14 @@ final class EurekaRegistry {
   }
 
   synchronized byte[] full(EurekaEncoding encoding) {
-    return full.computeIfAbsent(encoding, unused -> encode(encoding, snapshot.instances.values()));
+    return full.computeIfAbsent(encoding, _ -> encode(encoding, snapshot.instances.values()));
   }
 
   synchronized byte[] delta(EurekaEncoding encoding) {
     // Removals go last: a client copies a new application whole when it sees its first update.
     return delta.computeIfAbsent(
         encoding,
-        unused ->
+        _ ->
             encode(
                 encoding,
                 Stream.concat(updates.values().stream(), removals.values().stream())

@@ -195,12 +195,12 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
             awaitsResume = false;
             fillSlots(listener);
           };
-      var unused = listener.executor().schedule(check, PAUSE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = listener.executor().schedule(check, PAUSE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
   private void passOn(ChannelHandlerContext listener, Channel connection) {
-    var unused = connection.closeFuture().addListener(closed -> sockets.countClosed());
+    var _ = connection.closeFuture().addListener(closed -> sockets.countClosed());
     listener.fireChannelRead(connection);
   }
 

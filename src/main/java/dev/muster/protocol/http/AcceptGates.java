@@ -93,13 +93,13 @@ public final class AcceptGates {
 
   void addListener(Channel listener) {
     listeners.add(listener);
-    var unused = listener.closeFuture().addListener(closed -> listeners.remove(listener));
+    var _ = listener.closeFuture().addListener(closed -> listeners.remove(listener));
   }
 
   /** Refuses new connections, and leaves the established ones open. */
   public void closeListeners() {
     for (Channel listener : listeners) {
-      var unused = listener.close();
+      var _ = listener.close();
     }
   }
 

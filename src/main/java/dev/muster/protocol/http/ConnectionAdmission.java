@@ -97,10 +97,10 @@ final class ConnectionAdmission {
     private void evict() {
       ChannelHandlerContext encoder = channel.pipeline().context(StrictRequests.ENCODER);
       if (encoder == null) {
-        var unused = channel.close();
+        var _ = channel.close();
       } else if (!hasRequest) {
         channel.config().setAutoRead(false);
-        var unused =
+        var _ =
             encoder
                 .writeAndFlush(
                     Unpooled.copiedBuffer(OVERLOADED_RESPONSE, StandardCharsets.US_ASCII))
@@ -142,7 +142,7 @@ final class ConnectionAdmission {
         admission.evict();
       }
     }
-    var unused = channel.closeFuture().addListener(closed -> admission.release());
+    var _ = channel.closeFuture().addListener(closed -> admission.release());
     return admission;
   }
 

@@ -1,5 +1,6 @@
 package dev.muster.protocol.http;
 
+import java.util.Collections;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.replicated.write.Precondition;
@@ -114,7 +115,7 @@ public final class EntityTag {
         throw invalid();
       }
     }
-    return revisions;
+    return Collections.unmodifiableList(revisions);
   }
 
   /** Returns the revision of a tag in a header, which needs its quotes, or null. */

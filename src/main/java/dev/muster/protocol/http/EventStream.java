@@ -120,7 +120,7 @@ public final class EventStream {
 
   private void awaitChanges(CompletableFuture<Changes> future) {
     changes = future;
-    var unused =
+    var _ =
         future.whenComplete(
             (result, error) -> loop.runOnContext(ignored -> onChanges(future, result, error)));
   }
@@ -295,7 +295,7 @@ public final class EventStream {
     if (routing.request().version() != HttpVersion.HTTP_2
         && routing.request().connection() instanceof ConnectionBase connection) {
       // Closing the channel itself would pass through Vert.x' handler and wait too.
-      var unused = connection.channelHandlerContext().close();
+      var _ = connection.channelHandlerContext().close();
     } else {
       response.reset();
     }

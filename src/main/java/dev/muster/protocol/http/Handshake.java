@@ -49,7 +49,7 @@ final class Handshake extends ChannelInboundHandlerAdapter {
   Handshake(Channel connection, Slots slots) {
     this.connection = connection;
     this.slots = slots;
-    var unused = connection.closeFuture().addListener(closed -> release());
+    var _ = connection.closeFuture().addListener(closed -> release());
   }
 
   @Override
@@ -91,7 +91,7 @@ final class Handshake extends ChannelInboundHandlerAdapter {
         context
             .executor()
             .schedule(() -> afterReads(this::release), PEER_MILLIS_MAX, TimeUnit.MILLISECONDS);
-    var unused =
+    var _ =
         tls.handshakeFuture()
             .addListener(
                 ended -> {
@@ -120,7 +120,7 @@ final class Handshake extends ChannelInboundHandlerAdapter {
     EventLoop loop = connection.eventLoop();
     loop.execute(
         () -> {
-          var unused = loop.schedule(action, 0, TimeUnit.NANOSECONDS);
+          var _ = loop.schedule(action, 0, TimeUnit.NANOSECONDS);
         });
   }
 }

@@ -47,7 +47,7 @@ final class NextRequestDelay extends ChannelInboundHandlerAdapter {
   public void channelRead(ChannelHandlerContext context, Object message) {
     if (held.isEmpty()) {
       Runnable release = () -> release(context.pipeline());
-      var unused = context.executor().schedule(release, HELD_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      var _ = context.executor().schedule(release, HELD_MILLIS_MAX, TimeUnit.MILLISECONDS);
     }
     held.add(message);
     heldBytes += ((ByteBuf) message).readableBytes();

@@ -134,17 +134,17 @@ final class RequestAdmission extends ChannelDuplexHandler {
     if (isLast && isLastResponse) {
       written = promise.unvoid().addListener(sent -> closeAfterResponse(context));
     }
-    var unused = context.write(message, written);
+    var _ = context.write(message, written);
   }
 
   private void closeAfterResponse(ChannelHandlerContext context) {
     isRejected = true;
     Runnable close =
         () -> {
-          var unused = context.close();
+          var _ = context.close();
         };
     long delayMillis = isReadingBody ? LINGER_MILLIS : 0;
-    var unused = context.executor().schedule(close, delayMillis, TimeUnit.MILLISECONDS);
+    var _ = context.executor().schedule(close, delayMillis, TimeUnit.MILLISECONDS);
   }
 
   @Override

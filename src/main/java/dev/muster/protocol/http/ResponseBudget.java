@@ -39,22 +39,22 @@ final class ResponseBudget extends ChannelOutboundHandlerAdapter {
     long length = message instanceof HttpContent part ? part.content().readableBytes() : 0;
     boolean isClientReading = context.channel().isWritable();
     if (isClientReading && length <= EXEMPT_BYTES) {
-      var unused = context.write(message, promise);
+      var _ = context.write(message, promise);
     } else if (TOTAL_UNSENT_BYTES.get()
         < Heap.UNSENT_BYTES) { // Checked before adding, so any one response fits.
       long bytes = length + OVERHEAD_BYTES;
       TOTAL_UNSENT_BYTES.addAndGet(bytes);
-      var unused =
+      var _ =
           context.write(
               message, promise.unvoid().addListener(sent -> TOTAL_UNSENT_BYTES.addAndGet(-bytes)));
     } else {
       Heap.CLIENTS.countRejection(ClientMemory.Use.RESPONSES);
       ReferenceCountUtil.release(message);
       if (isClientReading && message instanceof FullHttpResponse) {
-        var unused = context.write(unavailable(), promise);
+        var _ = context.write(unavailable(), promise);
       } else {
         promise.tryFailure(overloaded());
-        var unused = context.close();
+        var _ = context.close();
       }
     }
   }

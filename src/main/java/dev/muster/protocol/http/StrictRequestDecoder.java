@@ -59,7 +59,7 @@ final class StrictRequestDecoder extends VertxHttpRequestDecoder {
     partialBytes = out.size() > before ? 0 : partialBytes + in.readerIndex() - start;
     if (partialBytes > 0 && !admission.admitPartialHead(partialBytes)) {
       in.skipBytes(in.readableBytes());
-      var unused = context.close();
+      var _ = context.close();
       return;
     }
     int last = out.size() - 1;

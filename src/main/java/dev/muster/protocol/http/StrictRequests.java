@@ -111,7 +111,7 @@ public final class StrictRequests extends ChannelInitializerExtension {
       // Vert.x adds the decoder after the TLS handshake, and the client may never send anything.
       SslHandler tls = context.pipeline().get(SslHandler.class);
       if (tls != null) {
-        var unused =
+        var _ =
             tls.handshakeFuture()
                 .addListener(
                     done -> context.executor().execute(() -> replaceDecoder(context.pipeline())));

@@ -261,7 +261,7 @@ final class RequestDispatcher {
 
   /** Disconnects on failure: the outcome of this request, and of all later ones, is unknown. */
   private <T> void whenDone(CompletableFuture<T> future, Consumer<T> onSuccess) {
-    var unused =
+    var _ =
         future
             .thenAccept(onSuccess)
             .whenComplete(
@@ -356,7 +356,7 @@ final class RequestDispatcher {
   /** Cleans up after a disconnect. Some clients disconnect right after sending closeSession. */
   void onDisconnect() {
     if (isSessionClosePending) {
-      var unused = endSession();
+      var _ = endSession();
     }
     pipeline.clear();
   }

@@ -118,7 +118,7 @@ final class ZooKeeperClientConnection implements ZnodeClient {
     frames.add(data);
     if (session != null) { // A partial handshake does not extend its deadline.
       lastActivityMillis = server.monotonicMillis();
-      var unused = renewSession();
+      var _ = renewSession();
     }
     processFrames();
   }
@@ -211,7 +211,7 @@ final class ZooKeeperClientConnection implements ZnodeClient {
     Handshake handshake = Handshake.read(frame);
     server.stats().handshakes.increment();
     isWaiting = true;
-    var unused =
+    var _ =
         handshake
             .open(server, address(), isReadOnly)
             .whenComplete(
@@ -250,7 +250,7 @@ final class ZooKeeperClientConnection implements ZnodeClient {
   /** Pauses request processing until the future completes, and disconnects if it fails. */
   void waitFor(CompletableFuture<?> future, Runnable onComplete) {
     isWaiting = true;
-    var unused =
+    var _ =
         future.whenComplete(
             (value, failure) ->
                 context.runOnContext(
@@ -321,7 +321,7 @@ final class ZooKeeperClientConnection implements ZnodeClient {
     }
     Buffer pending = output.drain(pipeline.isIdle());
     if (pending != null) {
-      var unused = socket.write(pending);
+      var _ = socket.write(pending);
       if (pipeline.isReady()) {
         wake(); // More responses fit now.
       }
@@ -374,9 +374,9 @@ final class ZooKeeperClientConnection implements ZnodeClient {
     Buffer last = output.drain(true);
     isClosed = true;
     if (last == null) {
-      var unused = socket.close();
+      var _ = socket.close();
     } else {
-      var unused = socket.write(last).onComplete(sent -> socket.close());
+      var _ = socket.write(last).onComplete(sent -> socket.close());
     }
   }
 
@@ -391,6 +391,6 @@ final class ZooKeeperClientConnection implements ZnodeClient {
   /** Closes immediately. The socket's own close would wait for pending writes. */
   void close() {
     isClosed = true;
-    var unused = ((NetSocketInternal) socket).channelHandlerContext().close();
+    var _ = ((NetSocketInternal) socket).channelHandlerContext().close();
   }
 }

@@ -163,7 +163,7 @@ public final class ZooKeeperServer implements AutoCloseable {
       long bytes = CONNECTION_BYTES + (socket.isSsl() ? TLS_BYTES : 0);
       if (!tryAdmit(bytes)) {
         serverContext.stats().rejectedConnections.increment();
-        var unused = socket.close(); // The client tries another node.
+        var _ = socket.close(); // The client tries another node.
         return;
       }
       ZooKeeperClientConnection connection =

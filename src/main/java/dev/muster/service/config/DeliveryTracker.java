@@ -92,7 +92,7 @@ public class DeliveryTracker {
   public void failed(Call call, String namespace, String item, long revision, String reason) {
     String client = processes.client(call, namespace);
     if (client != null) {
-      var unused = deliveries.recordReport(namespace, item, client, revision, reason);
+      var _ = deliveries.recordReport(namespace, item, client, revision, reason);
     }
   }
 

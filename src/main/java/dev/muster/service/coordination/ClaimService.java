@@ -267,7 +267,7 @@ public class ClaimService {
     /** Withdraws a claim whose response is lost. If this fails, it ends with the session. */
     private void abandon() {
       if (!options.stay) {
-        var unused = claims.abandon(keys, participant.session(), requestId);
+        var _ = claims.abandon(keys, participant.session(), requestId);
       }
     }
   }

@@ -116,7 +116,7 @@ public class DoubleBarrierService {
             return true;
           }
           if (DoubleBarrier.of(state, key).canOpen()) { // A session expiry ended the last round.
-            var unused = barriers.open(key); // If this fails, the next request tries again.
+            var _ = barriers.open(key); // If this fails, the next request tries again.
           }
           return false;
         };

@@ -101,7 +101,7 @@ public class ConnectionLeases {
           || (lastWrite.isDone() && !isStillRegistered(client.get()))) {
         return false;
       }
-      var unused = open.keepAlive.renew().thenAccept(recorded -> lastRenewalSucceeded = recorded);
+      var _ = open.keepAlive.renew().thenAccept(recorded -> lastRenewalSucceeded = recorded);
       return true;
     }
 

@@ -1,5 +1,6 @@
 package dev.muster.service.search;
 
+import java.util.Collections;
 import dev.muster.config.item.Content;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
@@ -93,7 +94,7 @@ public record ItemMatch(
         found.putIfAbsent(line, property);
       }
     }
-    return found;
+    return Collections.unmodifiableMap(found);
   }
 
   /** Returns whether a value, which may have several lines, already matches as it is written. */

@@ -165,7 +165,7 @@ public class BlockingQueries {
     Runnable abort = () -> result.completeExceptionally(notReached(revision));
     long timer = vertx.setTimer(RequestLimits.MIN_REVISION_WAIT_MILLIS, fired -> abort.run());
     ticket.whenDraining(abort);
-    var unused =
+    var _ =
         result.whenComplete(
             (state, error) -> {
               vertx.cancelTimer(timer);
@@ -210,7 +210,7 @@ public class BlockingQueries {
                 loop,
                 task -> {
                   // A loop looks for due tasks only once per iteration.
-                  var unused = loop.schedule(task, 0, TimeUnit.MILLISECONDS);
+                  var _ = loop.schedule(task, 0, TimeUnit.MILLISECONDS);
                 },
                 System::nanoTime));
   }

@@ -40,7 +40,7 @@ final class SharedBuilds<S> {
     if (!nextRounds.containsKey(key)) {
       workers.execute(() -> serve(key));
     }
-    nextRounds.computeIfAbsent(key, unused -> new ArrayList<>()).add(request);
+    nextRounds.computeIfAbsent(key, _ -> new ArrayList<>()).add(request);
   }
 
   private void serve(Object key) {

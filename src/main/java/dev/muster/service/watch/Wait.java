@@ -121,7 +121,7 @@ public abstract class Wait<T> {
   protected final <V> void watch(CompletableFuture<V> watch, Consumer<V> handler) {
     watches.add(watch);
     // Unlike whenComplete, handle creates no exception for a cancelled watch.
-    var unused =
+    var _ =
         watch.handle(
             (value, error) -> {
               if (!watch.isCancelled()) {

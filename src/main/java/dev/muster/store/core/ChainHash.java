@@ -54,28 +54,37 @@ final class ChainHash {
    * Hashes the effects that produce no event: changes to sessions, features and the data budget.
    */
   private static long mixCommand(long chain, Command command) {
-    if (command instanceof Command.OpenSession open) {
+    switch (command) {
+case Command.OpenSession open -> {
       long hash = mix(mix(chain, open.id()), open.ttlMillis());
       return mix(mix(hash, open.owner().hashCode()), checksum(open.secret()));
-    } else if (command instanceof Command.CloseSessions close) {
+    }
+case Command.CloseSessions close -> {
       long hash = chain;
       for (long id : close.ids()) {
         hash = mix(hash, id);
       }
       return hash;
-    } else if (command instanceof Command.HoldSession hold) {
+    }
+case Command.HoldSession hold -> {
       return mix(mix(chain, hold.id()), hold.holder());
-    } else if (command instanceof Command.SetTimeToLive set) {
+    }
+case Command.SetTimeToLive set -> {
       return mix(mix(chain, set.id()), set.ttlMillis());
-    } else if (command instanceof Command.SetDataBudget budget) {
+    }
+case Command.SetDataBudget budget -> {
       return mix(chain, budget.bytes());
-    } else if (command instanceof Command.EnableFeature enable) {
+    }
+case Command.EnableFeature enable -> {
       return mix(chain, enable.feature().number());
-    } else if (command instanceof Command.SetClock set) {
+    }
+case Command.SetClock set -> {
       return mix(mix(chain, set.steadyMillis()), set.timeMillis());
-    } else if (command instanceof Command.UseReserve reserved) {
+    }
+case Command.UseReserve reserved -> {
       return mixCommand(chain, reserved.transaction());
-    } else if (command instanceof Command.Transact transact) {
+    }
+case Command.Transact transact -> {
       long hash = chain;
       for (Change change : transact.changes()) {
         if (change instanceof Change.SetDataBudget budget) {
@@ -84,7 +93,9 @@ final class ChainHash {
       }
       return hash;
     }
-    return chain;
+default -> {return chain;}
+}
+    
   }
 
   private static long mixEvent(long chain, Event event) {

@@ -220,7 +220,7 @@ public final class HeartbeatRelay implements Heartbeats {
         Executor pause = batch.size() > 1 && batch.size() < SMALL_BATCH ? retries : Runnable::run;
         response = response.whenComplete((unrecorded, failure) -> pause.execute(this::sendQueued));
       }
-      var unused =
+      var _ =
           response.whenComplete((unrecorded, failure) -> completeOrRetry(batch, unrecorded));
       if (inFlight) {
         return;

@@ -120,7 +120,7 @@ public final class NodeReaper implements LeaderTask {
                 new Guard.Created(path, node.stat().createdRevision()),
                 new Guard.Unchanged(path, node.stat().subtreeRevision())),
             List.of(new Change.Delete(path)));
-    var unused = store.submit(reap).whenComplete((reply, failed) -> onCompleted(proposedIn, path));
+    var _ = store.submit(reap).whenComplete((reply, failed) -> onCompleted(proposedIn, path));
   }
 
   private synchronized void onCompleted(LeaderTerm proposedIn, Path path) {

@@ -458,7 +458,7 @@ public final class SessionExpiry implements LeaderTask {
     checkingQuorum = true;
     LeaderTerm startedInTerm = leaderTerm;
     long startedMillis = nowMillis;
-    var unused =
+    var _ =
         store
             .barrier()
             .whenComplete(
@@ -491,7 +491,7 @@ public final class SessionExpiry implements LeaderTask {
     CompletableFuture<Reply> reply =
         store.submit(new Command.CloseSessions(List.of(leaderTerm.fence()), ids));
     closeQueue.markSent();
-    var unused = reply.whenComplete((done, failed) -> onCloseCompleted(proposedIn, overdue));
+    var _ = reply.whenComplete((done, failed) -> onCloseCompleted(proposedIn, overdue));
   }
 
   /**

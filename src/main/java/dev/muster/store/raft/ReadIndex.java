@@ -156,7 +156,7 @@ final class ReadIndex {
 
     /** Only a round that is this slow gets a timeout, because a timer costs two thread switches. */
     private void hedge(List<String> voters) {
-      var unused = withinRoundTimeout(revision);
+      var _ = withinRoundTimeout(revision);
       voters.forEach(this::ask);
     }
 
@@ -170,7 +170,7 @@ final class ReadIndex {
               ? respond(request)
               : peers.request(member, Peers.Topic.READ_INDEX, request, ROUND_TIMEOUT);
       // Our own response may complete on the Raft thread, which must not run the reads' callbacks.
-      var unused =
+      var _ =
           response.whenCompleteAsync(
               (bytes, failure) ->
                   count(member, bytes == null ? DISAGREES : ByteBuffer.wrap(bytes).getLong()),

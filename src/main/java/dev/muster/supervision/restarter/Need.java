@@ -24,5 +24,5 @@ record Need(
   /** The most urgent comes first, and then the newest. */
   static final Comparator<Need> ORDER =
       Comparator.comparing((Need each) -> each.target.purpose())
-          .thenComparing(each -> -each.target.revision());
+          .thenComparingLong(each -> -each.target.revision());
 }

@@ -69,7 +69,7 @@ final class Restarter {
         .thenComparing(each -> !broken.contains(each.client()))
         .thenComparing(GroupRun::serves)
         .thenComparing(each -> each.run().says(Consent::holdsLocks))
-        .thenComparing(each -> -each.run().start().revision())
+        .thenComparingLong(each -> -each.run().start().revision())
         .thenComparing(GroupRun::client);
   }
 

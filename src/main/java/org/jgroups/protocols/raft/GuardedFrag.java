@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 @MBean(description = "Fragmentation that reports the progress of slow messages")
-public class GuardedFrag extends FRAG2 {
+public final class GuardedFrag extends FRAG2 {
   /** When the first fragment of each sender's incomplete message arrived. */
   private final Map<Address, Long> startNanos = new ConcurrentHashMap<>();
 

@@ -326,7 +326,7 @@ final class GuardedLeader extends RaftImpl {
       follower.snapshot = new SnapshotSender(guarded, follower, newest.get(), term);
       follower.snapshot.sendChunk();
     } else {
-      var unused = guarded.snapshots().start(); // A later tick sends it.
+      var _ = guarded.snapshots().start(); // A later tick sends it.
     }
   }
 

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 @MBean(description = "Raft with additional safety checks")
+@SuppressWarnings("this-escape") // The components use it only once the protocol has started.
 public class GuardedRaft extends SingleThreadedRaft {
 
   public static final int ENTRY_BYTES_MAX = 4 << 20;

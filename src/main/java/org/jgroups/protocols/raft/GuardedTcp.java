@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 @MBean(description = "TCP transport for Raft members")
+@SuppressWarnings("this-escape") // Only a test extends it.
 public class GuardedTcp extends TCP {
   /** Longer than the failure detector's timeout. Members ping each other twice a second. */
   private static final Duration SILENCE = Duration.ofSeconds(5);

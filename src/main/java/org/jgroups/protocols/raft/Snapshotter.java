@@ -73,7 +73,7 @@ final class Snapshotter {
         && now - notBeforeNanos >= 0
         && appendedBytes - snapshotAtBytes > limit()
         && !raft.receiver.isReceiving()) {
-      CompletableFuture<Long> unused = start();
+      var _ = start();
     }
   }
 
@@ -121,7 +121,7 @@ final class Snapshotter {
   }
 
   void request(CompletableFuture<Long> future) {
-    var unused =
+    var _ =
         start()
             .whenComplete(
                 (index, failure) -> {

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /** An in-memory store with a namespace, a registry, and a leader whose passes run in its ticks. */
+@SuppressWarnings("this-escape")
 public abstract class BridgeFixture {
   protected static final String NS = "shop";
   static final String URL = "http://old";

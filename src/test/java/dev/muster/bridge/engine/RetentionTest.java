@@ -63,14 +63,13 @@ class RetentionTest extends BridgeFixture {
   })
   void readsEveryStoredForm(String type, String stored, int expected) {
     put(DEFAULTS);
-    String definition =
-        """
+    
+    write(new Change.SetData(BRIDGE.path(), Bytes.utf8("""
         {"id": "1", "deleted": false, "target": {"credential": "", "generation": 1, "settings": {
           "type": "%s", "url": "http://old", "direction": "import", "services": ["*"],
           "retainSeconds": %s, "datacenter": "", "remoteNamespace": "shop", "group": "",
           "kubernetes": {"labelSelector": "", "configMaps": false, "secrets": false}}}}
-        """;
-    write(new Change.SetData(BRIDGE.path(), Bytes.utf8(definition.formatted(type, stored))));
+        """.formatted(type, stored))));
     assertEquals(expected, bridge().settings().retainSeconds());
     assertEquals(KubernetesSettings.NONE, bridge().settings().kubernetes());
   }

@@ -27,12 +27,12 @@ class RemoteAppsTest {
 
   /** Returns a response with instances such as {@code a UP ADDED}. */
   private static String document(String hashCode, String... instances) {
-    String template = "{'app':'CART','instanceId':'%s','status':'%s','actionType':'%s'}";
+    
     return "{'applications':{'apps__hashcode':'%s','application':[{'instance':[%s]}]}}"
         .formatted(
             hashCode,
             Stream.of(instances)
-                .map(each -> template.formatted((Object[]) each.split(" ")))
+                .map(each -> "{'app':'CART','instanceId':'%s','status':'%s','actionType':'%s'}".formatted((Object[]) each.split(" ")))
                 .collect(joining(",")));
   }
 

@@ -14,13 +14,7 @@ import java.time.Duration;
 public final class ConsulAgent implements AutoCloseable {
   public static final String TOKEN = "root-hunter2";
 
-  private static final String SETTINGS =
-      """
-      disable_update_check = true
-      connect { enabled = false }
-      acl { enabled = true, default_policy = "deny", tokens { master = "%1$s", agent = "%1$s" } }
-      ports { http = %2$d, server = %3$d, serf_lan = %4$d, serf_wan = -1, dns = -1, grpc = -1 }
-      """;
+  
 
   private final URI uri = URI.create("http://127.0.0.1:" + Ports.free());
   private final MusterClient http = new MusterClient(Duration.ofSeconds(30));
@@ -35,7 +29,12 @@ public final class ConsulAgent implements AutoCloseable {
                 "-log-level=warn",
                 "-bind=127.0.0.1",
                 "-node=old",
-                "-hcl=" + SETTINGS.formatted(TOKEN, uri.getPort(), Ports.free(), Ports.free()))
+                "-hcl=" + """
+      disable_update_check = true
+      connect { enabled = false }
+      acl { enabled = true, default_policy = "deny", tokens { master = "%1$s", agent = "%1$s" } }
+      ports { http = %2$d, server = %3$d, serf_lan = %4$d, serf_wan = -1, dns = -1, grpc = -1 }
+      """.formatted(TOKEN, uri.getPort(), Ports.free(), Ports.free()))
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("consul.log").toFile())
             .start();

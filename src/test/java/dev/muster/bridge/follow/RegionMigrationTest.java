@@ -13,10 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A standby goes on from the progress that 0.3.0 has written, which had no backlog. */
 class RegionMigrationTest extends RegionFixture {
-  private static final String PROGRESS_030 =
-      """
-      {"submittedRevision":%d,"completeRevision":%d,"request":%d,"stopped":%s,"epoch":"%s",\
-      "upstream":[]}""";
+  
 
   private final ChangeRequests requests = new ChangeRequests(standby.store, standby.secrets);
 
@@ -66,7 +63,9 @@ class RegionMigrationTest extends RegionFixture {
     FollowRecord record = FollowRecord.find(standby.store.local(), id);
     RegionProgress now = record.progress();
     String progress =
-        PROGRESS_030.formatted(
+        """
+      {"submittedRevision":%d,"completeRevision":%d,"request":%d,"stopped":%s,"epoch":"%s",\
+      "upstream":[]}""".formatted(
             now.submittedRevision(), now.completeRevision(), request, stopped, now.epoch());
     Follower.write(
         standby.store,

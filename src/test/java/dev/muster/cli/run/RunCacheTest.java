@@ -49,13 +49,12 @@ class RunCacheTest {
   }
 
   private static EffectiveResponse response(boolean isSecret) throws IOException {
-    String json =
-        """
+    
+    return new EffectiveResponse(
+        ApiClient.JSON.readTree("""
         {"namespace": "shop", "app": "web",
          "layers": [{"item": "db.yaml", "revision": 7, "secret": %b}],
-         "properties": [{"key": "password", "value": "%s", "item": "db.yaml"}]}""";
-    return new EffectiveResponse(
-        ApiClient.JSON.readTree(json.formatted(isSecret, PASSWORD)), "", "east", false);
+         "properties": [{"key": "password", "value": "%s", "item": "db.yaml"}]}""".formatted(isSecret, PASSWORD)), "", "east", false);
   }
 
   private List<Path> files() throws IOException {

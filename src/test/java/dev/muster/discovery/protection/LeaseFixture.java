@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.pcollections.TreePMap;
 
 /** Runs lease expiry against an in-memory store with a simulated clock. */
+@SuppressWarnings("this-escape")
 public abstract class LeaseFixture {
   public static final long TTL = 15_000;
   public static final long STEP = 250;

@@ -56,7 +56,7 @@ class LostTopicTest extends SupervisedFleet {
         fleet.pods.stream()
             .filter(each -> each.isUp && !stopsConsuming.test(each))
             .filter(each -> usesOtherTopic.test(each) == usesOtherTopic.test(pod))
-            .sorted(Comparator.comparing(each -> each.readyMillis))
+            .sorted(Comparator.comparingLong(each -> each.readyMillis))
             .toList();
     String topic = usesOtherTopic.test(pod) ? "ordres" : "orders";
     return IntStream.range(0, group.isEmpty() ? 0 : partitions)

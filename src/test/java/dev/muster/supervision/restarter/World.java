@@ -71,7 +71,7 @@ final class World {
 
   private static final Comparator<Pod> ORDER =
       Comparator.comparing(Pod::phase)
-          .thenComparing(Pod::content)
+          .thenComparingInt(Pod::content)
           .thenComparing(Pod::trait)
           .thenComparing(Pod::hasPermit)
           .thenComparing(Pod::isReplaced);

@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import java.util.Collections;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ final class KafkaTopics {
       held.entrySet().stream()
           .limit(TOPICS_MAX)
           .forEach(each -> entries.add("topic:" + each.getKey() + "=" + each.getValue()));
-      return entries;
+      return Collections.unmodifiableList(entries);
     } catch (Exception | LinkageError e) {
       LOG.log(Level.DEBUG, "Cannot read Kafka's MBeans", e);
       return List.of();

@@ -51,6 +51,7 @@ public final class RequestCounter {
   }
 
   /** Records the arrival of a request. If it hangs, it counts as slow before it is finished. */
+  @SuppressWarnings("deprecation") // Java 17 has no threadId().
   public Request start() {
     return stripes[(int) Thread.currentThread().getId() & (STRIPES - 1)].open();
   }

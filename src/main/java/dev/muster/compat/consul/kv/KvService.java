@@ -345,11 +345,9 @@ public class KvService {
                 : observation(index, readable, () -> render.apply(readable));
           }
 
-          /**
-           * A rollout can add and delete keys for its clients, and an aborted one leaves no
-           * revision of its own. A client keeps its index through the rollouts of other folders,
-           * because Spring refreshes an application for any new index.
-           */
+          // A rollout can add and delete keys for its clients, and an aborted one leaves no
+          // revision of its own. A client keeps its index through the rollouts of other folders,
+          // because Spring refreshes an application for any new index.
           private long withRollouts(State state, long ofKeys) {
             long index = Math.max(ofKeys, Rollouts.lastChanged(state, namespace));
             boolean isCurrent =

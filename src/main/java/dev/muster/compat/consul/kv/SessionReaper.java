@@ -90,7 +90,7 @@ public final class SessionReaper implements LeaderTask {
   private void invalidate(String namespace, String id, SessionInvalidation.Cause cause) {
     Path path = KvNodes.SESSIONS.path(namespace, id);
     if (inFlight.add(path)) {
-      var unused =
+      var _ =
           SessionInvalidation.run(writer, namespace, id, cause, List.of(leaderTerm.fence()))
               .whenComplete(
                   (revision, failure) -> {
@@ -113,7 +113,7 @@ public final class SessionReaper implements LeaderTask {
     for (StoredKey key : orphans) {
       List<Guard> guards = new ArrayList<>(key.unchanged());
       guards.add(leaderTerm.fence());
-      var unused =
+      var _ =
           writer
               .store()
               .submit(new Command.Transact(guards, List.of(new Change.Delete(key.lockPath()))));

@@ -136,7 +136,7 @@ public final class ConsistentView implements AutoCloseable {
     for (long from = state.revision(); from < last; ) {
       CompletableFuture<Changes> next = store.changes(Scope.SUBTREE, Path.ROOT, from);
       if (!next.isDone()) { // The change is still being applied.
-        var unused = next.thenRun(this::advance);
+        var _ = next.thenRun(this::advance);
         return false;
       }
       if (next.isCompletedExceptionally()) {
@@ -174,7 +174,7 @@ public final class ConsistentView implements AutoCloseable {
         unsubscribe();
       }
       if (!next.isDone()) {
-        var unused =
+        var _ =
             next.whenComplete(
                 (changes, failed) -> {
                   isSubscribed.set(false);

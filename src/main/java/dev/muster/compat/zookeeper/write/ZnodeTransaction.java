@@ -144,7 +144,7 @@ public final class ZnodeTransaction {
     authorized.forEach(
         (operation, target) -> {
           if (results.get(operation).code == KeeperCode.NO_AUTH) {
-            var unused = caller.denyByNode(target.action, target.path);
+            var _ = caller.denyByNode(target.action, target.path);
           }
         });
     return results;

@@ -36,7 +36,7 @@ public final class ContestedNames {
     for (Node node : ProcessNodes.of(store.local(), namespace, client)) {
       if (!ProcessRecord.isEnded(node) && !node.attributes().containsKey(ATTRIBUTE)) {
         Path path = ProcessRecord.path(namespace, ProcessRecord.of(node).identity());
-        var unused =
+        var _ =
             store.submit(
                 new Command.Transact(
                     List.of(new Guard.Modified(path, node.stat().modifiedRevision())),

@@ -1,5 +1,6 @@
 package dev.muster.config.application.process;
 
+import java.util.Collections;
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.ProcessNodes;
@@ -79,7 +80,7 @@ public final class ProcessRecorder implements AutoCloseable {
     recorder.timer.repeat(
         FLUSH_INTERVAL,
         () -> {
-          var unused = recorder.flush();
+          var _ = recorder.flush();
         });
     return recorder;
   }
@@ -325,7 +326,7 @@ public final class ProcessRecorder implements AutoCloseable {
           0, new Change.Ensure(NamespaceNodes.processes(namespace), NodeLifetime.container()));
     }
     changes.addAll(reads.changes());
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 
   /** A client that loads its configuration under the name of an ended process starts afresh. */

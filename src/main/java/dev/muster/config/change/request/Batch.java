@@ -1,5 +1,6 @@
 package dev.muster.config.change.request;
 
+import java.util.Collections;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.CheckedPlan;
@@ -48,7 +49,7 @@ record Batch(CheckedPlan part, List<Change> alongside) {
       alongside.addAll(published == items.size() ? last : AuditOutbox.eventsIn(last));
       batches.add(new Batch(checked.batch(part.steps()), alongside));
     }
-    return batches;
+    return Collections.unmodifiableList(batches);
   }
 
   static boolean onlyDeletes(Plan plan) {

@@ -127,7 +127,7 @@ public final class ScheduledRequests implements LeaderTask {
 
   private void publish(Scheduled due, LeaderTerm term) {
     Guard fence = term.fence();
-    var unused =
+    var _ =
         update(due, (state, request) -> planPublication(state, due, request, fence))
             .handle(ScheduledRequests::failureReason)
             .thenCompose(

@@ -1,5 +1,6 @@
 package dev.muster.config.effective.parse;
 
+import java.util.Objects;
 import dev.muster.format.FormatException;
 import dev.muster.format.Problem;
 import dev.muster.format.Property;
@@ -27,7 +28,7 @@ public record Include(String item, boolean optional, int line) {
   static List<Include> extract(Map<String, Property> properties) {
     SortedMap<Integer, Property> elements = new TreeMap<>();
     for (String key : properties.keySet().stream().filter(Include::isKey).toList()) {
-      Property property = properties.remove(key);
+      Property property = Objects.requireNonNull(properties.remove(key));
       int index = PropertyKey.index(key.substring(KEY.length()));
       if (index < 0 && !key.equals(KEY)) {
         throw new FormatException(

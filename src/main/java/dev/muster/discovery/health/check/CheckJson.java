@@ -2,6 +2,7 @@ package dev.muster.discovery.health.check;
 
 import static java.util.Objects.requireNonNullElse;
 
+import java.util.Collections;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -187,7 +188,7 @@ public final class CheckJson {
         throw e.withPrefix("checks[" + checks.size() + "]");
       }
     }
-    return checks;
+    return Collections.unmodifiableList(checks);
   }
 
   private static CheckDocument bind(JsonNode json) {

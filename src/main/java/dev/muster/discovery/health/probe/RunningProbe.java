@@ -37,7 +37,7 @@ final class RunningProbe {
     this.spec = spec;
     this.fallback = new ProbeResult.Skipped("the node was too busy to start the probe");
     this.timer = vertx.setTimer(spec.settings().timeoutMillis(), id -> onTimeout());
-    var unused =
+    var _ =
         result.exceptionally(
             cancelled -> {
               close();

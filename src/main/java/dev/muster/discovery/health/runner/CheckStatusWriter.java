@@ -178,7 +178,7 @@ final class CheckStatusWriter {
   private void write(OwnedCheck check, Node node, UnaryOperator<InstanceStatus> change) {
     InstanceKey key = check.instance.key();
     check.reporting = true;
-    var unused =
+    var _ =
         statusWriter
             .update(
                 key,

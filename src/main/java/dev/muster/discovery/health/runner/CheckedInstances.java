@@ -76,7 +76,7 @@ final class CheckedInstances implements AutoCloseable {
     }
     notBeforeMillis = nowMillis + RETRY_MILLIS; // A successful watch clears this delay.
     watch = store.changes(Scope.SUBTREE, InstanceKey.SERVICES, revision);
-    var unused = watch.whenComplete((changes, failed) -> executor.accept(() -> onChanges(changes)));
+    var _ = watch.whenComplete((changes, failed) -> executor.accept(() -> onChanges(changes)));
   }
 
   private void onChanges(@Nullable Changes changes) {

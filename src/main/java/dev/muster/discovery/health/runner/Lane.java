@@ -81,7 +81,7 @@ final class Lane<J extends Lane.Job> {
     CompletableFuture<ProbeResult> probe = job.start();
     Running<J> started = new Running<>(job, clock.nowMillis(), probe);
     running.add(started);
-    var unused =
+    var _ =
         probe.whenCompleteAsync(
             (result, failure) -> {
               if (remove(started)) {

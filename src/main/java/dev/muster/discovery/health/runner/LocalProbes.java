@@ -108,7 +108,7 @@ final class LocalProbes {
       stalledBeforeMillis = clock.stalledMillis();
       long startNanos = System.nanoTime();
       CompletableFuture<ProbeResult> probe = prober.probe(target, spec);
-      var unused =
+      var _ =
           probe.thenAccept(
               result ->
                   listener.probed(spec.type(), label(result), System.nanoTime() - startNanos));

@@ -177,7 +177,7 @@ final class PolledWatches {
     Caller caller = call.caller();
     cancel(KEPT.put(caller, kept));
     Runnable expire = () -> cancel(KEPT.remove(caller, kept) ? kept : null);
-    var unused = loop.nettyEventLoop().schedule(expire, UNCLAIMED_MILLIS_MAX, MILLISECONDS);
+    var _ = loop.nettyEventLoop().schedule(expire, UNCLAIMED_MILLIS_MAX, MILLISECONDS);
   }
 
   private void close() {

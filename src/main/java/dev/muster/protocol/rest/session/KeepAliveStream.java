@@ -86,7 +86,7 @@ final class KeepAliveStream {
     writableAtMillis = now;
     if (now >= renewDueMillis && reauthorize()) {
       renewDueMillis = now + renewIntervalMillis;
-      var unused =
+      var _ =
           session.renew().thenAccept(recorded -> loop.runOnContext(ignored -> onRenewal(recorded)));
     }
   }

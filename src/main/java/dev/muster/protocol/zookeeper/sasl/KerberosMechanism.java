@@ -1,5 +1,7 @@
 package dev.muster.protocol.zookeeper.sasl;
 
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Callable;
 import java.io.File;
 import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
@@ -53,11 +55,11 @@ final class KerberosMechanism implements Mechanism {
   @Override
   public SaslServer newServer(CallbackHandler authorizer) throws SaslException {
     // The keytab is bound to the principal. Naming the host as well would only add a DNS lookup.
-    PrivilegedExceptionAction<SaslServer> create =
+    Callable<SaslServer> create =
         () -> Sasl.createSaslServer("GSSAPI", service, null, null, authorizer);
     try {
-      return Subject.doAs(subject, create);
-    } catch (PrivilegedActionException failed) {
+      return Subject.callAs(subject, create);
+    } catch (CompletionException failed) {
       throw new SaslException("Cannot load the service's Kerberos key.", failed);
     }
   }

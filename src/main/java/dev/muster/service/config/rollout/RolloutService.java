@@ -247,7 +247,7 @@ public class RolloutService {
         Action.ROLLOUT_PROMOTE,
         key,
         false,
-        (writer, unused) ->
+        (writer, _) ->
             writer.promote(
                 key.namespace(),
                 key.name(),

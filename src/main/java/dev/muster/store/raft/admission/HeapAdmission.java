@@ -68,7 +68,7 @@ public final class HeapAdmission {
     CompletableFuture<Applied> result =
         propose.apply(budgetReserve.extendBudget(transaction, cost, state));
     track(cost, 1);
-    var unused = result.whenComplete((applied, failure) -> track(cost, -1));
+    var _ = result.whenComplete((applied, failure) -> track(cost, -1));
     return result;
   }
 

@@ -59,7 +59,7 @@ public final class SessionAdmission {
     }
     CompletableFuture<Applied> result = propose.apply(command);
     opening.incrementAndGet();
-    var unused = result.whenComplete((applied, failure) -> opening.decrementAndGet());
+    var _ = result.whenComplete((applied, failure) -> opening.decrementAndGet());
     return result;
   }
 }

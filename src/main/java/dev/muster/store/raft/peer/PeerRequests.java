@@ -164,7 +164,7 @@ final class PeerRequests {
       response = CompletableFuture.failedFuture(e);
     }
     // The timeout frees the slot of a handler that never completes, without failing its future.
-    var unused =
+    var _ =
         response
             .copy()
             .orTimeout(Peers.REQUEST_TIMEOUT_MAX.toMillis(), TimeUnit.MILLISECONDS)

@@ -79,7 +79,7 @@ final class MemberServerSocket extends ServerSocket {
         close(oldest);
       }
     }
-    var unused =
+    var _ =
         CompletableFuture.runAsync(() -> handshake(socket), threads)
             .orTimeout(HANDSHAKE_SECONDS_MAX, TimeUnit.SECONDS)
             .whenComplete(
@@ -140,7 +140,7 @@ final class MemberServerSocket extends ServerSocket {
     authenticated.forEach(MemberServerSocket::close);
     try {
       // The port stays bound until the listening thread has returned from accept.
-      var unused = threads.awaitTermination(HANDSHAKE_SECONDS_MAX, TimeUnit.SECONDS);
+      var _ = threads.awaitTermination(HANDSHAKE_SECONDS_MAX, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

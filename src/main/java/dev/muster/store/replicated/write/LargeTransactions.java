@@ -57,7 +57,7 @@ public final class LargeTransactions {
    * @throws LimitExceededException if it is too large even with staging
    */
   public static void check(Command.Transact transaction) {
-    var unused = stageIfNeeded(transaction);
+    var _ = stageIfNeeded(transaction);
   }
 
   /**

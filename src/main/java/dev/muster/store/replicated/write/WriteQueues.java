@@ -45,7 +45,7 @@ public final class WriteQueues {
       write.start();
       if (!write.running.isDone()) {
         QueuedWrite<?> waiting = write;
-        var unused =
+        var _ =
             write.running.whenComplete(
                 (value, failure) -> {
                   QueuedWrite<?> next = next(path);
@@ -97,7 +97,7 @@ public final class WriteQueues {
     }
 
     void deliverResult() {
-      var unused =
+      var _ =
           running.whenComplete(
               (value, failure) -> {
                 if (failure == null) {

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Collections;
 import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
@@ -87,7 +88,7 @@ class FilteredListsTest extends AccessFixture {
     assertList(newestFirst, base + "/change-requests", "requests.items.flatten()");
     assertList(newestFirst, API + "/changes", "changes.name");
     assertList(
-        Stream.concat(newestFirst.stream(), newestFirst.stream()).toList(),
+        Collections.nCopies(2, newestFirst).stream().flatMap(List::stream).toList(),
         base + "/changes",
         "changes.items.name.flatten()");
     assertList(newestFirst, API + "/changes?namespace=" + namespace, "changes.name");

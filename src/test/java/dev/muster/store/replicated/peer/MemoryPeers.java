@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** In-process peers that handle requests on the sender's thread. */
+@SuppressWarnings("this-escape")
 public class MemoryPeers implements Peers {
   private final String self;
   private final Map<String, MemoryPeers> network;

@@ -54,7 +54,7 @@ public record CheckParams(
         !setsMetric || "".equals(metricUrl)
             ? null
             : RolloutParams.parse(
-                "metricQuery", "", unused -> MetricCheck.parse(metricUrl, metricQuery, max)),
+                "metricQuery", "", _ -> MetricCheck.parse(metricUrl, metricQuery, max)),
         RolloutParams.parse("bake", bake, RolloutSteps::parseDuration),
         retest,
         RolloutParams.parse("requests", requests, RolloutChecks::parseRequests));

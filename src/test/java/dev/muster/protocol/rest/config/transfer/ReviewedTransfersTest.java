@@ -217,13 +217,12 @@ class ReviewedTransfersTest {
   @Test
   void previewsAChangeRequest() {
     Http.put(namespace, "a.yaml", "a: 1\n");
-    String changes =
-        "{\"changes\": [{\"item\": \"a.yaml\", \"content\": \"%s\", \"owner\": \"ann\"}]}";
+    
     Function<String, ValidatableResponse> preview =
         content ->
             given()
                 .contentType(ContentType.JSON)
-                .body(changes.formatted(content))
+                .body("{\"changes\": [{\"item\": \"a.yaml\", \"content\": \"%s\", \"owner\": \"ann\"}]}".formatted(content))
                 .post(url + "/change-requests?dryRun=true&diff=true")
                 .then();
     preview

@@ -44,7 +44,7 @@ final class ServerAddresses {
     if (used != null && addresses.contains(used.address)) {
       Collections.rotate(routes, -addresses.indexOf(used.address) - (used.works ? 0 : 1));
     }
-    return routes;
+    return Collections.unmodifiableList(routes);
   }
 
   /** Puts a route first, for as long as the name has its address. */
