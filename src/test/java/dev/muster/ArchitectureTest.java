@@ -189,9 +189,8 @@ class ArchitectureTest {
             .collect(Collectors.toSet());
     List<String> unused =
         DEPENDENCIES.get(name).stream()
-            .filter(
-                other ->
-                    !other.equals(name) && used.stream().noneMatch(resideInAPackage(in(other))))
+            .filter(other ->
+                !other.equals(name) && used.stream().noneMatch(resideInAPackage(in(other))))
             .toList();
     assertEquals(List.of(), unused, "Remove these from the dependencies of " + name);
   }
@@ -446,11 +445,10 @@ class ArchitectureTest {
                     !ENTRY_POINTS.test(type)
                         && type.getFields().stream()
                             .map(JavaField::getRawType)
-                            .anyMatch(
-                                field ->
-                                    field.isEquivalentTo(ReplicatedStore.class)
-                                        || field.isEquivalentTo(RetryLoop.class)
-                                        || field.isEquivalentTo(OptimisticWriter.class))))
+                            .anyMatch(field ->
+                                field.isEquivalentTo(ReplicatedStore.class)
+                                    || field.isEquivalentTo(RetryLoop.class)
+                                    || field.isEquivalentTo(OptimisticWriter.class))))
         .check(MAIN);
   }
 

@@ -66,14 +66,13 @@ final class AuditCheckpointer {
     var _ =
         store
             .submit(head.toCheckpointCommand(node))
-            .whenComplete(
-                (reply, failure) -> {
-                  if (reply instanceof Reply.Done) {
-                    lastCheckpoint = head;
-                    log.markCheckpointed(head);
-                  } else {
-                    LOG.debugf(failure, "Cannot checkpoint the audit log: %s", reply);
-                  }
-                });
+            .whenComplete((reply, failure) -> {
+              if (reply instanceof Reply.Done) {
+                lastCheckpoint = head;
+                log.markCheckpointed(head);
+              } else {
+                LOG.debugf(failure, "Cannot checkpoint the audit log: %s", reply);
+              }
+            });
   }
 }

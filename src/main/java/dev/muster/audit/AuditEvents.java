@@ -89,12 +89,11 @@ public final class AuditEvents {
   static AuditedOperation toOperation(Node node) {
     Map<String, String> attributes = node.attributes();
     Map<String, String> facts = new TreeMap<>();
-    attributes.forEach(
-        (name, value) -> {
-          if (name.startsWith(FACT_PREFIX)) {
-            facts.put(name.substring(FACT_PREFIX.length()), value);
-          }
-        });
+    attributes.forEach((name, value) -> {
+      if (name.startsWith(FACT_PREFIX)) {
+        facts.put(name.substring(FACT_PREFIX.length()), value);
+      }
+    });
     return new AuditedOperation(
         attributes.getOrDefault(ACTION, ""),
         attributes.getOrDefault(SUBJECT, ""),

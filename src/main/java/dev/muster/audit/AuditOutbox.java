@@ -119,11 +119,10 @@ public final class AuditOutbox implements LeaderTask {
     var _ =
         CompletableFuture.completedFuture(events)
             .thenCompose(all -> write(all, names))
-            .thenApply(
-                done -> {
-                  markWritten(term, names.get(names.size() - 1));
-                  return List.<Change>of();
-                })
+            .thenApply(done -> {
+              markWritten(term, names.get(names.size() - 1));
+              return List.<Change>of();
+            })
             .exceptionally(failure -> dropIfFull(names.size(), isFull, failure))
             .thenCompose(changes -> store.submit(deletion(term, names, changes)))
             .whenComplete((reply, failure) -> finishBatch(term, reply instanceof Reply.Done));

@@ -125,17 +125,14 @@ public final class ClusterAuditLog implements AutoCloseable {
   public CompletableFuture<Verifications> verify() {
     return nodes
         .send(nodes.allNodes(), encodeRequest(null), VERIFY_TIMEOUT_MILLIS)
-        .thenApply(
-            responses -> {
-              SortedMap<String, ChainVerification> byNode = new TreeMap<>();
-              responses
-                  .byNode()
-                  .forEach(
-                      (node, bytes) ->
-                          byNode.put(
-                              node, PeerCodec.read(VERSION, bytes, ChainVerification::read)));
-              return new Verifications(byNode, responses.unresponsive());
-            });
+        .thenApply(responses -> {
+          SortedMap<String, ChainVerification> byNode = new TreeMap<>();
+          responses
+              .byNode()
+              .forEach((node, bytes) ->
+                  byNode.put(node, PeerCodec.read(VERSION, bytes, ChainVerification::read)));
+          return new Verifications(byNode, responses.unresponsive());
+        });
   }
 
   /**
@@ -159,14 +156,13 @@ public final class ClusterAuditLog implements AutoCloseable {
             nodes.allNodes(),
             encodeRequest(new AuditQuery(filter, true, before, limit)),
             SEARCH_TIMEOUT_MILLIS)
-        .thenApply(
-            responses ->
-                merge(
-                    responses.byNode().values().stream()
-                        .map(bytes -> PeerCodec.read(VERSION, bytes, AuditSearchResult::read))
-                        .toList(),
-                    limit,
-                    responses.unresponsive()));
+        .thenApply(responses ->
+            merge(
+                responses.byNode().values().stream()
+                    .map(bytes -> PeerCodec.read(VERSION, bytes, AuditSearchResult::read))
+                    .toList(),
+                limit,
+                responses.unresponsive()));
   }
 
   /**

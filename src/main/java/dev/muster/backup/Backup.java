@@ -101,13 +101,12 @@ public record Backup(String version, Instant createdAt, @Nullable Part part, Sta
   private static @Nullable Node filter(Path path, Node node, Predicate<Path> selected) {
     SortedMap<String, Node> children = new TreeMap<>();
     node.children()
-        .forEach(
-            (name, child) -> {
-              Node filtered = filter(path.trustedChild(name), child, selected);
-              if (filtered != null) {
-                children.put(name, filtered);
-              }
-            });
+        .forEach((name, child) -> {
+          Node filtered = filter(path.trustedChild(name), child, selected);
+          if (filtered != null) {
+            children.put(name, filtered);
+          }
+        });
     return node.stat().lifetime().isEphemeral() || (children.isEmpty() && !selected.test(path))
         ? null
         : Node.assemble(

@@ -39,10 +39,9 @@ public final class ItemsRestore {
     List<Bundle.SkippedFile> retainedSecrets =
         Bundle.of(current, part.namespace(), part.prefix()).skipped().stream()
             .filter(secret -> !items.containsKey(secret.file()))
-            .map(
-                secret ->
-                    new Bundle.SkippedFile(
-                        secret.file(), "is a secret that is not in the backup, and is kept"))
+            .map(secret ->
+                new Bundle.SkippedFile(
+                    secret.file(), "is a secret that is not in the backup, and is kept"))
             .toList();
     return new Bundle(
         items, retainedSecrets, notes, List.of(), "the backup of " + backup.createdAt());

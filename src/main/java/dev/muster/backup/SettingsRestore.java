@@ -146,13 +146,12 @@ public final class SettingsRestore {
 
   private static List<String> freezes(ChangeRule rule) {
     return rule.freezes().stream()
-        .map(
-            freeze ->
-                "'%s' from %s until %s"
-                    .formatted(
-                        freeze.reason(),
-                        Instant.ofEpochMilli(freeze.fromMillis()),
-                        Instant.ofEpochMilli(freeze.untilMillis())))
+        .map(freeze ->
+            "'%s' from %s until %s"
+                .formatted(
+                    freeze.reason(),
+                    Instant.ofEpochMilli(freeze.fromMillis()),
+                    Instant.ofEpochMilli(freeze.untilMillis())))
         .toList();
   }
 
@@ -162,13 +161,10 @@ public final class SettingsRestore {
         .sorted()
         .filter(name -> !ChangeRule.isRuleAttribute(name))
         .filter(name -> !Objects.equals(before.get(name), after.get(name)))
-        .map(
-            name ->
-                "%s: %s -> %s"
-                    .formatted(
-                        name,
-                        before.getOrDefault(name, "unset"),
-                        after.getOrDefault(name, "unset")))
+        .map(name ->
+            "%s: %s -> %s"
+                .formatted(
+                    name, before.getOrDefault(name, "unset"), after.getOrDefault(name, "unset")))
         .toList();
   }
 

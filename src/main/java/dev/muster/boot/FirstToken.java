@@ -123,19 +123,18 @@ class FirstToken {
     var _ =
         tokens
             .createFirst(token, save)
-            .whenComplete(
-                (won, failure) -> {
-                  if (failure == null) {
-                    if (won) {
-                      audit();
-                    }
-                    done.accept(won || isValid(token));
-                  } else if (!stopped) {
-                    warnOnce(failure);
-                    CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS)
-                        .execute(() -> propose(token, save, done));
-                  }
-                });
+            .whenComplete((won, failure) -> {
+              if (failure == null) {
+                if (won) {
+                  audit();
+                }
+                done.accept(won || isValid(token));
+              } else if (!stopped) {
+                warnOnce(failure);
+                CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS)
+                    .execute(() -> propose(token, save, done));
+              }
+            });
   }
 
   private void warnOnce(Throwable failure) {

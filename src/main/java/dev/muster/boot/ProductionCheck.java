@@ -68,11 +68,10 @@ class ProductionCheck {
     router
         .get("/q/metrics")
         .order(-1)
-        .handler(
-            context -> {
-              scrapedNanos = System.nanoTime();
-              context.next();
-            });
+        .handler(context -> {
+          scrapedNanos = System.nanoTime();
+          context.next();
+        });
   }
 
   /** Runs the checks. Reads files, and so may block. */

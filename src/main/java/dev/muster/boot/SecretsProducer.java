@@ -50,16 +50,15 @@ class SecretsProducer {
   /** Tests the keys in the background, to warn of a broken key command before secrets need it. */
   void verifyKeys(@Observes StartupEvent event, KeyRing keys) {
     Infrastructure.getDefaultWorkerPool()
-        .execute(
-            () -> {
-              List<String> broken = keys.findUnusable();
-              if (!broken.isEmpty()) {
-                LOG.warnf(
-                    "Secrets: the master keys %s do not work on this node. Fix %s before"
-                        + " secrets depend on them.",
-                    broken, KEY_COMMAND);
-              }
-            });
+        .execute(() -> {
+          List<String> broken = keys.findUnusable();
+          if (!broken.isEmpty()) {
+            LOG.warnf(
+                "Secrets: the master keys %s do not work on this node. Fix %s before"
+                    + " secrets depend on them.",
+                broken, KEY_COMMAND);
+          }
+        });
   }
 
   private static <T, R> Optional<R> parseSetting(

@@ -109,10 +109,8 @@ class ZooKeeperProducer {
     if (server == null) {
       return;
     }
-    server.onInstancesListed(
-        (client, service, revision) ->
-            subscriptions.recordInstancesSent(
-                client, service, revision, InstanceCaching.ON_DEMAND));
+    server.onInstancesListed((client, service, revision) ->
+        subscriptions.recordInstancesSent(client, service, revision, InstanceCaching.ON_DEMAND));
     MusterConfig.ZooKeeper zooKeeperConfig = config.zookeeper();
     FreePorts.checkAddress(zooKeeperConfig.address(), "muster.zookeeper.address");
     boolean isListening =

@@ -143,17 +143,16 @@ public final class Cli {
         .setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
         .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))
         .setExecutionStrategy(scope)
-        .setExecutionExceptionHandler(
-            (failure, command, parsed) -> {
-              CliException error = CliException.of(failure);
-              if (error.problem().has("transfer")) {
-                PlanText.print(terminal, error.problem().path("transfer"));
-              }
-              scope.fail(command.getParseResult(), error);
-              return error.hasCode("harmful-change")
-                  ? ExitCodes.CHECK_FAILED
-                  : CommandLine.ExitCode.SOFTWARE;
-            });
+        .setExecutionExceptionHandler((failure, command, parsed) -> {
+          CliException error = CliException.of(failure);
+          if (error.problem().has("transfer")) {
+            PlanText.print(terminal, error.problem().path("transfer"));
+          }
+          scope.fail(command.getParseResult(), error);
+          return error.hasCode("harmful-change")
+              ? ExitCodes.CHECK_FAILED
+              : CommandLine.ExitCode.SOFTWARE;
+        });
     commands
         .getCommandSpec()
         .version(

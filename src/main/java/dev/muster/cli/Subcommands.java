@@ -29,15 +29,14 @@ final class Subcommands {
             || arguments.contains("--help")
             || (arguments.stream().noneMatch(factories::containsKey)
                 && !arguments.contains("--version"));
-    factories.forEach(
-        (name, factory) -> {
-          int next = arguments.indexOf(name) + 1;
-          if (listsCommands || (next > 0 && next == arguments.size())) {
-            root.addSubcommand(name, factory.get());
-          } else if (next > 0) {
-            root.addSubcommand(name, narrow(factory.get(), arguments.get(next)));
-          }
-        });
+    factories.forEach((name, factory) -> {
+      int next = arguments.indexOf(name) + 1;
+      if (listsCommands || (next > 0 && next == arguments.size())) {
+        root.addSubcommand(name, factory.get());
+      } else if (next > 0) {
+        root.addSubcommand(name, narrow(factory.get(), arguments.get(next)));
+      }
+    });
   }
 
   /**

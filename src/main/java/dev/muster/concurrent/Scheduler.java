@@ -27,8 +27,7 @@ public final class Scheduler extends ScheduledThreadPoolExecutor {
 
   /** Runs the job now and then once per period. A slow run is followed by the next at once. */
   public void repeatAtFixedRate(Duration period, Runnable job) {
-    var _ =
-        scheduleAtFixedRate(() -> runLoggingFailure(job), 0, period.toNanos(), NANOSECONDS);
+    var _ = scheduleAtFixedRate(() -> runLoggingFailure(job), 0, period.toNanos(), NANOSECONDS);
   }
 
   /** Runs a periodic job, or a step whose failure must not skip the job's other steps. */

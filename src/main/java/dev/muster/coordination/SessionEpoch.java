@@ -45,12 +45,11 @@ public record SessionEpoch(long session, long number) {
     }
     return writer
         .run(path(), this::advance)
-        .exceptionallyCompose(
-            failure ->
-                failure.getCause() instanceof RejectedException rejected
-                        && rejected.rejection().reason() == RejectionReason.DATA_BUDGET
-                    ? CompletableFuture.completedFuture(false)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            failure.getCause() instanceof RejectedException rejected
+                    && rejected.rejection().reason() == RejectionReason.DATA_BUDGET
+                ? CompletableFuture.completedFuture(false)
+                : CompletableFuture.failedFuture(failure));
   }
 
   private WriteDecision<Boolean> advance(State state) {

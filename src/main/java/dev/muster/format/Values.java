@@ -50,16 +50,15 @@ public final class Values {
             : new LinkedHashMap<>();
     changes
         .members()
-        .forEach(
-            (name, change) -> {
-              if (isNull(change.value())) {
-                members.remove(name);
-              } else {
-                Member before = members.get(name);
-                Value merged = merge(before == null ? null : before.value(), change.value());
-                members.put(name, new Member(NO_POSITION, merged));
-              }
-            });
+        .forEach((name, change) -> {
+          if (isNull(change.value())) {
+            members.remove(name);
+          } else {
+            Member before = members.get(name);
+            Value merged = merge(before == null ? null : before.value(), change.value());
+            members.put(name, new Member(NO_POSITION, merged));
+          }
+        });
     return mapping(members);
   }
 

@@ -96,19 +96,17 @@ final class CommitPlan {
           at.file(), CommitProblem.syntax(at.file(), at.message(), secrets.contains(at.file())));
     }
 
-    invalid.replaceAll(
-        (item, problem) ->
-            isUndecodable(files.items().get(item))
-                ? CommitProblem.charset(item, problem.detail(), secrets.contains(item))
-                : problem);
+    invalid.replaceAll((item, problem) ->
+        isUndecodable(files.items().get(item))
+            ? CommitProblem.charset(item, problem.detail(), secrets.contains(item))
+            : problem);
     this.fingerprints = fingerprint(items, fingerprintKey);
     this.lacksFingerprintKey = fingerprintKey.isEmpty() && !secrets.isEmpty();
     BundleChanges.of(
             state, namespace, source.settings().prefix(), bundle, BundleChanges.Mode.MIRROR)
         .stream()
-        .filter(
-            change ->
-                bundle.items().containsKey(change.item()) || !items.isKept().test(change.item()))
+        .filter(change ->
+            bundle.items().containsKey(change.item()) || !items.isKept().test(change.item()))
         .forEach(change -> changes.put(change.item(), change));
     for (CommitProblem problem : invalid.values()) {
       ItemEdit refusal =
@@ -173,9 +171,8 @@ final class CommitPlan {
     boolean isSuspect = isFirst || status.reconnected() || !keepsAnItem();
     List<PendingChange> added =
         found.changes().stream()
-            .map(
-                at ->
-                    at.withDeletesUnnamed(isSuspect && at.items().stream().anyMatch(this::deletes)))
+            .map(at ->
+                at.withDeletesUnnamed(isSuspect && at.items().stream().anyMatch(this::deletes)))
             .toList();
     return backlog.plus(added, found.commits(), state.revision());
   }
@@ -288,10 +285,9 @@ final class CommitPlan {
     return Stream.concat(
             layerWarnings.stream(),
             bundle.warnings().stream()
-                .filter(
-                    warning ->
-                        Stream.concat(secrets.stream(), invalid.keySet().stream())
-                            .noneMatch(item -> warning.contains("'" + item + "'"))))
+                .filter(warning ->
+                    Stream.concat(secrets.stream(), invalid.keySet().stream())
+                        .noneMatch(item -> warning.contains("'" + item + "'"))))
         .limit(LISTED_MAX)
         .map(warning -> DisplayText.oneLine(warning, DETAIL_CHARS_MAX))
         .toList();

@@ -66,15 +66,9 @@ public record Disclosure(
     return progress.backlog().changes().stream()
         .filter(change -> failure.message().equals(change.reason()))
         .flatMap(change -> Stream.ofNullable(reason(change)))
-        .map(
-            reason ->
-                new Failure(
-                    failure.commit(),
-                    reason,
-                    problems,
-                    failure.blocked(),
-                    failure.sinceMillis(),
-                    null))
+        .map(reason ->
+            new Failure(
+                failure.commit(), reason, problems, failure.blocked(), failure.sinceMillis(), null))
         .findFirst()
         .orElse(null);
   }

@@ -69,14 +69,12 @@ public final class LabelNamespaces {
   public static List<String> warnings(State state, Source owner) {
     List<String> all = new ArrayList<>(owner.labelWarnings());
     find(state, owner.namespace())
-        .forEach(
-            (label, source) -> {
-              SourceStatus.Failure failure = source.status().failure();
-              if (failure != null && failure.commit() != null) {
-                all.add(
-                    "Label '%s' lacks its newest commit. %s".formatted(label, failure.message()));
-              }
-            });
+        .forEach((label, source) -> {
+          SourceStatus.Failure failure = source.status().failure();
+          if (failure != null && failure.commit() != null) {
+            all.add("Label '%s' lacks its newest commit. %s".formatted(label, failure.message()));
+          }
+        });
     return all.stream().limit(CommitPlan.LISTED_MAX).toList();
   }
 
@@ -131,15 +129,11 @@ public final class LabelNamespaces {
   /** Returns the labels that need a namespace, each with its commit ids by repository. */
   private Map<String, Map<String, String>> labels(Map<String, GitClient.Refs> refs) {
     Map<String, Map<String, String>> labels = new LinkedHashMap<>();
-    refs.forEach(
-        (repository, listed) ->
-            listed
-                .tips()
-                .forEach(
-                    (name, id) ->
-                        labels
-                            .computeIfAbsent(name, first -> new HashMap<>())
-                            .put(repository, id)));
+    refs.forEach((repository, listed) ->
+        listed
+            .tips()
+            .forEach((name, id) ->
+                labels.computeIfAbsent(name, first -> new HashMap<>()).put(repository, id)));
     List<String> servedByOwner =
         SourceFiles.sharedNames(refs.values().stream().map(GitClient.Refs::followed).toList());
     labels.keySet().removeIf(name -> servedByOwner.contains(name) || !settings.isLabel(name));

@@ -44,14 +44,13 @@ final class LinkSecrets {
     Fingerprints published = progress.published();
     files
         .linkTargets()
-        .forEach(
-            (link, target) -> {
-              if (secrets.contains(target)
-                  && published.isPlain(link)
-                  && SecretCopies.isReadable(state, namespace, link)
-                  && published.matches(target, Configs.find(state, namespace, link))) {
-                copies.encrypt(state, namespace, link, CommitPlan.EDITOR);
-              }
-            });
+        .forEach((link, target) -> {
+          if (secrets.contains(target)
+              && published.isPlain(link)
+              && SecretCopies.isReadable(state, namespace, link)
+              && published.matches(target, Configs.find(state, namespace, link))) {
+            copies.encrypt(state, namespace, link, CommitPlan.EDITOR);
+          }
+        });
   }
 }

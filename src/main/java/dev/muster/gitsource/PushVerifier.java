@@ -77,12 +77,11 @@ public final class PushVerifier {
     }
     mac.update(signature.standardPrefix().getBytes(UTF_8));
     digests.add(mac::update);
-    proofs.add(
-        () -> {
-          String actual = "v1," + Base64.getEncoder().encodeToString(mac.doFinal());
-          return Arrays.stream(signature.standardSignatures().split(" ", -1))
-              .anyMatch(sent -> isEqual(sent, actual));
-        });
+    proofs.add(() -> {
+      String actual = "v1," + Base64.getEncoder().encodeToString(mac.doFinal());
+      return Arrays.stream(signature.standardSignatures().split(" ", -1))
+          .anyMatch(sent -> isEqual(sent, actual));
+    });
   }
 
   private static boolean isEqual(String sent, String actual) {

@@ -1,6 +1,5 @@
 package dev.muster.gitsource;
 
-import java.util.Collections;
 import dev.muster.bridge.engine.RegionExport.Exported;
 import dev.muster.config.JsonRecords;
 import dev.muster.config.change.source.Backlog;
@@ -22,6 +21,7 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.StandbyNodes;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -93,12 +93,11 @@ public class SourceCopies implements SourceTransfer {
   private Map<String, Supplier<String>> decrypting(
       State state, String namespace, Map<String, String> encrypted) {
     Map<String, Supplier<String>> plain = new TreeMap<>();
-    encrypted.forEach(
-        (owner, text) -> {
-          if (!text.isEmpty()) {
-            plain.put(owner, () -> credentials.decrypt(state, namespace, owner, text));
-          }
-        });
+    encrypted.forEach((owner, text) -> {
+      if (!text.isEmpty()) {
+        plain.put(owner, () -> credentials.decrypt(state, namespace, owner, text));
+      }
+    });
     return plain;
   }
 
@@ -220,12 +219,11 @@ public class SourceCopies implements SourceTransfer {
     // Arrivals are only compared with each other, and no sync in this cluster has a negative one.
     List<FoundCommit> commits =
         progress.commits.stream()
-            .map(
-                at ->
-                    new FoundCommit(
-                        at.commit(),
-                        -Math.abs(at.arrival()),
-                        at.published() > 0 ? revision : at.published()))
+            .map(at ->
+                new FoundCommit(
+                    at.commit(),
+                    -Math.abs(at.arrival()),
+                    at.published() > 0 ? revision : at.published()))
             .toList();
     return new Backlog(changes, commits, revision, true);
   }

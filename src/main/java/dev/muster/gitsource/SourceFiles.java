@@ -93,11 +93,10 @@ record SourceFiles(SourceSettings settings, Commit commit, Map<String, Checkout>
   private static RepositoryLayout layout(SourceSettings settings, Map<String, Checkout> checkouts) {
     return new RepositoryLayout(
         settings.allRepositories().stream()
-            .map(
-                at ->
-                    new RepositoryLayout.Entry(
-                        checkouts.containsKey(at.name()) ? at.prefix() : RepositoryLayout.MISSING,
-                        at.patterns()))
+            .map(at ->
+                new RepositoryLayout.Entry(
+                    checkouts.containsKey(at.name()) ? at.prefix() : RepositoryLayout.MISSING,
+                    at.patterns()))
             .toList());
   }
 
@@ -146,13 +145,12 @@ record SourceFiles(SourceSettings settings, Commit commit, Map<String, Checkout>
           bundle.add(prefix + path, named(prefix + path, file, inheritsSecrecy));
         }
       }
-      skipped.forEach(
-          (path, reason) -> {
-            unreadable.put(prefix + path, reason);
-            bundle.warn(
-                "'%s' is skipped, and its items stay as they are: it %s."
-                    .formatted(prefix + path, reason));
-          });
+      skipped.forEach((path, reason) -> {
+        unreadable.put(prefix + path, reason);
+        bundle.warn(
+            "'%s' is skipped, and its items stay as they are: it %s."
+                .formatted(prefix + path, reason));
+      });
       files.warnings().forEach(bundle::warn);
       files.problems().forEach(at -> bundle.reject(repository.prefix() + at.file(), at.message()));
       if (!settings.repositories().isEmpty()

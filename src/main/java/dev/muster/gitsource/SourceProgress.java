@@ -151,9 +151,8 @@ public record SourceProgress(State state, Source source, SourceStatus status, Ba
     Proposal proposal = status.proposal();
     return backlog.changes().stream()
         .max(
-            Comparator.comparing(
-                    (PendingChange change) ->
-                        proposal != null && proposal.request() == change.request())
+            Comparator.comparing((PendingChange change) ->
+                    proposal != null && proposal.request() == change.request())
                 .thenComparing(change -> change.stage() != Stage.NEW)
                 .thenComparingLong(PendingChange::request))
         .orElse(null);

@@ -201,10 +201,9 @@ public final class SourceScheduler implements LeaderTask {
         if (isOrphan) {
           LabelNamespaces.delete(guarded, source);
         } else {
-          supervisor.run(
-              () ->
-                  new SourceSync(guarded, secrets, git.get(), clockMillis, source)
-                      .run(supervisor::announce));
+          supervisor.run(() ->
+              new SourceSync(guarded, secrets, git.get(), clockMillis, source)
+                  .run(supervisor::announce));
         }
         crashed = false;
       } catch (RuntimeException failure) {

@@ -133,13 +133,12 @@ final class SourceSync {
     fetched = files.commit();
     SourceProgress progress = progress(store.local());
     new LabelSync(store, secrets, progress, files)
-        .publish(
-            warnings ->
-                statusChanges(
-                    progress.source(),
-                    SourceStatus.of(files.commit(), files.commit(), warnings)
-                        .withResult(null, atStart.trigger()),
-                    null));
+        .publish(warnings ->
+            statusChanges(
+                progress.source(),
+                SourceStatus.of(files.commit(), files.commit(), warnings)
+                    .withResult(null, atStart.trigger()),
+                null));
   }
 
   /** Returns whether the commit must be planned even if its files have been seen before. */

@@ -48,12 +48,11 @@ final class UnusableLayers {
     Map<String, CommitProblem> found = new TreeMap<>();
     files
         .unreadable()
-        .forEach(
-            (item, reason) -> {
-              if (isLayer(settings, item)) {
-                found.put(item, CommitProblem.of(item, "The file " + reason + "." + REMEDY));
-              }
-            });
+        .forEach((item, reason) -> {
+          if (isLayer(settings, item)) {
+            found.put(item, CommitProblem.of(item, "The file " + reason + "." + REMEDY));
+          }
+        });
     for (Bundle.Item file : files.bundle().items().values()) {
       String item = file.name();
       Bundle.Item stored = kept.items().get(item);

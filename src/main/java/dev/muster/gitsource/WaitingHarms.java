@@ -24,13 +24,12 @@ final class WaitingHarms {
   /** Returns the harms of a refusal, short enough to be stored with each change that waits. */
   static List<RefusedHarm> of(Throwable refusal) {
     return Refusal.harmsOf(refusal).stream()
-        .map(
-            at ->
-                new RefusedHarm(
-                    at.harm(),
-                    DisplayText.oneLine(at.detail(), DETAIL_CHARS_MAX),
-                    at.items().stream().limit(CommitPlan.LISTED_MAX).toList(),
-                    at.applications().stream().limit(CommitPlan.LISTED_MAX).toList()))
+        .map(at ->
+            new RefusedHarm(
+                at.harm(),
+                DisplayText.oneLine(at.detail(), DETAIL_CHARS_MAX),
+                at.items().stream().limit(CommitPlan.LISTED_MAX).toList(),
+                at.applications().stream().limit(CommitPlan.LISTED_MAX).toList()))
         .toList();
   }
 
@@ -73,13 +72,12 @@ final class WaitingHarms {
         .collect(Collectors.groupingBy(RefusedHarm::harm, TreeMap::new, Collectors.toList()))
         .values()
         .stream()
-        .map(
-            same ->
-                new RefusedHarm(
-                    same.get(0).harm(),
-                    String.join(" ", all(same, at -> List.of(at.detail()))),
-                    all(same, RefusedHarm::items),
-                    all(same, RefusedHarm::applications)))
+        .map(same ->
+            new RefusedHarm(
+                same.get(0).harm(),
+                String.join(" ", all(same, at -> List.of(at.detail()))),
+                all(same, RefusedHarm::items),
+                all(same, RefusedHarm::applications)))
         .toList();
   }
 

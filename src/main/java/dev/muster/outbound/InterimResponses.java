@@ -26,12 +26,11 @@ public final class InterimResponses extends ChannelInboundHandlerAdapter {
         .httpClientBuilder()
         .with(options)
         .with(options.getPoolOptions())
-        .withConnectHandler(
-            connection ->
-                ((ConnectionBase) connection)
-                    .channel()
-                    .pipeline()
-                    .addAfter(CODEC, null, new InterimResponses()))
+        .withConnectHandler(connection ->
+            ((ConnectionBase) connection)
+                .channel()
+                .pipeline()
+                .addAfter(CODEC, null, new InterimResponses()))
         .build();
   }
 

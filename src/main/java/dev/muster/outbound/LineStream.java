@@ -38,22 +38,20 @@ final class LineStream implements AutoCloseable {
     client
         .request(target)
         .onFailure(head::completeExceptionally)
-        .onSuccess(
-            request ->
-                request.send().onFailure(head::completeExceptionally).onSuccess(this::receive));
+        .onSuccess(request ->
+            request.send().onFailure(head::completeExceptionally).onSuccess(this::receive));
   }
 
   private void receive(HttpClientResponse response) {
     response
         .pause()
-        .handler(
-            received -> {
-              if (received.length() == 0) {
-                response.fetch(1);
-              } else {
-                chunks.add(CompletableFuture.completedFuture(received.getBytes()));
-              }
-            })
+        .handler(received -> {
+          if (received.length() == 0) {
+            response.fetch(1);
+          } else {
+            chunks.add(CompletableFuture.completedFuture(received.getBytes()));
+          }
+        })
         .endHandler(end -> chunks.add(CompletableFuture.completedFuture(new byte[0])))
         .exceptionHandler(failure -> chunks.add(CompletableFuture.failedFuture(failure)));
     head.complete(response);

@@ -172,41 +172,37 @@ public final class OutboundHttp implements AutoCloseable {
     client()
         .request(target)
         .onFailure(fail)
-        .onSuccess(
-            request -> {
-              request.exceptionHandler(fail);
-              // The handlers must be in place before the response can arrive.
-              request
-                  .response()
-                  .onFailure(fail)
-                  .onSuccess(head -> onResponse.handle(head.exceptionHandler(fail)));
-              if (!result
-                  .isDone()) { // An abandoned request could arrive after the caller's next one.
-                var _ = body == null ? request.end() : request.end(body);
-              }
-              var _ =
-                  result.whenComplete(
-                      (value, failure) -> {
-                        if (failure != null) {
-                          request.connection().close();
-                        }
-                      });
-            });
+        .onSuccess(request -> {
+          request.exceptionHandler(fail);
+          // The handlers must be in place before the response can arrive.
+          request
+              .response()
+              .onFailure(fail)
+              .onSuccess(head -> onResponse.handle(head.exceptionHandler(fail)));
+          if (!result.isDone()) { // An abandoned request could arrive after the caller's next one.
+            var _ = body == null ? request.end() : request.end(body);
+          }
+          var _ =
+              result.whenComplete((value, failure) -> {
+                if (failure != null) {
+                  request.connection().close();
+                }
+              });
+        });
   }
 
   private static void receive(
       HttpClientResponse head, BodyLimit limit, CompletableFuture<Response> result) {
     var body = new ChunkedBytes();
     head.endHandler(end -> result.complete(new Response(head.statusCode(), head.headers(), body)));
-    head.handler(
-        chunk -> {
-          try {
-            limit.charge(chunk.length());
-            body.append(chunk.getBytes());
-          } catch (IOException | RuntimeException exceeded) {
-            result.completeExceptionally(exceeded);
-          }
-        });
+    head.handler(chunk -> {
+      try {
+        limit.charge(chunk.length());
+        body.append(chunk.getBytes());
+      } catch (IOException | RuntimeException exceeded) {
+        result.completeExceptionally(exceeded);
+      }
+    });
   }
 
   private synchronized HttpClient client() {

@@ -153,13 +153,12 @@ public final class RemoteResponse {
    * and the first field exists. An empty path stands for the elements of an array.
    */
   public void forEach(List<String> path, Consumer<JsonNode> action) {
-    parse(
-        parser -> {
-          boolean isList = parser.nextToken() == JsonToken.START_ARRAY && path.isEmpty();
-          if (!visit(parser, path, action) && !isList) {
-            throw unexpected();
-          }
-        });
+    parse(parser -> {
+      boolean isList = parser.nextToken() == JsonToken.START_ARRAY && path.isEmpty();
+      if (!visit(parser, path, action) && !isList) {
+        throw unexpected();
+      }
+    });
   }
 
   /** Consumes the parser's current value, and returns whether it has the path's first field. */

@@ -1,6 +1,5 @@
 package dev.muster.outbox;
 
-import java.util.Collections;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -10,6 +9,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.StandbyNodes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;

@@ -31,13 +31,12 @@ public final class NamespaceChecks {
   public static Uni<Void> create(ReplicatedStore store, String name) {
     return Workers.resumeOnEventLoop(
             Uni.createFrom().completionStage(() -> new Namespaces(store).ensure(name)))
-        .invoke(
-            result -> {
-              if (result instanceof Rejected rejection) {
-                throw new MusterException(rejection.code(), rejection.detail())
-                    .with(rejection.members());
-              }
-            })
+        .invoke(result -> {
+          if (result instanceof Rejected rejection) {
+            throw new MusterException(rejection.code(), rejection.detail())
+                .with(rejection.members());
+          }
+        })
         .replaceWithVoid();
   }
 

@@ -86,13 +86,12 @@ public class ReaderTracker {
     var watcher = names.watcher(call, List.of(WatchTargets.namespaceOf(path)));
     Subscription wait = registry.beginWait(watcher, type, path);
     return read.onTermination()
-        .invoke(
-            (sent, failure, cancelled) -> {
-              if (sent != null) {
-                wait.markSent(sent.revision());
-              }
-              wait.close();
-            });
+        .invoke((sent, failure, cancelled) -> {
+          if (sent != null) {
+            wait.markSent(sent.revision());
+          }
+          wait.close();
+        });
   }
 
   private static boolean isTracked(Call call) {

@@ -77,17 +77,16 @@ public final class ServiceOperation {
   public <T> Uni<Versioned<T>> run(Supplier<Uni<Versioned<T>>> work) {
     Uni<Versioned<T>> result =
         Uni.createFrom()
-            .<Versioned<T>>deferred(
-                () -> {
-                  checkPermissions();
-                  policy.checkRateLimit(call, action, call.auditAddressOr(address()));
-                  if (action.isAlwaysAudited()) {
-                    onRecorded = policy.auditLog().expectRecord();
-                  }
-                  return needsDefaultNamespace()
-                      ? createDefaultNamespace().chain(work::get)
-                      : work.get();
-                })
+            .<Versioned<T>>deferred(() -> {
+              checkPermissions();
+              policy.checkRateLimit(call, action, call.auditAddressOr(address()));
+              if (action.isAlwaysAudited()) {
+                onRecorded = policy.auditLog().expectRecord();
+              }
+              return needsDefaultNamespace()
+                  ? createDefaultNamespace().chain(work::get)
+                  : work.get();
+            })
             .onItemOrFailure()
             .transformToUni(
                 (value, failure) -> failure == null ? succeed(value) : fail(Errors.of(failure)));

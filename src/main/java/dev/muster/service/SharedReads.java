@@ -58,14 +58,12 @@ public final class SharedReads {
   }
 
   private static void resume(Request request, State state, @Nullable Throwable failure) {
-    request.context.dispatch(
-        () -> {
-          if (failure == null) {
-            request.result.complete(state);
-          } else {
-            request.result.fail(
-                failure instanceof CompletionException ? failure.getCause() : failure);
-          }
-        });
+    request.context.dispatch(() -> {
+      if (failure == null) {
+        request.result.complete(state);
+      } else {
+        request.result.fail(failure instanceof CompletionException ? failure.getCause() : failure);
+      }
+    });
   }
 }

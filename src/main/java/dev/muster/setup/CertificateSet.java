@@ -127,11 +127,10 @@ final class CertificateSet {
         files.readCertificates(caFile()).stream()
             .filter(each -> key.belongsTo(each) && each.getBasicConstraints() >= 0)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "%s is not the key of a CA in %s."
-                            .formatted(files.path(caKeyFile()), caFile())));
+            .orElseThrow(() ->
+                new IOException(
+                    "%s is not the key of a CA in %s."
+                        .formatted(files.path(caKeyFile()), caFile())));
     var authority = new Authority(chainOf(certificate), key);
     if (!authority.expires().isAfter(now)) {
       throw new IOException(

@@ -12,7 +12,6 @@ import static java.util.stream.Collectors.joining;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_clientAuth;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_serverAuth;
 
-import java.util.Collections;
 import dev.muster.access.token.BearerSecret;
 import dev.muster.access.token.Tokens;
 import dev.muster.config.secret.KeyRing;
@@ -25,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -138,10 +138,9 @@ public final class ClusterSetup {
     return new Result(
         written,
         inventory.nodes().stream()
-            .filter(
-                node ->
-                    nodes.contains(node)
-                        || written.stream().anyMatch(file -> file.startsWith(node.name() + "/")))
+            .filter(node ->
+                nodes.contains(node)
+                    || written.stream().anyMatch(file -> file.startsWith(node.name() + "/")))
             .toList(),
         inventory.added().stream().filter(nodes::contains).toList(),
         List.copyOf(warnings));

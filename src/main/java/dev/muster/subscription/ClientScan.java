@@ -91,20 +91,18 @@ final class ClientScan {
       known.watches.forEach(watch -> services.add(watch.path()));
     }
     reads.keySet().stream()
-        .filter(
-            target ->
-                target.type() == TargetType.PREFIX && scope.includes(target.type(), target.path()))
+        .filter(target ->
+            target.type() == TargetType.PREFIX && scope.includes(target.type(), target.path()))
         .forEach(target -> covered.add(WatchTargets.prefix(target.path(), 0)));
-    reads.forEach(
-        (target, read) -> {
-          boolean isCovered =
-              target.type() == TargetType.ITEM
-                  ? covered.stream().anyMatch(targets -> targets.indexOf(target.path()) >= 0)
-                  : services.contains(target.path());
-          if (!isCovered && scope.includes(target.type(), target.path())) {
-            addRead(target, read.status(identity, view), read.hasMoved);
-          }
-        });
+    reads.forEach((target, read) -> {
+      boolean isCovered =
+          target.type() == TargetType.ITEM
+              ? covered.stream().anyMatch(targets -> targets.indexOf(target.path()) >= 0)
+              : services.contains(target.path());
+      if (!isCovered && scope.includes(target.type(), target.path())) {
+        addRead(target, read.status(identity, view), read.hasMoved);
+      }
+    });
   }
 
   private void addRead(Target target, SubscriberStatus status, boolean hasMoved) {

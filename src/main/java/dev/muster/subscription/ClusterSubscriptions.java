@@ -164,16 +164,15 @@ public final class ClusterSubscriptions {
     return listenerCounts(
             new PageRequest(
                 page.folder(), page.prefix(), page.after(), SubscriberLimits.LISTED_MAX))
-        .thenCompose(
-            next -> {
-              ListenerCounts all = found.append(next, visible, page.limit());
-              if (all.hasMore() || !next.hasMore()) {
-                return CompletableFuture.completedFuture(all);
-              }
-              ListenerCounts.Target last = next.counts().get(next.counts().size() - 1).target();
-              return appendVisible(
-                  all, new PageRequest(page.folder(), page.prefix(), last, page.limit()), visible);
-            });
+        .thenCompose(next -> {
+          ListenerCounts all = found.append(next, visible, page.limit());
+          if (all.hasMore() || !next.hasMore()) {
+            return CompletableFuture.completedFuture(all);
+          }
+          ListenerCounts.Target last = next.counts().get(next.counts().size() - 1).target();
+          return appendVisible(
+              all, new PageRequest(page.folder(), page.prefix(), last, page.limit()), visible);
+        });
   }
 
   /**
@@ -183,26 +182,22 @@ public final class ClusterSubscriptions {
   public CompletableFuture<Confirmation> confirm(Path service, String client, long revision) {
     return registry
         .isCommitted(revision)
-        .thenCompose(
-            committed ->
-                committed
-                    ? confirmCommitted(service, client, revision)
-                    : CompletableFuture.completedFuture(Confirmation.FUTURE_REVISION));
+        .thenCompose(committed ->
+            committed
+                ? confirmCommitted(service, client, revision)
+                : CompletableFuture.completedFuture(Confirmation.FUTURE_REVISION));
   }
 
   private CompletableFuture<Confirmation> confirmCommitted(
       Path service, String client, long revision) {
     boolean foundLocally = registry.confirm(service, client, revision);
     return send(otherNodes(), SubscriptionCodec.confirm(service, client, revision), TIMEOUT_MILLIS)
-        .thenApply(
-            found -> {
-              if (foundLocally || found.byNode.containsValue(true)) {
-                return Confirmation.CONFIRMED;
-              }
-              return found.silent.isEmpty()
-                  ? Confirmation.UNKNOWN_CLIENT
-                  : Confirmation.INCONCLUSIVE;
-            });
+        .thenApply(found -> {
+          if (foundLocally || found.byNode.containsValue(true)) {
+            return Confirmation.CONFIRMED;
+          }
+          return found.silent.isEmpty() ? Confirmation.UNKNOWN_CLIENT : Confirmation.INCONCLUSIVE;
+        });
   }
 
   /** Ends a client's subscriptions to a service, and returns the nodes that did not respond. */
@@ -230,23 +225,22 @@ public final class ClusterSubscriptions {
             SubscriptionCodec.unconfirmed(check, waitMillis),
             waitMillis + TIMEOUT_MILLIS)
         .thenCompose(responses -> excludeMoved(check, responses))
-        .thenCompose(
-            left -> {
-              var result =
-                  new DrainCheckResult(
-                      left.entries(), left.total(), left.untracked(), left.silentNodes());
-              long now = clockMillis.getAsLong();
-              if (result.isComplete() || now >= deadlineMillis || cancelled.getAsBoolean()) {
-                return CompletableFuture.completedFuture(result);
-              }
-              long pauseMillis = Math.min(deadlineMillis, startMillis + ROUND_MILLIS_MIN) - now;
-              Executor delayed =
-                  pauseMillis <= 0
-                      ? Runnable::run
-                      : CompletableFuture.delayedExecutor(pauseMillis, TimeUnit.MILLISECONDS);
-              return CompletableFuture.runAsync(() -> {}, delayed)
-                  .thenCompose(paused -> runRound(check, deadlineMillis, cancelled));
-            });
+        .thenCompose(left -> {
+          var result =
+              new DrainCheckResult(
+                  left.entries(), left.total(), left.untracked(), left.silentNodes());
+          long now = clockMillis.getAsLong();
+          if (result.isComplete() || now >= deadlineMillis || cancelled.getAsBoolean()) {
+            return CompletableFuture.completedFuture(result);
+          }
+          long pauseMillis = Math.min(deadlineMillis, startMillis + ROUND_MILLIS_MIN) - now;
+          Executor delayed =
+              pauseMillis <= 0
+                  ? Runnable::run
+                  : CompletableFuture.delayedExecutor(pauseMillis, TimeUnit.MILLISECONDS);
+          return CompletableFuture.runAsync(() -> {}, delayed)
+              .thenCompose(paused -> runRound(check, deadlineMillis, cancelled));
+        });
   }
 
   /** Excludes clients that are unconfirmed on one node but have since confirmed on another. */
@@ -264,17 +258,16 @@ public final class ClusterSubscriptions {
     }
     SortedSet<String> nodes = new TreeSet<>(responses.byNode.keySet());
     return collect(nodes, SubscriptionCodec.lookUp(check.service(), keys), TIMEOUT_MILLIS)
-        .thenApply(
-            found -> {
-              Set<SubscriberStatus.@Nullable Key> moved = new HashSet<>();
-              found.distinct(SubscriberStatus::key, SubscriberStatus::newer).entries().stream()
-                  .filter(status -> status.confirmed() >= check.revision())
-                  .forEach(status -> moved.add(status.key()));
-              return unconfirmed.retain(
-                  unconfirmed.entries().stream()
-                      .filter(status -> !moved.contains(status.key()))
-                      .toList());
-            });
+        .thenApply(found -> {
+          Set<SubscriberStatus.@Nullable Key> moved = new HashSet<>();
+          found.distinct(SubscriberStatus::key, SubscriberStatus::newer).entries().stream()
+              .filter(status -> status.confirmed() >= check.revision())
+              .forEach(status -> moved.add(status.key()));
+          return unconfirmed.retain(
+              unconfirmed.entries().stream()
+                  .filter(status -> !moved.contains(status.key()))
+                  .toList());
+        });
   }
 
   private <T> CompletableFuture<SubscriptionListing<T>> collect(
@@ -287,14 +280,13 @@ public final class ClusterSubscriptions {
       SortedSet<String> nodes, Request<R> request, long timeoutMillis) {
     return new PeerBroadcast(store, peers, request.topic())
         .send(nodes, request.bytes().get(), timeoutMillis)
-        .thenApply(
-            responses -> {
-              SortedMap<String, R> byNode = new TreeMap<>();
-              responses
-                  .byNode()
-                  .forEach((node, bytes) -> byNode.put(node, request.decoder().apply(bytes, node)));
-              return new Responses<>(byNode, responses.unresponsive());
-            });
+        .thenApply(responses -> {
+          SortedMap<String, R> byNode = new TreeMap<>();
+          responses
+              .byNode()
+              .forEach((node, bytes) -> byNode.put(node, request.decoder().apply(bytes, node)));
+          return new Responses<>(byNode, responses.unresponsive());
+        });
   }
 
   private SortedSet<String> allNodes() {

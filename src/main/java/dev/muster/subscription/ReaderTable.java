@@ -153,14 +153,13 @@ final class ReaderTable {
   /** Marks the idle reads of clients that another node has announced. */
   void markMoved(Set<String> arrivals) {
     long cutoffMillis = clockMillis.getAsLong() - MOVED_IDLE_MILLIS_MIN;
-    clients.forEach(
-        (identity, reads) -> {
-          if (arrivals.contains(arrivalName(identity))) {
-            reads.values().stream()
-                .filter(read -> read.isIdleSince(cutoffMillis))
-                .forEach(read -> read.hasMoved = true);
-          }
-        });
+    clients.forEach((identity, reads) -> {
+      if (arrivals.contains(arrivalName(identity))) {
+        reads.values().stream()
+            .filter(read -> read.isIdleSince(cutoffMillis))
+            .forEach(read -> read.hasMoved = true);
+      }
+    });
   }
 
   /** The space keeps an anonymous client from being taken for a named one. */

@@ -33,14 +33,12 @@ public record ServiceConsumer(
       SubscriptionRegistry registry, RevisionView view, String prefix) {
     Map<ClientIdentity, ServiceConsumer> found = new HashMap<>();
     registry.forEachSubscriber((path, status) -> add(found, prefix, path.toString(), status));
-    registry.readers.clients.forEach(
-        (identity, reads) ->
-            reads.forEach(
-                (target, read) -> {
-                  if (target.type() == TargetType.SERVICE) {
-                    add(found, prefix, target.path(), read.status(identity, view));
-                  }
-                }));
+    registry.readers.clients.forEach((identity, reads) ->
+        reads.forEach((target, read) -> {
+          if (target.type() == TargetType.SERVICE) {
+            add(found, prefix, target.path(), read.status(identity, view));
+          }
+        }));
     return SubscriptionListing.ofNode(
         List.copyOf(found.values()), found.size(), 0, registry.untrackedClients());
   }

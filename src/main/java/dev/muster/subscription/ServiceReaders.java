@@ -160,12 +160,11 @@ final class ServiceReaders {
       services.computeIfPresent(
           key(service),
           (same, readers) -> {
-            readers.forEach(
-                (identity, reader) -> {
-                  if (reader.mayHoldOlderThan(check.revision(), now)) {
-                    found.add(status(identity, reader, now, node));
-                  }
-                });
+            readers.forEach((identity, reader) -> {
+              if (reader.mayHoldOlderThan(check.revision(), now)) {
+                found.add(status(identity, reader, now, node));
+              }
+            });
             return readers;
           });
     }

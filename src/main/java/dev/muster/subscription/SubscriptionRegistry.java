@@ -178,14 +178,12 @@ public final class SubscriptionRegistry implements AutoCloseable {
         entry.targets.namespaces().forEach(namespace -> action.accept(namespace, client));
       }
     }
-    readers.clients.forEach(
-        (identity, reads) ->
-            reads.forEach(
-                (target, read) -> {
-                  if (identity.client() != null && read.isWaiting()) {
-                    action.accept(WatchTargets.namespaceOf(target.path()), identity.client());
-                  }
-                }));
+    readers.clients.forEach((identity, reads) ->
+        reads.forEach((target, read) -> {
+          if (identity.client() != null && read.isWaiting()) {
+            action.accept(WatchTargets.namespaceOf(target.path()), identity.client());
+          }
+        }));
   }
 
   /** Runs an action on a service's table, which {@link #tick} cannot remove in the meantime. */
@@ -283,10 +281,9 @@ public final class SubscriptionRegistry implements AutoCloseable {
     return store
         .at(check.revision())
         .thenCompose(state -> await(check, now + waitMillis - clockMillis.getAsLong()))
-        .thenApply(
-            done ->
-                table(check.service())
-                    .list(isUnconfirmed, SubscriberLimits.UNCONFIRMED_LISTED_MAX, node))
+        .thenApply(done ->
+            table(check.service())
+                .list(isUnconfirmed, SubscriberLimits.UNCONFIRMED_LISTED_MAX, node))
         .thenApply(subscribers -> serviceReaders.addUnconfirmed(subscribers, check, node))
         .whenComplete((listing, failure) -> drainChecks.decrementAndGet());
   }

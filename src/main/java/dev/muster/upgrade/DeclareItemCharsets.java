@@ -84,10 +84,9 @@ final class DeclareItemCharsets implements Migration {
     return Stream.concat(
             Stream.of(Releases.path(namespace), Rollouts.path(namespace)),
             state.tree().children(requests).keySet().stream().map(requests::child))
-        .flatMap(
-            parent ->
-                state.tree().children(parent).entrySet().stream()
-                    .map(child -> version(namespace, parent, child)))
+        .flatMap(parent ->
+            state.tree().children(parent).entrySet().stream()
+                .map(child -> version(namespace, parent, child)))
         .flatMap(Version::withDescendants);
   }
 

@@ -66,15 +66,13 @@ final class ParseReasonTexts implements Migration {
       State state, Path root, BiFunction<Path, Node, Optional<Change>> change) {
     return state.tree().children(root).keySet().stream()
         .map(root::trustedChild)
-        .flatMap(
-            folder ->
-                state.tree().children(folder).entrySet().stream()
-                    .flatMap(
-                        entry ->
-                            change
-                                .apply(folder.trustedChild(entry.getKey()), entry.getValue())
-                                .map(each -> guarded(each, entry.getValue()))
-                                .stream()));
+        .flatMap(folder ->
+            state.tree().children(folder).entrySet().stream()
+                .flatMap(entry ->
+                    change
+                        .apply(folder.trustedChild(entry.getKey()), entry.getValue())
+                        .map(each -> guarded(each, entry.getValue()))
+                        .stream()));
   }
 
   private static Command.Transact guarded(Change change, Node read) {
@@ -102,11 +100,10 @@ final class ParseReasonTexts implements Migration {
         Reason.decode(canary.path("reason").asText(), canary.path("evidence").textValue());
     return parse(namespace(path), stored)
         .map(reason -> reason.without(ReasonKind.IGNORE_REQUESTS))
-        .map(
-            reason -> {
-              canary.put("reason", reason.text()).put("evidence", reason.evidence());
-              return new Change.SetData(path, JsonRecords.encode(record));
-            });
+        .map(reason -> {
+          canary.put("reason", reason.text()).put("evidence", reason.evidence());
+          return new Change.SetData(path, JsonRecords.encode(record));
+        });
   }
 
   private static String namespace(Path path) {
@@ -120,13 +117,10 @@ final class ParseReasonTexts implements Migration {
     }
     String text = stored.text();
     return match(REJECTION, text)
-        .map(
-            found ->
-                ReasonKind.REJECTED
-                    .of(found.group(1))
-                    .and(
-                        ReasonKind.CLIENT_MESSAGE.of(
-                            found.group(3), found.group(2), found.group(4))))
+        .map(found ->
+            ReasonKind.REJECTED
+                .of(found.group(1))
+                .and(ReasonKind.CLIENT_MESSAGE.of(found.group(3), found.group(2), found.group(4))))
         .or(() -> match(CHECK_OUTPUT, text).map(ParseReasonTexts::withCheckOutput))
         .or(() -> match(OVERRIDE, text).map(found -> withOverride(namespace, found)))
         .or(() -> match(REQUEST_TOTAL, text).map(ParseReasonTexts::withRequestTotal))

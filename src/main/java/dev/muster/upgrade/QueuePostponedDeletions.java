@@ -63,11 +63,10 @@ final class QueuePostponedDeletions implements Migration {
     return progress.drift(state).entrySet().stream()
         .filter(drift -> drift.getValue() == Fingerprints.Drift.ADDED)
         .map(Map.Entry::getKey)
-        .filter(
-            name -> {
-              Node item = Configs.find(state, namespace, name);
-              return item != null && item.stat().createdRevision() <= planned;
-            })
+        .filter(name -> {
+          Node item = Configs.find(state, namespace, name);
+          return item != null && item.stat().createdRevision() <= planned;
+        })
         .toList();
   }
 

@@ -27,11 +27,10 @@ final class RebaseOntoCharsets implements Migration {
     return state.tree().children(ChangeRequest.path(namespace)).entrySet().stream()
         .map(child -> ChangeRequest.read(child.getKey(), child.getValue()))
         .filter(request -> request.resolution() == null)
-        .flatMap(
-            request ->
-                request.items().stream()
-                    .filter(item -> precedesDeclaration(state, namespace, item))
-                    .map(item -> rebase(state, namespace, request, item)));
+        .flatMap(request ->
+            request.items().stream()
+                .filter(item -> precedesDeclaration(state, namespace, item))
+                .map(item -> rebase(state, namespace, request, item)));
   }
 
   private static boolean precedesDeclaration(

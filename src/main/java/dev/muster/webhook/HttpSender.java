@@ -60,27 +60,25 @@ public final class HttpSender implements Sender, AutoCloseable {
   public CompletableFuture<Attempt> send(State state, Webhook webhook, Delivery delivery) {
     long startMillis = clockMillis.getAsLong();
     CompletableFuture<Response> head = new CompletableFuture<>();
-    workers.execute(
-        () -> {
-          try {
-            String body = Payloads.render(webhook, delivery);
-            var request = request(state, webhook, delivery.id(), startMillis / 1_000, body);
-            http.sendForHead(request, Buffer.buffer(body), head);
-          } catch (IOException | AddressRejectedException | RuntimeException failure) {
-            head.completeExceptionally(failure);
-          }
-        });
+    workers.execute(() -> {
+      try {
+        String body = Payloads.render(webhook, delivery);
+        var request = request(state, webhook, delivery.id(), startMillis / 1_000, body);
+        http.sendForHead(request, Buffer.buffer(body), head);
+      } catch (IOException | AddressRejectedException | RuntimeException failure) {
+        head.completeExceptionally(failure);
+      }
+    });
     return head.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-        .handle(
-            (response, failure) ->
-                failure == null
-                    ? attempt(webhook, startMillis, response)
-                    : new Attempt(
-                        startMillis,
-                        0,
-                        Outbox.truncate(http.describe(failure)),
-                        0,
-                        webhook.savedRevision()));
+        .handle((response, failure) ->
+            failure == null
+                ? attempt(webhook, startMillis, response)
+                : new Attempt(
+                    startMillis,
+                    0,
+                    Outbox.truncate(http.describe(failure)),
+                    0,
+                    webhook.savedRevision()));
   }
 
   private RequestOptions request(

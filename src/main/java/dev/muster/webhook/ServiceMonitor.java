@@ -1,6 +1,5 @@
 package dev.muster.webhook;
 
-import java.util.Collections;
 import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.TrafficCounts;
 import dev.muster.outbox.EventType;
@@ -21,6 +20,7 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -75,9 +75,8 @@ public final class ServiceMonitor implements LeaderTask {
     State state = store.local();
     List<Change> changes = new ArrayList<>();
     union(state.tree().children(NamespaceNodes.WEBHOOKS), state.tree().children(MARKERS))
-        .flatMap(
-            namespace ->
-                isWatched(state, namespace) ? scan(state, namespace) : forget(state, namespace))
+        .flatMap(namespace ->
+            isWatched(state, namespace) ? scan(state, namespace) : forget(state, namespace))
         .limit(SERVICES_PER_TICK_MAX)
         .forEach(changes::addAll);
     if (!changes.isEmpty()) {
@@ -94,10 +93,9 @@ public final class ServiceMonitor implements LeaderTask {
 
   private static boolean isWatched(State state, String namespace) {
     return Webhook.list(state, namespace).stream()
-        .anyMatch(
-            webhook ->
-                webhook.subscribesTo(EventType.SERVICE_DOWN)
-                    || webhook.subscribesTo(EventType.SERVICE_RECOVERED));
+        .anyMatch(webhook ->
+            webhook.subscribesTo(EventType.SERVICE_DOWN)
+                || webhook.subscribesTo(EventType.SERVICE_RECOVERED));
   }
 
   /** Returns the changes of each service whose marker is outdated. */

@@ -74,12 +74,9 @@ abstract class AuditLogFixture {
 
   static List<String> lines(String node, int... times) {
     return IntStream.range(0, times.length)
-        .mapToObj(
-            i ->
-                AuditLine.encode(
-                    new AuditPosition(times[i], node, i + 1),
-                    entry("a", "", AuditOutcome.DONE),
-                    ""))
+        .mapToObj(i ->
+            AuditLine.encode(
+                new AuditPosition(times[i], node, i + 1), entry("a", "", AuditOutcome.DONE), ""))
         .toList();
   }
 }

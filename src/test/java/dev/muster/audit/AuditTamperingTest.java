@@ -23,17 +23,16 @@ class AuditTamperingTest extends AuditLogFixture {
   void verifiesWhileRetentionDeletesFiles() throws Exception {
     try (AuditLog log = open(new AuditLog.Retention(Duration.ofDays(1), 1 << 30))) {
       CompletableFuture<Void> written =
-          CompletableFuture.runAsync(
-              () -> {
-                for (int i = 0;
-                    i < 300;
-                    i++) { // Each iteration starts a new file and deletes the oldest.
-                  log.record(entry("a", "", AuditOutcome.DONE)).join();
-                  log.fsync();
-                  log.markCheckpointed(log.head());
-                  clock.addAndGet(Duration.ofDays(1).toMillis() / AuditLimits.FILES_MIN);
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            for (int i = 0;
+                i < 300;
+                i++) { // Each iteration starts a new file and deletes the oldest.
+              log.record(entry("a", "", AuditOutcome.DONE)).join();
+              log.fsync();
+              log.markCheckpointed(log.head());
+              clock.addAndGet(Duration.ofDays(1).toMillis() / AuditLimits.FILES_MIN);
+            }
+          });
       while (!written.isDone()) {
         assertEquals("", log.verify(null).fault());
       }
@@ -133,12 +132,11 @@ class AuditTamperingTest extends AuditLogFixture {
   void verifiesDuringWrites() throws Exception {
     try (AuditLog log = open(UNLIMITED)) {
       CompletableFuture<Void> written =
-          CompletableFuture.runAsync(
-              () -> {
-                for (int i = 0; i < 2_000; i++) {
-                  log.record(entry("a", "", AuditOutcome.DONE)).join();
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < 2_000; i++) {
+              log.record(entry("a", "", AuditOutcome.DONE)).join();
+            }
+          });
       while (!written.isDone()) {
         assertEquals("", log.verify(null).fault());
       }

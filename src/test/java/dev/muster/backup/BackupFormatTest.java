@@ -45,10 +45,8 @@ class BackupFormatTest {
     }
     IntStream.rangeClosed(0, good.length + 1)
         .filter(length -> length != good.length)
-        .forEach(
-            length ->
-                assertThrows(
-                    InvalidBackupException.class, () -> decode(Arrays.copyOf(good, length))));
+        .forEach(length ->
+            assertThrows(InvalidBackupException.class, () -> decode(Arrays.copyOf(good, length))));
   }
 
   @Test

@@ -187,12 +187,11 @@ public final class ApplicationBench {
         polls.add(
             Connection.encode("GET", node, path, null, "If-None-Match", etag, "Prefer", "wait=60"));
       }
-      load.onLoop(
-          () -> {
-            for (int i = 0; i < size; i++) {
-              connections.get(i).send(polls.get(i), answered::set);
-            }
-          });
+      load.onLoop(() -> {
+        for (int i = 0; i < size; i++) {
+          connections.get(i).send(polls.get(i), answered::set);
+        }
+      });
       measure(
           "A publish that nobody reads, with watchers",
           () -> {

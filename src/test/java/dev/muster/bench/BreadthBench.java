@@ -99,15 +99,14 @@ public final class BreadthBench implements AutoCloseable {
 
   private static void print(BreadthBench small, BreadthBench large) {
     List<Growth> all = new ArrayList<>();
-    large.timings.forEach(
-        (step, rounds) ->
-            all.add(
-                new Growth(
-                    step,
-                    Latencies.median(small.timings.get(step), Timing::millis),
-                    Latencies.median(rounds, Timing::millis),
-                    rounds.get(0).concernsOne() ? 3 : 15,
-                    Latencies.median(rounds, Timing::heartbeatMillis))));
+    large.timings.forEach((step, rounds) ->
+        all.add(
+            new Growth(
+                step,
+                Latencies.median(small.timings.get(step), Timing::millis),
+                Latencies.median(rounds, Timing::millis),
+                rounds.get(0).concernsOne() ? 3 : 15,
+                Latencies.median(rounds, Timing::heartbeatMillis))));
     all.sort(Comparator.comparingDouble(each -> each.factor() / each.factorMax));
     Benchmarks.print(
         "%nMedian milliseconds with 100 and 1,000 applications, the growth, its limit, and the slowest heartbeat");

@@ -38,11 +38,9 @@ public final class BridgeTrafficBench {
   private static final String[] JSON = {
     "Content-Type", "application/json", "Accept", "application/json"
   };
-  
-  
+
   private static final String NACOS_METADATA =
       "team=shop,preserved.heart.beat.timeout=3600000,preserved.ip.delete.timeout=3600000";
-  
 
   private final MusterClient http = new MusterClient(Duration.ofSeconds(30));
   private final URI muster;
@@ -163,26 +161,38 @@ public final class BridgeTrafficBench {
     MusterClient.Response response =
         switch (type) {
           case "consul" ->
-              send("PUT", "/v1/catalog/register", """
-      {"Node":"%2$s","Address":"%2$s","Service":{"Service":"%1$s","Port":80,"Meta":{"team":"shop"}}}
-      """.formatted(service, address));
+              send(
+                  "PUT",
+                  "/v1/catalog/register",
+                  """
+                  {"Node":"%2$s","Address":"%2$s","Service":{"Service":"%1$s","Port":80,"Meta":{"team":"shop"}}}
+                  """
+                      .formatted(service, address));
           case "eureka" -> {
             String app = service.toUpperCase(Locale.ROOT);
-            yield send("POST", "/apps/" + app, """
-      {"instance":{"app":"%1$s","instanceId":"%2$s","hostName":"%2$s","ipAddr":"%2$s","status":"UP",
-      "port":{"$":80,"@enabled":"true"},"metadata":{"team":"shop"},"leaseInfo":{"durationInSecs":3600},
-      "dataCenterInfo":{"@class":"com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo","name":"MyOwn"}}}
-      """.formatted(app, address));
+            yield send(
+                "POST",
+                "/apps/" + app,
+                """
+                {"instance":{"app":"%1$s","instanceId":"%2$s","hostName":"%2$s","ipAddr":"%2$s","status":"UP",
+                "port":{"$":80,"@enabled":"true"},"metadata":{"team":"shop"},"leaseInfo":{"durationInSecs":3600},
+                "dataCenterInfo":{"@class":"com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo","name":"MyOwn"}}}
+                """
+                    .formatted(app, address));
           }
           case "nacos" -> {
             String path = "/v1/ns/instance?serviceName=%s&ip=%s&port=80&metadata=%s";
             yield send("POST", RemoteServer.encode(path, service, address, NACOS_METADATA), null);
           }
           default -> {
-            
-            yield send("PUT", "/api/v1/namespaces/muster-old/services/%s/instances/%s".formatted(service, address), """
-      {"address":"%s","port":80,"metadata":{"team":"shop"},"ttlSeconds":3600}
-      """.formatted(address));
+            yield send(
+                "PUT",
+                "/api/v1/namespaces/muster-old/services/%s/instances/%s"
+                    .formatted(service, address),
+                """
+                {"address":"%s","port":80,"metadata":{"team":"shop"},"ttlSeconds":3600}
+                """
+                    .formatted(address));
           }
         };
     response.expect(200, 201, 204);

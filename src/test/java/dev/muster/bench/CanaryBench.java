@@ -118,11 +118,10 @@ public final class CanaryBench {
     long now = System.currentTimeMillis();
     return IntStream.iterate(0, number -> number + 1)
         .mapToObj(number -> "client-" + number)
-        .filter(
-            name ->
-                DeliveryRecorder.isRenewalDue(name, now)
-                    && DeliveryRecorder.isRenewalDue(
-                        name, now + DeliveryRecorder.RENEWAL_WINDOW_MILLIS / 2))
+        .filter(name ->
+            DeliveryRecorder.isRenewalDue(name, now)
+                && DeliveryRecorder.isRenewalDue(
+                    name, now + DeliveryRecorder.RENEWAL_WINDOW_MILLIS / 2))
         .limit(count)
         .toList();
   }
@@ -200,12 +199,11 @@ public final class CanaryBench {
               done.complete(null);
             }
           };
-      load.onLoop(
-          () -> {
-            for (int i = 0; i < names.size(); i++) {
-              connections.get(i).send(request.apply(names.get(i)), count);
-            }
-          });
+      load.onLoop(() -> {
+        for (int i = 0; i < names.size(); i++) {
+          connections.get(i).send(request.apply(names.get(i)), count);
+        }
+      });
       return done.orTimeout(2, TimeUnit.MINUTES);
     }
   }

@@ -37,16 +37,15 @@ final class CheckTargets {
 
   private void serve(NetSocket socket, int service) {
     socket.exceptionHandler(reset -> socket.close());
-    socket.handler(
-        request -> {
-          probes.increment();
-          Behavior behavior = behaviors.get(service);
-          if (behavior != Behavior.HANG) {
-            String status = behavior == Behavior.PASS ? "200 OK" : "503 Unavailable";
-            socket.write("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\n\r\n");
-            socket.close();
-          }
-        });
+    socket.handler(request -> {
+      probes.increment();
+      Behavior behavior = behaviors.get(service);
+      if (behavior != Behavior.HANG) {
+        String status = behavior == Behavior.PASS ? "200 OK" : "503 Unavailable";
+        socket.write("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\n\r\n");
+        socket.close();
+      }
+    });
   }
 
   int port(int service) {

@@ -37,7 +37,6 @@ public final class ChecksBench {
 
   private static final Duration SETTLED_WITHIN = Duration.ofMinutes(4);
   private static final MusterClient HTTP = new MusterClient(Duration.ofSeconds(90));
-  
 
   private record Subject(String name, HttpCluster cluster, CheckTargets targets) {}
 
@@ -77,21 +76,19 @@ public final class ChecksBench {
     together(subject -> measureCost(subject, "None hang"));
     together(subject -> measureFailure(subject, "None hang, 503", WATCHED, Behavior.FAIL));
 
-    together(
-        subject -> {
-          set(subject, WATCHED, SERVICES, Behavior.PASS);
-          set(subject, 0, SERVICES / 10, Behavior.HANG);
-          awaitPassing(subject, 0, SERVICES / 10, 0);
-          awaitPassing(subject, WATCHED, SERVICES, INSTANCES);
-        });
+    together(subject -> {
+      set(subject, WATCHED, SERVICES, Behavior.PASS);
+      set(subject, 0, SERVICES / 10, Behavior.HANG);
+      awaitPassing(subject, 0, SERVICES / 10, 0);
+      awaitPassing(subject, WATCHED, SERVICES, INSTANCES);
+    });
     together(subject -> measureCost(subject, "A tenth hang"));
     together(subject -> measureFailure(subject, "A tenth hang, 503", WATCHED, Behavior.FAIL));
 
-    together(
-        subject -> {
-          set(subject, WATCHED, SERVICES, Behavior.PASS);
-          awaitPassing(subject, WATCHED, SERVICES, INSTANCES);
-        });
+    together(subject -> {
+      set(subject, WATCHED, SERVICES, Behavior.PASS);
+      awaitPassing(subject, WATCHED, SERVICES, INSTANCES);
+    });
     together(subject -> measureFailure(subject, "All hang", 0, Behavior.HANG));
     together(subject -> awaitPassing(subject, 0, SERVICES, 0));
     together(subject -> measureCost(subject, "All hang"));
@@ -101,11 +98,10 @@ public final class ChecksBench {
   private void together(Step step) throws Exception {
     List<Callable<Subject>> tasks = new ArrayList<>();
     for (Subject subject : subjects) {
-      tasks.add(
-          () -> {
-            step.run(subject);
-            return subject;
-          });
+      tasks.add(() -> {
+        step.run(subject);
+        return subject;
+      });
     }
     ExecutorService threads = Executors.newFixedThreadPool(tasks.size());
     try {
@@ -120,10 +116,12 @@ public final class ChecksBench {
   private static void register(Subject subject) throws IOException {
     for (int service = 0; service < SERVICES; service++) {
       for (int i = 1; i <= INSTANCES; i++) {
-        String body = """
-      {"ID": "s%1$d-%2$d", "Name": "s%1$d", "Address": "127.0.0.1", "Port": %2$d,
-       "Check": {"HTTP": "http://127.0.0.1:%3$d/health", "Interval": "10s", "Timeout": "10s"}}
-      """.formatted(service, i, subject.targets.port(service));
+        String body =
+            """
+            {"ID": "s%1$d-%2$d", "Name": "s%1$d", "Address": "127.0.0.1", "Port": %2$d,
+             "Check": {"HTTP": "http://127.0.0.1:%3$d/health", "Interval": "10s", "Timeout": "10s"}}
+            """
+                .formatted(service, i, subject.targets.port(service));
         HTTP.put(subject.cluster.leader().uri(), "/v1/agent/service/register", body).expect(200);
       }
     }

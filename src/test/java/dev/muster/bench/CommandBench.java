@@ -12,13 +12,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Measures the CPU time of {@code muster config get} beside {@code consul kv get}, each with TLS
- * and a token. It runs the release archive's {@code bin/muster}, and the native executable that an argument names.
+ * and a token. It runs the release archive's {@code bin/muster}, and the native executable that an
+ * argument names.
  */
 final class CommandBench {
   private static final int ROUNDS = Integer.getInteger("bench.rounds", 21);

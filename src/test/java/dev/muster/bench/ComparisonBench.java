@@ -43,16 +43,14 @@ public final class ComparisonBench {
       List<Subject> subjects = new ArrayList<>();
       subjects.add(
           (directory, results) -> http(HttpCluster.consul(directory), "Consul", 1, results));
-      subjects.add(
-          (directory, results) ->
-              http(HttpCluster.muster(nodes(directory)), "JVM", JVM_WARM_SECONDS, results));
+      subjects.add((directory, results) ->
+          http(HttpCluster.muster(nodes(directory)), "JVM", JVM_WARM_SECONDS, results));
       if (NATIVE != null) {
-        subjects.add(
-            (directory, results) -> {
-              MusterCluster nodes = nodes(directory);
-              nodes.nodes().forEach(node -> node.executable(NATIVE));
-              http(HttpCluster.muster(nodes), "Native", 1, results);
-            });
+        subjects.add((directory, results) -> {
+          MusterCluster nodes = nodes(directory);
+          nodes.nodes().forEach(node -> node.executable(NATIVE));
+          http(HttpCluster.muster(nodes), "Native", 1, results);
+        });
       }
       compare("Consul", subjects);
     }

@@ -112,12 +112,11 @@ final class Fleet implements AutoCloseable {
 
   /** Returns the longest time that a heartbeat has taken since the last call. */
   long takeSlowestRenewalMillis() {
-    return read(
-        () -> {
-          long slowest = slowestRenewalMillis;
-          slowestRenewalMillis = 0;
-          return slowest;
-        });
+    return read(() -> {
+      long slowest = slowestRenewalMillis;
+      slowestRenewalMillis = 0;
+      return slowest;
+    });
   }
 
   <T> T read(Callable<T> reader) {
@@ -163,17 +162,14 @@ final class Fleet implements AutoCloseable {
     Await.that(description)
         .atMost(Duration.ofSeconds(Long.getLong("bench.seconds", 180)))
         .pollInterval(Duration.ofMillis(100))
-        .until(
-            () ->
-                read(
-                    () -> {
-                      pending.removeIf(condition);
-                      if (polls.incrementAndGet() % 50 == 0) {
-                        System.err.printf(
-                            "  %d left until %s: %s%n", pending.size(), description, events);
-                      }
-                      return pending.isEmpty() || failure != null;
-                    }));
+        .until(() ->
+            read(() -> {
+              pending.removeIf(condition);
+              if (polls.incrementAndGet() % 50 == 0) {
+                System.err.printf("  %d left until %s: %s%n", pending.size(), description, events);
+              }
+              return pending.isEmpty() || failure != null;
+            }));
     if (failure != null) {
       throw new AssertionError("A process has failed", failure);
     }

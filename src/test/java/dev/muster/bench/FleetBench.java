@@ -196,10 +196,9 @@ public final class FleetBench {
     Thread.sleep(SETTLE_MILLIS);
     add(phase + ", CPU ms", server.cpuMillis() - cpu);
     System.err.println(
-        fleet.read(
-            () ->
-                "  So far: %d lost leases, at most %d ms between renewals, %s"
-                    .formatted(fleet.lostLeases, fleet.longestGapMillis, fleet.events)));
+        fleet.read(() ->
+            "  So far: %d lost leases, at most %d ms between renewals, %s"
+                .formatted(fleet.lostLeases, fleet.longestGapMillis, fleet.events)));
   }
 
   private void add(String row, double value) {

@@ -108,14 +108,13 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
             .connect(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getPort()),
                 new InetSocketAddress(process.address, 0));
-    connected.addListener(
-        done -> {
-          fleet.count(done.isSuccess() ? "connections" : "refused");
-          process.connections += done.isSuccess() ? 1 : 0;
-          if (fleet.tls == null || !done.isSuccess()) {
-            ready.complete(done.isSuccess());
-          }
-        });
+    connected.addListener(done -> {
+      fleet.count(done.isSuccess() ? "connections" : "refused");
+      process.connections += done.isSuccess() ? 1 : 0;
+      if (fleet.tls == null || !done.isSuccess()) {
+        ready.complete(done.isSuccess());
+      }
+    });
     connected.channel().closeFuture().addListener(closed -> onClosed());
   }
 
@@ -163,25 +162,23 @@ final class FleetConnection extends SimpleChannelInboundHandler<FullHttpResponse
     isWritten = false;
     receivedBytes = 0;
     Channel channel = connected.channel();
-    result.whenComplete(
-        (response, failure) -> {
-          if (failure != null) {
-            String outcome = failure instanceof HttpTimeoutException ? "timed out " : "failed ";
-            fleet.count(
-                (result.isCancelled() ? "abandoned " : outcome)
-                    + target.substring(0, target.indexOf(' ')));
-            channel.close();
-          }
-        });
-    ready.thenAccept(
-        isReady -> {
-          isWritten = isReady && channel.isActive() && maySend.getAsBoolean();
-          if (isWritten) {
-            channel.writeAndFlush(ByteBufUtil.writeAscii(channel.alloc(), request));
-          } else {
-            onClosed();
-          }
-        });
+    result.whenComplete((response, failure) -> {
+      if (failure != null) {
+        String outcome = failure instanceof HttpTimeoutException ? "timed out " : "failed ";
+        fleet.count(
+            (result.isCancelled() ? "abandoned " : outcome)
+                + target.substring(0, target.indexOf(' ')));
+        channel.close();
+      }
+    });
+    ready.thenAccept(isReady -> {
+      isWritten = isReady && channel.isActive() && maySend.getAsBoolean();
+      if (isWritten) {
+        channel.writeAndFlush(ByteBufUtil.writeAscii(channel.alloc(), request));
+      } else {
+        onClosed();
+      }
+    });
     return result;
   }
 

@@ -36,8 +36,6 @@ final class FleetServer implements AutoCloseable {
 
   static final String ADMIN = "muster_admin_" + "0".repeat(40);
 
-  
-
   private static final String CONSUL_RULES =
       """
       key_prefix "" { policy = "read" }
@@ -96,16 +94,17 @@ final class FleetServer implements AutoCloseable {
     if (subject == Subject.CONSUL) {
       String settings =
           """
-      disable_update_check = true
-      limits { http_max_conns_per_client = 20000, https_handshake_timeout = "10s" }
-      performance { raft_multiplier = 1 }
-      ports { http = -1, https = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1 }
-      cert_file = "%s"
-      key_file = "%s"
-      primary_datacenter = "dc1"
-      acl { enabled = true, default_policy = "deny", tokens { master = "%6$s", agent = "%6$s" } }
-      """.formatted(
-              uri.getPort(), Ports.free(), gossipPort, tls.certificate(), tls.key(), ADMIN);
+          disable_update_check = true
+          limits { http_max_conns_per_client = 20000, https_handshake_timeout = "10s" }
+          performance { raft_multiplier = 1 }
+          ports { http = -1, https = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1 }
+          cert_file = "%s"
+          key_file = "%s"
+          primary_datacenter = "dc1"
+          acl { enabled = true, default_policy = "deny", tokens { master = "%6$s", agent = "%6$s" } }
+          """
+              .formatted(
+                  uri.getPort(), Ports.free(), gossipPort, tls.certificate(), tls.key(), ADMIN);
       List<String> command =
           new ArrayList<>(List.of("consul", "agent", "-server", "-bind=127.0.0.1", "-data-dir=."));
       command.addAll(List.of("-node=" + node.name(), "-hcl=" + settings));
@@ -285,16 +284,15 @@ final class FleetServer implements AutoCloseable {
   static String properties(String prefix, int count) {
     Random random = new Random(1);
     return IntStream.range(0, count)
-        .mapToObj(
-            i ->
-                prefix
-                    + ".module-"
-                    + i / 10
-                    + ".setting-"
-                    + i
-                    + "="
-                    + Long.toHexString(random.nextLong() >>> 16)
-                    + "\n")
+        .mapToObj(i ->
+            prefix
+                + ".module-"
+                + i / 10
+                + ".setting-"
+                + i
+                + "="
+                + Long.toHexString(random.nextLong() >>> 16)
+                + "\n")
         .collect(Collectors.joining());
   }
 

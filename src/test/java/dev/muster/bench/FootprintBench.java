@@ -27,31 +27,28 @@ public final class FootprintBench {
   public static void main(String[] arguments) throws Exception {
     String executable = ComparisonBench.NATIVE;
     List<Subject> subjects = new ArrayList<>();
-    subjects.add(
-        (directory, results) -> {
-          try (HttpCluster cluster = HttpCluster.consul(directory)) {
-            measure(cluster, "Consul", results);
-            if (executable != null) {
-              measureCommand(cluster, "Consul", results, "consul", "kv", "get", "key");
-            }
-          }
-        });
-    subjects.add(
-        (directory, results) -> {
-          try (HttpCluster cluster = HttpCluster.muster(ComparisonBench.nodes(directory))) {
-            measure(cluster, "JVM", results);
-          }
-        });
+    subjects.add((directory, results) -> {
+      try (HttpCluster cluster = HttpCluster.consul(directory)) {
+        measure(cluster, "Consul", results);
+        if (executable != null) {
+          measureCommand(cluster, "Consul", results, "consul", "kv", "get", "key");
+        }
+      }
+    });
+    subjects.add((directory, results) -> {
+      try (HttpCluster cluster = HttpCluster.muster(ComparisonBench.nodes(directory))) {
+        measure(cluster, "JVM", results);
+      }
+    });
     if (executable != null) {
-      subjects.add(
-          (directory, results) -> {
-            MusterCluster nodes = new MusterCluster(3, directory, directory);
-            nodes.nodes().forEach(node -> node.executable(executable));
-            try (HttpCluster cluster = HttpCluster.muster(nodes)) {
-              measure(cluster, "Native", results);
-              measureCommand(cluster, "Native", results, executable, "config", "get", "key");
-            }
-          });
+      subjects.add((directory, results) -> {
+        MusterCluster nodes = new MusterCluster(3, directory, directory);
+        nodes.nodes().forEach(node -> node.executable(executable));
+        try (HttpCluster cluster = HttpCluster.muster(nodes)) {
+          measure(cluster, "Native", results);
+          measureCommand(cluster, "Native", results, executable, "config", "get", "key");
+        }
+      });
     }
     ComparisonBench.compare("Consul", subjects);
   }
@@ -85,8 +82,13 @@ public final class FootprintBench {
   /** Returns the mean CPU time of a command, which the shell reports for its children. */
   private static double cpuMillis(URI server, String... command)
       throws IOException, InterruptedException {
-    
-    ProcessBuilder builder = new ProcessBuilder("bash", "-ec", "TIMEFORMAT='%%U %%S'; time for _ in {1..%d}; do \"$0\" \"$@\" >/dev/null; done".formatted(COMMANDS));
+
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            "bash",
+            "-ec",
+            "TIMEFORMAT='%%U %%S'; time for _ in {1..%d}; do \"$0\" \"$@\" >/dev/null; done"
+                .formatted(COMMANDS));
     builder.command().addAll(List.of(command));
     builder.environment().put("LC_ALL", "C");
     builder.environment().put("MUSTER_URL", server.toString());

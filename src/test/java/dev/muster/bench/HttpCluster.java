@@ -22,7 +22,6 @@ import java.util.Map;
 record HttpCluster(List<Node> nodes, Node leader, List<HttpApi> apis, double readyMillis)
     implements AutoCloseable {
   private static final MusterClient HTTP = new MusterClient(Duration.ofSeconds(10));
-  
 
   record Node(URI uri, ProcessHandle process) {
     static Node of(MusterProcess node) {
@@ -79,12 +78,12 @@ record HttpCluster(List<Node> nodes, Node leader, List<HttpApi> apis, double rea
                   "-retry-interval=100ms",
                   "-hcl="
                       + """
-      disable_update_check = true
-      limits { http_max_conns_per_client = 20000 }
-      performance { raft_multiplier = 1 }
-      ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1 }
-      """.formatted(
-                          httpPort, raftPort, i == 0 ? joinPort : Ports.free()))
+                      disable_update_check = true
+                      limits { http_max_conns_per_client = 20000 }
+                      performance { raft_multiplier = 1 }
+                      ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1 }
+                      """
+                          .formatted(httpPort, raftPort, i == 0 ? joinPort : Ports.free()))
               .redirectErrorStream(true)
               .redirectOutput(directory.resolve("c" + i + ".log").toFile())
               .start();

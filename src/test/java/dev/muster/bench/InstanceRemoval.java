@@ -120,12 +120,11 @@ final class InstanceRemoval {
 
   private PollResponses startLongPolls(List<Connection> connections, String tag) {
     PollResponses responses = new PollResponses();
-    load.onLoop(
-        () -> {
-          for (int i = 0; i < connections.size(); i++) {
-            connections.get(i).send(poll(nodes.get(i % nodes.size()), tag, i), responses::count);
-          }
-        });
+    load.onLoop(() -> {
+      for (int i = 0; i < connections.size(); i++) {
+        connections.get(i).send(poll(nodes.get(i % nodes.size()), tag, i), responses::count);
+      }
+    });
     return responses;
   }
 

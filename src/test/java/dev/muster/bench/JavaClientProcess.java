@@ -39,7 +39,8 @@ final class JavaClientProcess extends LeaseHolder {
   private static final long QUIET_MILLIS = 60_000;
   private static final String CONSENT =
       """
-      {"run":"1","single":false,"ready":true,"holdsLocks":false,"startedWithCanary":false,"losesKeys":false,"exiting":false}""";
+      {"run":"1","single":false,"ready":true,"holdsLocks":false,"startedWithCanary":false,"losesKeys":false,"exiting":false}\
+      """;
   private static final Pattern RESULT =
       Pattern.compile("\\{\"status\":(200|304)(?:,\"revision\":\\d+)?,\"etag\":(\\d+)");
   private static final Pattern LAYER =

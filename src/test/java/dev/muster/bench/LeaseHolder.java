@@ -25,12 +25,10 @@ abstract class LeaseHolder extends SimulatedProcess {
   private void renewUnlessStopped() {
     if (!isStopped) {
       long sentMillis = nowMillis();
-      renew(
-          response -> {
-            fleet.slowestRenewalMillis =
-                Math.max(fleet.slowestRenewalMillis, nowMillis() - sentMillis);
-            onRenewal(response);
-          });
+      renew(response -> {
+        fleet.slowestRenewalMillis = Math.max(fleet.slowestRenewalMillis, nowMillis() - sentMillis);
+        onRenewal(response);
+      });
     }
   }
 

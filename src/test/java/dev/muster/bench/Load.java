@@ -56,12 +56,11 @@ final class Load implements AutoCloseable {
   Result run(List<Connection> connections, Duration duration, Requests requests) throws Exception {
     CompletableFuture<Result> result = new CompletableFuture<>();
     Run run = new Run(connections.size(), duration, requests, result);
-    vertx.runOnContext(
-        ignored -> {
-          for (int i = 0; i < connections.size(); i++) {
-            run.sendNext(connections.get(i), i);
-          }
-        });
+    vertx.runOnContext(ignored -> {
+      for (int i = 0; i < connections.size(); i++) {
+        run.sendNext(connections.get(i), i);
+      }
+    });
     return result.get(duration.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
   }
 

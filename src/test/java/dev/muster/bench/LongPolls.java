@@ -96,21 +96,20 @@ final class LongPolls implements Waiters {
     }
     CountDownLatch responses = new CountDownLatch(connections.size());
     waiting = responses;
-    load.onLoop(
-        () -> {
-          for (int i = 0; i < connections.size(); i++) {
-            connections
-                .get(i)
-                .send(
-                    polls.get(i % polls.size()),
-                    status -> {
-                      if (status != 200) {
-                        failed.incrementAndGet();
-                      }
-                      responses.countDown();
-                    });
-          }
-        });
+    load.onLoop(() -> {
+      for (int i = 0; i < connections.size(); i++) {
+        connections
+            .get(i)
+            .send(
+                polls.get(i % polls.size()),
+                status -> {
+                  if (status != 200) {
+                    failed.incrementAndGet();
+                  }
+                  responses.countDown();
+                });
+      }
+    });
   }
 
   @Override

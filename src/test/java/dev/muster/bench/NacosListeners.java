@@ -33,13 +33,12 @@ final class NacosListeners implements Waiters {
     Map<String, ?> listened = Map.of("dataId", DATA_ID, "md5", ContentHashService.md5(content));
     Map<String, ?> request = Map.of("configListenContexts", List.of(listened));
     clients.parallelStream()
-        .forEach(
-            client -> {
-              JsonNode response = client.request("ConfigBatchListen", request);
-              if (!response.required("changedConfigs").isEmpty()) {
-                throw new IllegalStateException("A listener is out of date: " + response);
-              }
-            });
+        .forEach(client -> {
+          JsonNode response = client.request("ConfigBatchListen", request);
+          if (!response.required("changedConfigs").isEmpty()) {
+            throw new IllegalStateException("A listener is out of date: " + response);
+          }
+        });
   }
 
   @Override

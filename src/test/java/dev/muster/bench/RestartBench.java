@@ -71,10 +71,8 @@ public final class RestartBench {
         var cpu = new CpuShare()) {
       List<FleetServer> servers =
           cluster.nodes().stream()
-              .map(
-                  node ->
-                      new FleetServer(
-                          Subject.JAVA_CLIENT, node.wrappedIn("taskset", "-c", "0"), tls))
+              .map(node ->
+                  new FleetServer(Subject.JAVA_CLIENT, node.wrappedIn("taskset", "-c", "0"), tls))
               .toList();
       var bench = new RestartBench(cluster, servers, probes, cpu);
       cluster.nodes().forEach(probes::prepare);

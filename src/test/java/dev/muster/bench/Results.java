@@ -37,11 +37,10 @@ final class Results {
 
   void print() {
     System.out.printf("%nMedians, and ratios to %s with their range. Above 1 is better.%n", peer);
-    values.forEach(
-        (row, subjects) -> {
-          System.out.println(row.name);
-          subjects.forEach((subject, rounds) -> print(row, subject, rounds, subjects.get(peer)));
-        });
+    values.forEach((row, subjects) -> {
+      System.out.println(row.name);
+      subjects.forEach((subject, rounds) -> print(row, subject, rounds, subjects.get(peer)));
+    });
   }
 
   private void print(Row row, String subject, List<Double> ours, List<Double> theirs) {

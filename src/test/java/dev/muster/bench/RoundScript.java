@@ -45,9 +45,7 @@ final class RoundScript {
   String expand(String text) {
     return VARIABLE
         .matcher(text)
-        .replaceAll(
-            name ->
-                Matcher.quoteReplacement(
-                    variables.getOrDefault(name.group(1), name.group(1) + round)));
+        .replaceAll(name ->
+            Matcher.quoteReplacement(variables.getOrDefault(name.group(1), name.group(1) + round)));
   }
 }

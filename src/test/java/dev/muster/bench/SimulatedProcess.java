@@ -127,14 +127,13 @@ abstract class SimulatedProcess {
   final void stop(Runnable then) {
     isStopped = true;
     deregister(connection(home, false))
-        .thenAccept(
-            response -> {
-              if (response.status() >= 300) {
-                fleet.failure = new IllegalStateException("A deregistration got " + response);
-              }
-              List.copyOf(opened).forEach(FleetConnection::close);
-              then.run();
-            });
+        .thenAccept(response -> {
+          if (response.status() >= 300) {
+            fleet.failure = new IllegalStateException("A deregistration got " + response);
+          }
+          List.copyOf(opened).forEach(FleetConnection::close);
+          then.run();
+        });
   }
 
   /** Passes on the outcome of a request. An unexpected one fails the whole fleet. */
@@ -143,24 +142,22 @@ abstract class SimulatedProcess {
       CompletableFuture<Response> outcome,
       Consumer<Response> then,
       Runnable onFailure) {
-    outcome.whenComplete(
-        (response, failure) -> {
-          if (isStopped) {
-            return;
-          }
-          fleet.requests++;
-          try {
-            if (failure != null || response.isRetryable()) {
-              onFailure.run();
-            } else if (response.status() < 400
-                || (response.status() == 404 && isHeartbeat(target))) {
-              then.accept(response);
-            } else {
-              throw new IllegalStateException(target + " got " + response);
-            }
-          } catch (RuntimeException e) {
-            fleet.failure = e;
-          }
-        });
+    outcome.whenComplete((response, failure) -> {
+      if (isStopped) {
+        return;
+      }
+      fleet.requests++;
+      try {
+        if (failure != null || response.isRetryable()) {
+          onFailure.run();
+        } else if (response.status() < 400 || (response.status() == 404 && isHeartbeat(target))) {
+          then.accept(response);
+        } else {
+          throw new IllegalStateException(target + " got " + response);
+        }
+      } catch (RuntimeException e) {
+        fleet.failure = e;
+      }
+    });
   }
 }

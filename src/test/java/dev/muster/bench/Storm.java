@@ -170,11 +170,10 @@ final class Storm implements AutoCloseable {
     }
     Call last = change(CHANGES - 1);
     return Future.all(sent)
-        .compose(
-            applied -> {
-              finalState = instances;
-              return send(last);
-            })
+        .compose(applied -> {
+          finalState = instances;
+          return send(last);
+        })
         .onFailure(this::fail);
   }
 
@@ -194,12 +193,8 @@ final class Storm implements AutoCloseable {
     return item(
         "application",
         instances.stream()
-            .mapToObj(
-                serial ->
-                    StormApi.id(serial)
-                        + ".url=http://"
-                        + StormApi.address(serial)
-                        + ":8080/cart\n")
+            .mapToObj(serial ->
+                StormApi.id(serial) + ".url=http://" + StormApi.address(serial) + ":8080/cart\n")
             .collect(Collectors.joining()));
   }
 
@@ -243,9 +238,8 @@ final class Storm implements AutoCloseable {
         1 + untilSlotMillis,
         intervalMillis,
         fired ->
-            last.updateAndGet(
-                previous ->
-                    previous.isComplete() ? request.get().onFailure(this::fail) : previous));
+            last.updateAndGet(previous ->
+                previous.isComplete() ? request.get().onFailure(this::fail) : previous));
   }
 
   HttpClientOptions clientOptions(int port) {
@@ -287,27 +281,21 @@ final class Storm implements AutoCloseable {
             .putHeader("Accept", "application/json")
             .putHeader(
                 "Content-Type", call.body().startsWith("{") ? "application/json" : "text/plain");
-    return Future.future(
-        done ->
-            control.runOnContext(
-                ignored ->
-                    http.request(options)
-                        .compose(
-                            request ->
-                                request
-                                    .send(call.body())
-                                    .compose(response -> check(call, response)))
-                        .onComplete(done)));
+    return Future.future(done ->
+        control.runOnContext(ignored ->
+            http.request(options)
+                .compose(
+                    request -> request.send(call.body()).compose(response -> check(call, response)))
+                .onComplete(done)));
   }
 
   private static Future<Void> check(Call call, HttpClientResponse response) {
     return response
         .body()
-        .compose(
-            body ->
-                response.statusCode() / 100 == 2
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(call.path() + ": " + response.statusCode() + " " + body));
+        .compose(body ->
+            response.statusCode() / 100 == 2
+                ? Future.succeededFuture()
+                : Future.failedFuture(call.path() + ": " + response.statusCode() + " " + body));
   }
 
   private static void join(Future<?> future) throws Exception {

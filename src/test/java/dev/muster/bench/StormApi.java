@@ -9,10 +9,14 @@ enum StormApi {
   REST {
     @Override
     Call register(String service, int serial) {
-      
+
       return new Call(
-          "PUT", path(service, serial), """
-          {"address":"%s","port":8080,"ttlSeconds":3600,"metadata":%s}""".formatted(address(serial), metadata(serial)));
+          "PUT",
+          path(service, serial),
+          """
+          {"address":"%s","port":8080,"ttlSeconds":3600,"metadata":%s}\
+          """
+              .formatted(address(serial), metadata(serial)));
     }
 
     @Override
@@ -39,12 +43,14 @@ enum StormApi {
   CONSUL {
     @Override
     Call register(String service, int serial) {
-      
+
       return new Call(
           "PUT",
           "/v1/catalog/register",
           """
-          {"Node":"%s","Address":"%s","Service":{"ID":"%1$s","Service":"%s","Port":8080,"Meta":%s}}""".formatted(id(serial), address(serial), service, metadata(serial)));
+          {"Node":"%s","Address":"%s","Service":{"ID":"%1$s","Service":"%s","Port":8080,"Meta":%s}}\
+          """
+              .formatted(id(serial), address(serial), service, metadata(serial)));
     }
 
     @Override
@@ -56,7 +62,8 @@ enum StormApi {
     List<Call> prepare() {
       String body =
           """
-          {"Name":"beating","Port":8080,"Check":{"TTL":"1h","Status":"passing"}}""";
+          {"Name":"beating","Port":8080,"Check":{"TTL":"1h","Status":"passing"}}\
+          """;
       return List.of(new Call("PUT", "/v1/agent/service/register", body));
     }
 
@@ -74,7 +81,7 @@ enum StormApi {
   EUREKA {
     @Override
     Call register(String service, int serial) {
-      
+
       String app = service.toUpperCase(Locale.ROOT);
       return new Call(
           "POST",
@@ -82,7 +89,9 @@ enum StormApi {
           """
           {"instance":{"app":"%s","instanceId":"%s","hostName":"%s","ipAddr":"%3$s","status":"UP",
           "port":{"$":8080,"@enabled":"true"},"metadata":%s,"leaseInfo":{"durationInSecs":3600},
-          "dataCenterInfo":{"@class":"com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo","name":"MyOwn"}}}""".formatted(app, id(serial), address(serial), metadata(serial)));
+          "dataCenterInfo":{"@class":"com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo","name":"MyOwn"}}}\
+          """
+              .formatted(app, id(serial), address(serial), metadata(serial)));
     }
 
     @Override
@@ -150,7 +159,8 @@ enum StormApi {
 
   private static String metadata(int serial) {
     return """
-        {"team":"shop","tier":"backend","rack":"r%d","pod":"%s","commit":"%08x","contextPath":"/cart"}"""
+    {"team":"shop","tier":"backend","rack":"r%d","pod":"%s","commit":"%08x","contextPath":"/cart"}\
+    """
         .formatted(serial % 20, id(serial), serial * 0x9E3779B9);
   }
 }

@@ -30,9 +30,8 @@ final class StormDns {
         packet -> storm.onList(watcher, packet.data().length(), () -> serials(packet.data())));
     socket
         .listen(0, Storm.HOST)
-        .onSuccess(
-            bound ->
-                storm.poll(watcher, () -> socket.send(wire, storm.server.dnsPort(), Storm.HOST)))
+        .onSuccess(bound ->
+            storm.poll(watcher, () -> socket.send(wire, storm.server.dnsPort(), Storm.HOST)))
         .onFailure(storm::fail);
   }
 

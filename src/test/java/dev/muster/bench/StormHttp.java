@@ -73,17 +73,16 @@ final class StormHttp {
     return response
         .handler(chunks::add)
         .end()
-        .map(
-            ended -> {
-              boolean isGzip = "gzip".equals(response.getHeader("Content-Encoding"));
-              if (response.statusCode() == 200) {
-                long bytes = chunks.stream().mapToLong(Buffer::length).sum();
-                storm.onList(watcher, bytes, () -> StormApi.serials(text(chunks, isGzip)));
-              } else if (response.statusCode() != 304) {
-                throw new IllegalStateException(response.statusCode() + " " + text(chunks, isGzip));
-              }
-              return response;
-            });
+        .map(ended -> {
+          boolean isGzip = "gzip".equals(response.getHeader("Content-Encoding"));
+          if (response.statusCode() == 200) {
+            long bytes = chunks.stream().mapToLong(Buffer::length).sum();
+            storm.onList(watcher, bytes, () -> StormApi.serials(text(chunks, isGzip)));
+          } else if (response.statusCode() != 304) {
+            throw new IllegalStateException(response.statusCode() + " " + text(chunks, isGzip));
+          }
+          return response;
+        });
   }
 
   static String text(List<Buffer> chunks, boolean isGzip) {

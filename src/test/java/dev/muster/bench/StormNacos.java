@@ -90,9 +90,8 @@ final class StormNacos {
       call(
               "SubscribeServiceRequest",
               "{\"subscribe\":true,\"serviceName\":\"" + storm.service + "\"}")
-          .onSuccess(
-              list ->
-                  storm.onList(watcher, list.length(), () -> StormApi.serials(list.toString())));
+          .onSuccess(list ->
+              storm.onList(watcher, list.length(), () -> StormApi.serials(list.toString())));
       storm.vertx.setPeriodic(HEALTH_CHECK_MILLIS, fired -> call("HealthCheckRequest", "{}"));
     }
     chunks.clear();

@@ -61,14 +61,13 @@ final class StormZooKeeper {
   }
 
   private void connect() {
-    frames.handler(
-        bytes -> {
-          frames.fixedSizeMode(expectsLength ? bytes.getInt(0) : Integer.BYTES);
-          expectsLength = !expectsLength;
-          if (expectsLength) {
-            receive(bytes);
-          }
-        });
+    frames.handler(bytes -> {
+      frames.fixedSizeMode(expectsLength ? bytes.getInt(0) : Integer.BYTES);
+      expectsLength = !expectsLength;
+      if (expectsLength) {
+        receive(bytes);
+      }
+    });
     socket.closeHandler(closed -> storm.fail(new IOException("The server closed a connection")));
     socket.write(frame(new ConnectRequest(0, 0, SESSION_MILLIS, 0, new byte[16], false)));
   }

@@ -132,20 +132,19 @@ final class ZooKeeperLoad implements AutoCloseable {
     for (int i = 0; i < threads; i++) {
       String address = addresses.get(i % addresses.size());
       Thread thread =
-          new Thread(
-              () -> {
-                while (System.nanoTime() < end) {
-                  long began = System.nanoTime();
-                  try {
-                    session(address);
-                  } catch (Exception e) {
-                    failed.incrementAndGet();
-                  }
-                  synchronized (all) {
-                    all.add(System.nanoTime() - began);
-                  }
-                }
-              });
+          new Thread(() -> {
+            while (System.nanoTime() < end) {
+              long began = System.nanoTime();
+              try {
+                session(address);
+              } catch (Exception e) {
+                failed.incrementAndGet();
+              }
+              synchronized (all) {
+                all.add(System.nanoTime() - began);
+              }
+            }
+          });
       thread.start();
       running.add(thread);
     }

@@ -17,8 +17,12 @@ class SecretsProducerTest {
 
   @Test
   void mixesInlineAndCommandKeys() {
-    
-    assertEquals("b", keys("muster.secrets.keys=b:command,%s muster.secrets.key-command=/bin/sh".formatted(TestMasterKeys.text("a"))).currentId());
+
+    assertEquals(
+        "b",
+        keys("muster.secrets.keys=b:command,%s muster.secrets.key-command=/bin/sh"
+                .formatted(TestMasterKeys.text("a")))
+            .currentId());
     assertEquals(MasterKeys.NONE, keys(""));
   }
 

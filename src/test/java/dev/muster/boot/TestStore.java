@@ -24,12 +24,11 @@ public class TestStore {
   @Priority(1)
   LocalStore store() {
     Executor executor =
-        Executors.newSingleThreadExecutor(
-            task -> {
-              Thread thread = new Thread(task, "local-store");
-              thread.setDaemon(true);
-              return thread;
-            });
+        Executors.newSingleThreadExecutor(task -> {
+          Thread thread = new Thread(task, "local-store");
+          thread.setDaemon(true);
+          return thread;
+        });
     var store = new LocalStore(System::currentTimeMillis, executor);
     for (Feature feature : Feature.values()) {
       store.submitFromOtherNode(new Command.EnableFeature(feature));

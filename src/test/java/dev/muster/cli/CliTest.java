@@ -230,8 +230,8 @@ class CliTest extends CliFixture {
     JsonNode broken =
         ApiClient.JSON.readTree(
             """
-    {"nodes": [{"digest": {"applied": 7, "sha256": "a"}}, {"digest": {"applied": 7, "sha256": "b"}}]}
-    """);
+            {"nodes": [{"digest": {"applied": 7, "sha256": "a"}}, {"digest": {"applied": 7, "sha256": "b"}}]}
+            """);
     var rows = ApiClient.JSON.createArrayNode();
     DoctorCommand.addConsistency(rows, broken);
     assertEquals(List.of("fail"), rows.findValuesAsText("status"));

@@ -84,12 +84,11 @@ class ClusterFaultsIT {
   @Order(1)
   void aFollowerShowsEveryLag() {
     Await.that("all nodes report in time")
-        .untilAsserted(
-            () -> {
-              JsonNode status = exits(0, "cluster --json").json();
-              assertEquals(follower.name(), status.path("node").asText());
-              assertEquals(List.of("0", "0", "0"), status.findValuesAsText("lag"));
-            });
+        .untilAsserted(() -> {
+          JsonNode status = exits(0, "cluster --json").json();
+          assertEquals(follower.name(), status.path("node").asText());
+          assertEquals(List.of("0", "0", "0"), status.findValuesAsText("lag"));
+        });
   }
 
   @Test

@@ -80,12 +80,11 @@ public final class RunProxy implements AutoCloseable {
   }
 
   private static void copy(Map<String, List<String>> headers, BiConsumer<String, String> target) {
-    headers.forEach(
-        (name, values) -> {
-          if (!HOP_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
-            target.accept(name, values.get(0));
-          }
-        });
+    headers.forEach((name, values) -> {
+      if (!HOP_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
+        target.accept(name, values.get(0));
+      }
+    });
   }
 
   private static void respond(HttpExchange exchange, int status, String body) throws IOException {

@@ -67,9 +67,8 @@ class AuditIT {
       do {
         JsonNode page = awaitCompletePage(other, cursor);
         page.path("records")
-            .forEach(
-                record ->
-                    assertTrue(recorded.add(record.path("subject").asText()), record.toString()));
+            .forEach(record ->
+                assertTrue(recorded.add(record.path("subject").asText()), record.toString()));
         cursor = page.path("next").asText();
       } while (!cursor.isEmpty());
       Set<String> missing = new TreeSet<>(acknowledged);

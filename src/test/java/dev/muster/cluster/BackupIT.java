@@ -249,12 +249,11 @@ class BackupIT {
     Supplier<List<String>> cached =
         () ->
             Stream.of("a.txt", "b.txt")
-                .map(
-                    name ->
-                        cache
-                            .get("/config/shop/" + name)
-                            .map(child -> new String(child.getData(), StandardCharsets.UTF_8))
-                            .orElse("absent"))
+                .map(name ->
+                    cache
+                        .get("/config/shop/" + name)
+                        .map(child -> new String(child.getData(), StandardCharsets.UTF_8))
+                        .orElse("absent"))
                 .toList();
     Await.until(
         TIMEOUT,

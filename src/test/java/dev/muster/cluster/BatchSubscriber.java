@@ -17,13 +17,12 @@ final class BatchSubscriber extends Subscriber {
   @Override
   void requestChanges() {
     JsonArray items = new JsonArray();
-    itemRevisions.forEach(
-        (item, revision) ->
-            items.add(
-                new JsonObject()
-                    .put("namespace", "delivery")
-                    .put("name", item)
-                    .put("revision", revision)));
+    itemRevisions.forEach((item, revision) ->
+        items.add(
+            new JsonObject()
+                .put("namespace", "delivery")
+                .put("name", item)
+                .put("revision", revision)));
     Buffer body =
         new JsonObject()
             .put("revision", storeRevision())
@@ -45,23 +44,21 @@ final class BatchSubscriber extends Subscriber {
     response
         .body()
         .onFailure(failure -> failOver(attempt))
-        .onSuccess(
-            body -> {
-              if (!isNewest(attempt)) {
-                return;
-              }
-              if (response.statusCode() != 200) {
-                reportUnexpected(response, attempt);
-                return;
-              }
-              JsonObject json = body.toJsonObject();
-              recordStoreRevision(json.getLong("revision"));
-              for (Object each : json.getJsonArray("changed")) {
-                JsonObject item = (JsonObject) each;
-                recordItem(
-                    item.getString("name"), item.getLong("revision"), item.getString("content"));
-              }
-              next();
-            });
+        .onSuccess(body -> {
+          if (!isNewest(attempt)) {
+            return;
+          }
+          if (response.statusCode() != 200) {
+            reportUnexpected(response, attempt);
+            return;
+          }
+          JsonObject json = body.toJsonObject();
+          recordStoreRevision(json.getLong("revision"));
+          for (Object each : json.getJsonArray("changed")) {
+            JsonObject item = (JsonObject) each;
+            recordItem(item.getString("name"), item.getLong("revision"), item.getString("content"));
+          }
+          next();
+        });
   }
 }

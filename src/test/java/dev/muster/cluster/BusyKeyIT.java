@@ -105,16 +105,15 @@ class BusyKeyIT {
       URI node = cluster.uris().get(i % 3);
       Write kind = kinds[i % kinds.length];
       int first = i * WRITES + 1;
-      writers.add(
-          () -> {
-            for (int serial = first; serial < first + WRITES; serial++) {
-              Response response = kind.send(node, serial);
-              if (response.status() >= 300) {
-                failures.add(response);
-              }
-            }
-            return null;
-          });
+      writers.add(() -> {
+        for (int serial = first; serial < first + WRITES; serial++) {
+          Response response = kind.send(node, serial);
+          if (response.status() >= 300) {
+            failures.add(response);
+          }
+        }
+        return null;
+      });
     }
     ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
     try {

@@ -204,22 +204,21 @@ class ChangeRequestsIT {
         }
       }
       Set<String> expectedRollouts = new TreeSet<>();
-      done.forEach(
-          (item, pair) -> {
-            assertEquals(2, requestsByItem.get(item), item);
-            JsonNode first = requests.get(pair.published);
-            assertEquals("published", first.path("state").asText(), first::toString);
-            assertEquals(first.path("revision").asLong(), revisions.get(item), item);
-            assertEquals(revisions.get(item), revisions.get(item + "-too"), item);
-            JsonNode second = requests.get(pair.scheduled);
-            assertEquals("scheduled", second.path("state").asText(), second::toString);
-            assertEquals(2, second.path("version").asInt(), second::toString);
-            assertEquals(Set.of("said:bob"), names(second.path("approvals"), "by"));
-            if (pair.rolledOut > 0) {
-              expectedRollouts.addAll(List.of(item + "-too", item + "-new"));
-              assertFalse(revisions.containsKey(item + "-new"), item);
-            }
-          });
+      done.forEach((item, pair) -> {
+        assertEquals(2, requestsByItem.get(item), item);
+        JsonNode first = requests.get(pair.published);
+        assertEquals("published", first.path("state").asText(), first::toString);
+        assertEquals(first.path("revision").asLong(), revisions.get(item), item);
+        assertEquals(revisions.get(item), revisions.get(item + "-too"), item);
+        JsonNode second = requests.get(pair.scheduled);
+        assertEquals("scheduled", second.path("state").asText(), second::toString);
+        assertEquals(2, second.path("version").asInt(), second::toString);
+        assertEquals(Set.of("said:bob"), names(second.path("approvals"), "by"));
+        if (pair.rolledOut > 0) {
+          expectedRollouts.addAll(List.of(item + "-too", item + "-new"));
+          assertFalse(revisions.containsKey(item + "-new"), item);
+        }
+      });
       Set<String> rollouts = new TreeSet<>();
       for (JsonNode rollout : listAll(cluster, SHOP + "/rollouts", "rollouts", "cursor")) {
         rollouts.add(rollout.path("name").asText());

@@ -158,11 +158,10 @@ class ChartOperationsIT {
         .atMost(WITHIN)
         .pollInterval(Duration.ofMillis(200))
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(
-            () -> {
-              kubelet.sync();
-              return condition.call();
-            });
+        .until(() -> {
+          kubelet.sync();
+          return condition.call();
+        });
   }
 
   private URI uri(int ordinal) {

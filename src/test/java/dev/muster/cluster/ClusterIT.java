@@ -41,12 +41,11 @@ class ClusterIT {
   @Test
   void guaranteesHoldUnderEachFault() throws Exception {
     List<Fault> faults = Soak.shuffled(List.copyOf(EnumSet.complementOf(SOAK_ONLY)));
-    run(
-        nemesis -> {
-          for (Fault fault : faults) {
-            nemesis.inject(fault);
-          }
-        });
+    run(nemesis -> {
+      for (Fault fault : faults) {
+        nemesis.inject(fault);
+      }
+    });
   }
 
   @Test
@@ -56,15 +55,14 @@ class ClusterIT {
     List<Fault> faults = List.of(Fault.values());
     long end =
         System.nanoTime() + Duration.ofMinutes(Long.getLong("muster.soak.minutes", 10)).toNanos();
-    run(
-        nemesis -> {
-          for (Fault fault : SOAK_ONLY) {
-            nemesis.inject(fault);
-          }
-          while (System.nanoTime() < end) {
-            nemesis.inject(faults.get(random.nextInt(faults.size())));
-          }
-        });
+    run(nemesis -> {
+      for (Fault fault : SOAK_ONLY) {
+        nemesis.inject(fault);
+      }
+      while (System.nanoTime() < end) {
+        nemesis.inject(faults.get(random.nextInt(faults.size())));
+      }
+    });
   }
 
   private interface FaultSchedule {

@@ -41,10 +41,8 @@ final class CommitChecker {
 
   List<Seen> violations() {
     return seen.stream()
-        .filter(
-            each ->
-                commits.stream()
-                    .noneMatch(commit -> markers(each.app, commit).equals(each.markers)))
+        .filter(each ->
+            commits.stream().noneMatch(commit -> markers(each.app, commit).equals(each.markers)))
         .toList();
   }
 

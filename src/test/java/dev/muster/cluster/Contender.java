@@ -154,11 +154,10 @@ final class Contender implements Runnable {
     }
     long grantedNanos = System.nanoTime();
     Map<String, Long> tokens = tokens(target, held.json());
-    tokens.forEach(
-        (resource, token) ->
-            contention.acquisitions.add(
-                new ContentionChecker.Acquisition(
-                    resource, renewedSession.id, token, requestedNanos, grantedNanos)));
+    tokens.forEach((resource, token) ->
+        contention.acquisitions.add(
+            new ContentionChecker.Acquisition(
+                resource, renewedSession.id, token, requestedNanos, grantedNanos)));
     contention.pace.countAcknowledged();
     int writes = 1 + random.nextInt(3);
     for (int i = 0; i < writes; i++) {

@@ -155,11 +155,10 @@ final class ContentionChecker {
       // A revision is atomic, so apply its releases before its grants.
       inOrder.sort(
           Comparator.comparingLong(ResourceEvent::revision)
-              .thenComparingInt(
-                  event ->
-                      EVENT_ORDER_IN_REVISION.contains(event.type())
-                          ? EVENT_ORDER_IN_REVISION.indexOf(event.type())
-                          : EVENT_ORDER_IN_REVISION.size()));
+              .thenComparingInt(event ->
+                  EVENT_ORDER_IN_REVISION.contains(event.type())
+                      ? EVENT_ORDER_IN_REVISION.indexOf(event.type())
+                      : EVENT_ORDER_IN_REVISION.size()));
       for (ResourceEvent event : inOrder) {
         if (event.revision() > revision) {
           dequeuedInRevision.clear();
@@ -212,12 +211,11 @@ final class ContentionChecker {
       }
       long since = dequeuedInRevision.getOrDefault(event.session(), event.revision());
       checkSuccession(event, since);
-      queued.forEach(
-          (session, other) -> {
-            if (other < since) {
-              addViolation(event, "overtakes " + session + ", which has waited since " + other);
-            }
-          });
+      queued.forEach((session, other) -> {
+        if (other < since) {
+          addViolation(event, "overtakes " + session + ", which has waited since " + other);
+        }
+      });
     }
 
     /**

@@ -48,12 +48,11 @@ class ContentionIT {
   @Test
   void guaranteesHoldUnderEachFault() throws Exception {
     List<Fault> faults = Soak.shuffled(FAULTS);
-    run(
-        nemesis -> {
-          for (Fault fault : faults) {
-            nemesis.inject(fault);
-          }
-        });
+    run(nemesis -> {
+      for (Fault fault : faults) {
+        nemesis.inject(fault);
+      }
+    });
   }
 
   @Test
@@ -64,12 +63,11 @@ class ContentionIT {
         System.nanoTime() + Duration.ofMinutes(Long.getLong("muster.soak.minutes", 10)).toNanos();
     List<Fault> faults = new ArrayList<>(FAULTS);
     faults.add(Fault.KILL_ALL);
-    run(
-        nemesis -> {
-          while (System.nanoTime() < end) {
-            nemesis.inject(faults.get(random.nextInt(faults.size())));
-          }
-        });
+    run(nemesis -> {
+      while (System.nanoTime() < end) {
+        nemesis.inject(faults.get(random.nextInt(faults.size())));
+      }
+    });
   }
 
   /** Shows that the checker can fail, by running a deliberately broken server. */

@@ -187,11 +187,10 @@ public final class Delivery {
 
   private static void runOnEventLoop(Vertx vertx, Runnable task) {
     CountDownLatch done = new CountDownLatch(1);
-    vertx.runOnContext(
-        ignored -> {
-          task.run();
-          done.countDown();
-        });
+    vertx.runOnContext(ignored -> {
+      task.run();
+      done.countDown();
+    });
     try {
       done.await();
     } catch (InterruptedException e) {

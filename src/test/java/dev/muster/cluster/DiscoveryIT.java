@@ -240,13 +240,12 @@ class DiscoveryIT {
         () -> removed().keySet().containsAll(byName.keySet()));
     List<String> early = new ArrayList<>();
     removed()
-        .forEach(
-            (name, nanos) -> {
-              FleetInstance instance = byName.get(name);
-              if (instance != null && nanos - instance.sentNanos() < lifetime.toNanos()) {
-                early.add(name + " after " + (nanos - instance.sentNanos()) / 1e9 + " s");
-              }
-            });
+        .forEach((name, nanos) -> {
+          FleetInstance instance = byName.get(name);
+          if (instance != null && nanos - instance.sentNanos() < lifetime.toNanos()) {
+            early.add(name + " after " + (nanos - instance.sentNanos()) / 1e9 + " s");
+          }
+        });
     assertEquals(List.of(), truncate(early), "removed before ttl and grace were over");
   }
 
@@ -323,9 +322,8 @@ class DiscoveryIT {
     assertTrue(list.path("next").isMissingNode(), "the instances fit on one page");
     assertTrue(list.path("protected").isMissingNode(), () -> service + " is protected");
     list.path("instances")
-        .forEach(
-            instance ->
-                revisions.put(instance.path("id").asText(), instance.path("revision").asLong()));
+        .forEach(instance ->
+            revisions.put(instance.path("id").asText(), instance.path("revision").asLong()));
     return revisions;
   }
 

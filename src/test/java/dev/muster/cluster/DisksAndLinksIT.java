@@ -108,11 +108,10 @@ class DisksAndLinksIT {
 
             third.emptyData();
             network.limitRate("5mbit");
-            workload.throttleDuring(
-                () -> {
-                  third.start();
-                  Await.until(WITHIN.multipliedBy(2), third::output, third::isReady);
-                });
+            workload.throttleDuring(() -> {
+              third.start();
+              Await.until(WITHIN.multipliedBy(2), third::output, third::isReady);
+            });
             assertTrue(third.output().contains("installed the leader's snapshot"), third::output);
             long bytes =
                 client.get(third.uri(), "/api/v1/cluster").json().path("snapshotBytes").asLong();
@@ -165,9 +164,8 @@ class DisksAndLinksIT {
                   "%04d".formatted(number).repeat(1 << 18))
               .expect(200, 201, 503);
           return cluster.nodes().stream()
-              .noneMatch(
-                  node ->
-                      Files.exists(node.data().resolve("raft/log/segment-%020d.log".formatted(1))));
+              .noneMatch(node ->
+                  Files.exists(node.data().resolve("raft/log/segment-%020d.log".formatted(1))));
         });
   }
 

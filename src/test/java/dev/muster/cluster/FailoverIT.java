@@ -212,13 +212,17 @@ class FailoverIT {
 
   @Test
   void instancesArriveWholeInBothDirections() throws IOException {
-    
+
     for (Region from : List.of(here, there)) {
       Region to = from == here ? there : here;
       String id = from == here ? "own" : "other";
       String path = cart + "/instances/" + id;
-      from.write("PUT", path, "{'address':'%s','ports':[{'name':'grpc','port':90,'protocol':'grpc'}],'weight':7,'zone':'a',"
-            + "'region':'r','version':'2','tags':['t'],'metadata':{'k':'ü\\\\'},'ephemeral':false}".formatted(from == here ? OWN : OTHER));
+      from.write(
+          "PUT",
+          path,
+          "{'address':'%s','ports':[{'name':'grpc','port':90,'protocol':'grpc'}],'weight':7,'zone':'a',"
+              + "'region':'r','version':'2','tags':['t'],'metadata':{'k':'ü\\\\'},'ephemeral':false}"
+                  .formatted(from == here ? OWN : OTHER));
       from.write("PUT", path + "/drain", "");
       Region.awaitEqual("the drain", true, () -> to.get(path).path("draining").asBoolean());
       JsonNode original = from.get(path);
@@ -289,9 +293,16 @@ class FailoverIT {
     assertEquals("invalid-field", here.send("POST", path, export.formatted("a/b", "")).code());
     String id = "0123456789abcdef";
     here.send("POST", path, export.formatted(id, "null")).expect(400);
-    
+
     for (String instance : List.of("{'address':'10.2.0.7','port':80}", "{}", "[1]", "'text'")) {
-      Response response = here.send("POST", path, export.formatted(id, "{'service':'cart','id':'x','kind':'original','health':'passing','drained':false,'instance':%s}".formatted(instance)));
+      Response response =
+          here.send(
+              "POST",
+              path,
+              export.formatted(
+                  id,
+                  "{'service':'cart','id':'x','kind':'original','health':'passing','drained':false,'instance':%s}"
+                      .formatted(instance)));
       assertEquals(1, response.expect(200).json().path("problems").size(), instance);
     }
     assertEquals(List.of(OWN, OTHER), here.addresses(cart, ALL));

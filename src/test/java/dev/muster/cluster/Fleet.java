@@ -225,9 +225,8 @@ public final class Fleet implements AutoCloseable {
   List<String> late() {
     return instances.stream()
         .filter(instance -> instance.gapNanos >= size.ttl().toNanos())
-        .map(
-            instance ->
-                instance.service.name + "/" + instance.id + " " + instance.gapNanos / 1e9 + " s")
+        .map(instance ->
+            instance.service.name + "/" + instance.id + " " + instance.gapNanos / 1e9 + " s")
         .toList();
   }
 

@@ -139,55 +139,44 @@ class FullClusterIT {
     node.stop();
     node.start().awaitReady();
     List<Executable> steps = new ArrayList<>();
-    steps.add(
-        () -> {
-          String lease = "{'address':'10.0.0.2','port':80,'ttlSeconds':2,'graceSeconds':600}";
-          json("PUT", dying, lease).expect(200);
-          fill();
-          Await.until(DEADLINE, () -> "the silent instance is critical", () -> isCritical(dying));
-        });
-    steps.add(
-        () -> {
-          json("PUT", INSTANCES + "failing/lease", "{'status':'fail','output':'disk full'}")
-              .expect(200);
-          assertTrue(isCritical(INSTANCES + "failing"));
-        });
+    steps.add(() -> {
+      String lease = "{'address':'10.0.0.2','port':80,'ttlSeconds':2,'graceSeconds':600}";
+      json("PUT", dying, lease).expect(200);
+      fill();
+      Await.until(DEADLINE, () -> "the silent instance is critical", () -> isCritical(dying));
+    });
+    steps.add(() -> {
+      json("PUT", INSTANCES + "failing/lease", "{'status':'fail','output':'disk full'}")
+          .expect(200);
+      assertTrue(isCritical(INSTANCES + "failing"));
+    });
     steps.add(() -> call("PUT", INSTANCES + "draining/drain", "").expect(200));
     steps.add(() -> call("PUT", nacosInstance + "&enabled=false", "").expect(200));
     steps.add(
         () -> json("PUT", API + "/hosts/10.0.0.1/maintenance", "{'reason':'kernel'}").expect(200));
-    steps.add(
-        () ->
-            json("POST", API + "/access/session", "{'name':'ann','password':'" + PASSWORD + "'}")
-                .expect(200));
+    steps.add(() ->
+        json("POST", API + "/access/session", "{'name':'ann','password':'" + PASSWORD + "'}")
+            .expect(200));
     steps.add(() -> call("DELETE", API + "/access/tokens/ci", "").expect(200));
-    steps.add(
-        () ->
-            call("PUT", "/v1/agent/check/pass/service:web?note=" + "x".repeat(900), "")
-                .expect(200));
+    steps.add(() ->
+        call("PUT", "/v1/agent/check/pass/service:web?note=" + "x".repeat(900), "").expect(200));
     steps.add(
         () -> call("DELETE", NS + "/configs/rest?message=" + "x".repeat(900), "").expect(200));
     steps.add(() -> call("DELETE", "/v1/kv/consul", "").expect(200));
-    steps.add(
-        () ->
-            call("DELETE", "/nacos/v1/cs/configs?group=nacos-group&dataId=nacos", "").expect(200));
+    steps.add(() ->
+        call("DELETE", "/nacos/v1/cs/configs?group=nacos-group&dataId=nacos", "").expect(200));
     steps.add(() -> call("GET", NS + "/configs/nacos-group/nacos", "").expect(404));
     steps.add(() -> call("PUT", "/v1/kv/released?release=" + consulSession, "").expect(200));
     steps.add(() -> call("PUT", "/v1/session/destroy/" + consulSession, "").expect(200));
-    steps.add(
-        () -> {
-          asSession("DELETE", NS + "/locks/l/claims/%s?force=true", holder).expect(200);
-          asSession("PUT", NS + "/locks/l/claims/%s", next).expect(200);
-          asSession("DELETE", API + "/sessions/%s", next).expect(200);
-          Await.until(
-              DEADLINE,
-              () -> "the leader hands the lock over",
-              () ->
-                  asSession("GET", NS + "/locks/l/claims/%s", last)
-                      .json()
-                      .path("held")
-                      .asBoolean());
-        });
+    steps.add(() -> {
+      asSession("DELETE", NS + "/locks/l/claims/%s?force=true", holder).expect(200);
+      asSession("PUT", NS + "/locks/l/claims/%s", next).expect(200);
+      asSession("DELETE", API + "/sessions/%s", next).expect(200);
+      Await.until(
+          DEADLINE,
+          () -> "the leader hands the lock over",
+          () -> asSession("GET", NS + "/locks/l/claims/%s", last).json().path("held").asBoolean());
+    });
     steps.add(() -> asSession("PUT", NS + "/queues/q/consumers/%s", last).expect(200));
     steps.add(() -> call("POST", NS + "/rollouts/canary?state=halted", "").expect(200));
     steps.add(() -> json("PUT", NS, "{'history':{'releasesMax':1,'deletedDays':1}}").expect(200));
@@ -198,12 +187,11 @@ class FullClusterIT {
     steps.add(() -> setBudget(2 * LIMIT_BYTES));
     assertAll(
         steps.stream()
-            .map(
-                step ->
-                    () -> {
-                      fill();
-                      step.execute();
-                    }));
+            .map(step ->
+                () -> {
+                  fill();
+                  step.execute();
+                }));
     assertEquals(0, metric("muster_leader_task_rejections_total{reason=\"capacity\"}"));
 
     call("DELETE", API + "/tree/fill?recursive=true", "").expect(200);

@@ -47,15 +47,14 @@ public final class Guardian {
     var unused =
         process
             .onExit()
-            .thenAccept(
-                ended -> {
-                  try {
-                    instance().sendLine("-" + ended.pid());
-                  } catch (IOException e) {
-                    // Unreachable: the instance was created when the process was registered.
-                    throw new IllegalStateException(e);
-                  }
-                });
+            .thenAccept(ended -> {
+              try {
+                instance().sendLine("-" + ended.pid());
+              } catch (IOException e) {
+                // Unreachable: the instance was created when the process was registered.
+                throw new IllegalStateException(e);
+              }
+            });
   }
 
   private synchronized void sendLine(String line) {

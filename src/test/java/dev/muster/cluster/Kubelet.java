@@ -60,16 +60,16 @@ final class Kubelet implements AutoCloseable {
   /** Defines a shell function that runs {@code kubectl -n NAMESPACE exec} in a sleeping pod. */
   String execFunction() {
     return """
-        kubectl() {
-          [ "$3" = exec ] || { command kubectl "$@"; return; }
-          while [ "$2" != -- ]; do shift; done
-          pid=$(cat %s/pids/"$1")
-          shift 2
-          until [ "$(cat /proc/$pid/comm)" = sleep ]; do sleep 0.1; done
-          mapfile -d '' variables < /proc/$pid/environ
-          nsenter -t $pid --mount --net --root --wd -S $(stat -c %%u /proc/$pid) -G 0 env -i "${variables[@]}" "$@"
-        }
-        """
+    kubectl() {
+      [ "$3" = exec ] || { command kubectl "$@"; return; }
+      while [ "$2" != -- ]; do shift; done
+      pid=$(cat %s/pids/"$1")
+      shift 2
+      until [ "$(cat /proc/$pid/comm)" = sleep ]; do sleep 0.1; done
+      mapfile -d '' variables < /proc/$pid/environ
+      nsenter -t $pid --mount --net --root --wd -S $(stat -c %%u /proc/$pid) -G 0 env -i "${variables[@]}" "$@"
+    }
+    """
         .formatted(folder);
   }
 

@@ -87,13 +87,18 @@ class LargeFetchesIT {
   }
 
   private static String eureka(int instances) {
-    
+
     String metadata =
         IntStream.range(0, 12)
             .mapToObj(i -> "'key" + i + "':'" + "v".repeat(60) + "'")
             .collect(Collectors.joining(","));
     return "{'applications':{'application':[{'instance':%s}]}}"
-        .formatted(repeat(instances, i -> "{'instanceId':'i%1$d','app':'A%2$d','hostName':'h%1$d','ipAddr':'127.0.0.1','status':'UP','port':{'$':%3$d,'@enabled':'true'},'dataCenterInfo':{'name':'MyOwn'},'metadata':{%4$s}}".formatted(i, i / 100, 1 + i, metadata)));
+        .formatted(
+            repeat(
+                instances,
+                i ->
+                    "{'instanceId':'i%1$d','app':'A%2$d','hostName':'h%1$d','ipAddr':'127.0.0.1','status':'UP','port':{'$':%3$d,'@enabled':'true'},'dataCenterInfo':{'name':'MyOwn'},'metadata':{%4$s}}"
+                        .formatted(i, i / 100, 1 + i, metadata)));
   }
 
   @Test
@@ -129,9 +134,8 @@ class LargeFetchesIT {
         repeat(120, i -> "{'Key':'k" + i + "','Value':'" + "AAAA".repeat(128 << 10) + "'}");
     String dense = "[{" + "'a':{'b':[]},".repeat(1 << 20) + "'a':1}]";
     try (var server =
-        new StubServer(
-            request ->
-                request.contains("/kv/") ? keys : request.contains("/nacos/") ? dense : "{}")) {
+        new StubServer(request ->
+            request.contains("/kv/") ? keys : request.contains("/nacos/") ? dense : "{}")) {
       put(
           "dense",
           "/bridges/old",

@@ -62,17 +62,15 @@ class MembershipIT {
     cli("make-voter", "n2");
     thenKillLeader(() -> cli("promote", "n3"));
     thenKillLeader(this::add);
-    thenKillLeader(
-        () -> {
-          cli("promote", "n4");
-          cli("promote", add().name());
-        });
+    thenKillLeader(() -> {
+      cli("promote", "n4");
+      cli("promote", add().name());
+    });
     assertEquals(3, status().path("quorum").asInt());
-    thenKillLeader(
-        () -> {
-          cli("replace", "n4", add().name());
-          awaitRemoval(all.get(3));
-        });
+    thenKillLeader(() -> {
+      cli("replace", "n4", add().name());
+      awaitRemoval(all.get(3));
+    });
     cli("transfer", "n5");
     cli("remove", "n5");
     awaitRemoval(all.get(4));
@@ -94,12 +92,11 @@ class MembershipIT {
 
   private void thenKillLeader(Runnable change) {
     workload.nextPhase();
-    workload.throttleDuring(
-        () -> {
-          change.run();
-          cluster.leader().kill();
-          cluster.start();
-        });
+    workload.throttleDuring(() -> {
+      change.run();
+      cluster.leader().kill();
+      cluster.start();
+    });
     workload.awaitProgress(20, TIMEOUT);
   }
 

@@ -61,12 +61,9 @@ class MemoryIT {
       prepare(uri);
       List<Future<Response>> writes =
           IntStream.range(0, 50)
-              .mapToObj(
-                  i ->
-                      writers.submit(
-                          () ->
-                              client.put(
-                                  uri, SHOP + "/configs/app" + i + "/application.yaml", yaml)))
+              .mapToObj(i ->
+                  writers.submit(
+                      () -> client.put(uri, SHOP + "/configs/app" + i + "/application.yaml", yaml)))
               .toList();
       readRenewAndDelete(uri);
       Set<Integer> statuses = new TreeSet<>();

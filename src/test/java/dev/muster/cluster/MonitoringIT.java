@@ -109,10 +109,8 @@ class MonitoringIT {
             .matcher(read(file).findValuesAsText("expr").toString())
             .results()
             .map(match -> match.group())
-            .forEach(
-                name ->
-                    assertTrue(
-                        Pattern.compile("(?m)^" + name + "[ {]").matcher(metrics).find(), name));
+            .forEach(name ->
+                assertTrue(Pattern.compile("(?m)^" + name + "[ {]").matcher(metrics).find(), name));
       }
     } finally {
       collector.stop(0);

@@ -143,14 +143,13 @@ public final class MusterCluster implements AutoCloseable {
         });
     return responses.stream()
         .map(Response::json)
-        .map(
-            json ->
-                "applied %s revision %s chain %s sha256 %s"
-                    .formatted(
-                        json.path("applied").asText(),
-                        json.path("revision").asText(),
-                        json.path("chain").asText(),
-                        json.path("sha256").asText()))
+        .map(json ->
+            "applied %s revision %s chain %s sha256 %s"
+                .formatted(
+                    json.path("applied").asText(),
+                    json.path("revision").asText(),
+                    json.path("chain").asText(),
+                    json.path("sha256").asText()))
         .collect(Collectors.toSet());
   }
 

@@ -63,12 +63,11 @@ class NativeOutboundIT {
     port =
         vertx
             .createHttpServer(https)
-            .requestHandler(
-                request ->
-                    request
-                        .body()
-                        .onSuccess(body -> received.add(body.toString()))
-                        .onSuccess(body -> request.response().end()))
+            .requestHandler(request ->
+                request
+                    .body()
+                    .onSuccess(body -> received.add(body.toString()))
+                    .onSuccess(body -> request.response().end()))
             .listen(0, "127.0.0.1")
             .toCompletionStage()
             .toCompletableFuture()

@@ -34,8 +34,7 @@ class PackageIT {
       serve("first");
       assertTrue(
           Files.readString(Path.of("/proc", Long.toString(node.pid()), "maps"))
-              .contains(
-                  "/cache/server.aot"),
+              .contains("/cache/server.aot"),
           "The JVM maps the startup cache.");
       shell(
           "./muster namespace create shop; printf 'a: 1' | ./muster config put a.yaml -; ./muster backup save saved; printf 'a: 2' | ./muster config put a.yaml -");

@@ -30,22 +30,21 @@ final class PollSubscriber extends Subscriber {
     response
         .body()
         .onFailure(failure -> failOver(attempt))
-        .onSuccess(
-            body -> {
-              if (!isNewest(attempt)) {
-                return;
-              }
-              int status = response.statusCode();
-              if (status != 200 && status != 304) {
-                reportUnexpected(response, attempt);
-                return;
-              }
-              recordStoreRevision(Long.parseLong(response.getHeader("Muster-Revision")));
-              if (status == 200) {
-                long revision = Long.parseLong(response.getHeader("ETag").replace("\"", ""));
-                recordItem(item, revision, body.toString());
-              }
-              next();
-            });
+        .onSuccess(body -> {
+          if (!isNewest(attempt)) {
+            return;
+          }
+          int status = response.statusCode();
+          if (status != 200 && status != 304) {
+            reportUnexpected(response, attempt);
+            return;
+          }
+          recordStoreRevision(Long.parseLong(response.getHeader("Muster-Revision")));
+          if (status == 200) {
+            long revision = Long.parseLong(response.getHeader("ETag").replace("\"", ""));
+            recordItem(item, revision, body.toString());
+          }
+          next();
+        });
   }
 }

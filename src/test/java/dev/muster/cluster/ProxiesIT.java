@@ -222,8 +222,13 @@ class ProxiesIT {
         scgi_temp_path temp;
         uwsgi_temp_path temp;
         """);
-    
-    String nginx = Files.writeString(home.resolve("nginx"), "exec nginx -p %s -e stderr -g 'daemon off; pid nginx.pid; error_log stderr;' \"$@\"".formatted(home)).toString();
+
+    String nginx =
+        Files.writeString(
+                home.resolve("nginx"),
+                "exec nginx -p %s -e stderr -g 'daemon off; pid nginx.pid; error_log stderr;' \"$@\""
+                    .formatted(home))
+            .toString();
     proxy.check = "sh " + nginx + " -t -c {}";
     proxy.command = List.of("sh", nginx, "-c", proxy.file.toString());
     proxy.reload = List.of("sh", nginx, "-c", proxy.file.toString(), "-s", "reload");
@@ -315,7 +320,8 @@ class ProxiesIT {
     String body =
         """
         {"address": "127.0.0.1", "port": %1$d, "ports": [{"name": "http", "port": %1$d}],
-         "weight": %2$d, "ttlSeconds": 3600}"""
+         "weight": %2$d, "ttlSeconds": 3600}\
+        """
             .formatted(instance.server.getAddress().getPort(), weight);
     call("PUT", SHOP + "/services/" + service + "/instances/" + id, body).expect(201);
     return instance;

@@ -42,10 +42,9 @@ class RollingUpgradeIT {
       // Frequent snapshots, so that nodes also catch up from those of the other version.
       cluster
           .nodes()
-          .forEach(
-              node ->
-                  node.set("muster.outbound.allow", "127.0.0.1/32")
-                      .set("muster.data.snapshot-log-bytes", "50000"));
+          .forEach(node ->
+              node.set("muster.outbound.allow", "127.0.0.1/32")
+                  .set("muster.data.snapshot-log-bytes", "50000"));
       RollingUpgrade.startRelease(cluster);
       URI first = cluster.uris().get(0);
       git = new UpgradedGitSource(client, first, Files.createDirectory(data.resolve("git")));

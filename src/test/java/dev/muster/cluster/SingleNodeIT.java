@@ -169,14 +169,13 @@ class SingleNodeIT {
   void completesPollsAndStreamsOnShutdown() throws Exception {
     String etag = client.put(uri, item, "a: 1").expect(201).etag();
     CompletableFuture<Response> poll =
-        CompletableFuture.supplyAsync(
-            () -> {
-              try {
-                return client.get(uri, item, "If-None-Match", etag, "Prefer", "wait=15");
-              } catch (IOException e) {
-                throw new java.io.UncheckedIOException(e);
-              }
-            });
+        CompletableFuture.supplyAsync(() -> {
+          try {
+            return client.get(uri, item, "If-None-Match", etag, "Prefer", "wait=15");
+          } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
+          }
+        });
     try (Socket stream = new Socket(InetAddress.getLoopbackAddress(), node.httpPort())) {
       stream.setSoTimeout(20_000);
       String request = "GET " + item + " HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n";
@@ -288,18 +287,17 @@ class SingleNodeIT {
 
   private int writeUntilKilled(String key) throws Exception {
     CompletableFuture<Integer> writer =
-        CompletableFuture.supplyAsync(
-            () -> {
-              int written = 0;
-              try {
-                while (true) {
-                  client.put(uri, item(key), Integer.toString(written + 1)).expect(200, 201);
-                  written++;
-                }
-              } catch (IOException killed) {
-                return written;
-              }
-            });
+        CompletableFuture.supplyAsync(() -> {
+          int written = 0;
+          try {
+            while (true) {
+              client.put(uri, item(key), Integer.toString(written + 1)).expect(200, 201);
+              written++;
+            }
+          } catch (IOException killed) {
+            return written;
+          }
+        });
     Await.until(
         Duration.ofSeconds(60),
         () -> "some writes",
@@ -318,14 +316,13 @@ class SingleNodeIT {
   /** Starts a long poll, makes the change, and returns the poll's response. */
   private Response pollWhile(String etag, Change change) throws Exception {
     CompletableFuture<Response> poll =
-        CompletableFuture.supplyAsync(
-            () -> {
-              try {
-                return client.get(uri, item, "If-None-Match", etag, "Prefer", "wait=15");
-              } catch (IOException e) {
-                throw new java.io.UncheckedIOException(e);
-              }
-            });
+        CompletableFuture.supplyAsync(() -> {
+          try {
+            return client.get(uri, item, "If-None-Match", etag, "Prefer", "wait=15");
+          } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
+          }
+        });
     change.make();
     return poll.get(60, TimeUnit.SECONDS);
   }

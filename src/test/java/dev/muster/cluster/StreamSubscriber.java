@@ -43,26 +43,24 @@ final class StreamSubscriber extends Subscriber {
     response
         .body()
         .onFailure(failure -> failOver(attempt))
-        .onSuccess(
-            body -> {
-              if (!isNewest(attempt)) {
-                return;
-              }
-              if (response.statusCode() != 200) {
-                reportUnexpected(response, attempt);
-                return;
-              }
-              recordStoreRevision(Long.parseLong(response.getHeader("Muster-Revision")));
-              for (Object each : body.toJsonObject().getJsonArray("items")) {
-                JsonObject item = (JsonObject) each;
-                if (item.getLong("revision")
-                    != itemRevisions.get(item.getString("name")).longValue()) {
-                  recordItemJson(item);
-                }
-              }
-              needsList = false;
-              next();
-            });
+        .onSuccess(body -> {
+          if (!isNewest(attempt)) {
+            return;
+          }
+          if (response.statusCode() != 200) {
+            reportUnexpected(response, attempt);
+            return;
+          }
+          recordStoreRevision(Long.parseLong(response.getHeader("Muster-Revision")));
+          for (Object each : body.toJsonObject().getJsonArray("items")) {
+            JsonObject item = (JsonObject) each;
+            if (item.getLong("revision") != itemRevisions.get(item.getString("name")).longValue()) {
+              recordItemJson(item);
+            }
+          }
+          needsList = false;
+          next();
+        });
   }
 
   private void handleStream(HttpClientResponse response, int attempt) {

@@ -107,22 +107,20 @@ abstract class Subscriber {
         .http
         .request(options)
         .onFailure(failure -> failOver(attemptNumber))
-        .onSuccess(
-            request -> {
-              if (attemptNumber != attempt) {
-                request.reset();
-                return;
-              }
-              inFlight = request;
-              request.exceptionHandler(broken -> failOver(attemptNumber));
-              (body == null ? request.send() : request.send(body))
-                  .onFailure(failure -> failOver(attemptNumber))
-                  .onSuccess(
-                      response -> {
-                        response.exceptionHandler(broken -> failOver(attemptNumber));
-                        handler.handle(response, attemptNumber);
-                      });
-            });
+        .onSuccess(request -> {
+          if (attemptNumber != attempt) {
+            request.reset();
+            return;
+          }
+          inFlight = request;
+          request.exceptionHandler(broken -> failOver(attemptNumber));
+          (body == null ? request.send() : request.send(body))
+              .onFailure(failure -> failOver(attemptNumber))
+              .onSuccess(response -> {
+                response.exceptionHandler(broken -> failOver(attemptNumber));
+                handler.handle(response, attemptNumber);
+              });
+        });
   }
 
   /** Fails over to the next node if the attempt is still the newest after the timeout. */

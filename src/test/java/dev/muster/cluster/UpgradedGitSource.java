@@ -77,13 +77,12 @@ final class UpgradedGitSource implements AutoCloseable {
         List.of("gate.yml running " + canaryRevision),
         rollouts
             .valueStream()
-            .map(
-                at ->
-                    at.path("name").asText()
-                        + " "
-                        + at.path("state").asText()
-                        + " "
-                        + at.path("revision"))
+            .map(at ->
+                at.path("name").asText()
+                    + " "
+                    + at.path("state").asText()
+                    + " "
+                    + at.path("revision"))
             .toList());
     assertEquals("a: 1", client.get(node, NS + "/configs/cart.yml").text());
     assertEquals("a: 1", client.get(node, NS + "/configs/till.yml").text());

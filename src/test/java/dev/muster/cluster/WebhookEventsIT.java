@@ -178,7 +178,8 @@ class WebhookEventsIT {
         """
         review.opened review.updated review.commented review.approved review.unapproved \
         review.scheduled review.published config.published review.opened review.rejected \
-        review.opened review.withdrawn""",
+        review.opened review.withdrawn\
+        """,
         String.join(" ", events.stream().map(e -> e.json().path("type").asText()).toList()));
     assertEquals(1, data(events.get(0)).path("request").asInt());
     assertEquals("why", data(events.get(0)).path("message").asText());

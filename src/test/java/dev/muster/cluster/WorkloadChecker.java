@@ -42,10 +42,8 @@ final class WorkloadChecker {
   List<String> violations(List<URI> nodes, long last) throws IOException {
     List<String> violations = new ArrayList<>(workload.anomalies);
     violations.addAll(timeline.violations());
-    workload.pollers.forEach(
-        poller ->
-            violations.addAll(
-                timeline.violationsOfPoller(poller.name(), poller.key(), poller.seen())));
+    workload.pollers.forEach(poller ->
+        violations.addAll(timeline.violationsOfPoller(poller.name(), poller.key(), poller.seen())));
     for (URI node : nodes) {
       Map<String, ObservedValue> end = readFinalState(node, last);
       violations.addAll(timeline.violationsOfFinalState(node.toString(), end));

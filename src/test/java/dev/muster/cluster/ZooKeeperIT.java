@@ -444,9 +444,8 @@ class ZooKeeperIT {
         CuratorFrameworkFactory.builder()
             .connectString("by.route")
             .ensembleTracker(false)
-            .zookeeperFactory(
-                (connect, timeoutMillis, watcher, readOnly) ->
-                    new ZooKeeper(connect, timeoutMillis, watcher, readOnly, route))
+            .zookeeperFactory((connect, timeoutMillis, watcher, readOnly) ->
+                new ZooKeeper(connect, timeoutMillis, watcher, readOnly, route))
             .sessionTimeoutMs(TIMEOUT_MILLIS)
             .retryPolicy(new RetryForever(100))
             .build();

@@ -228,10 +228,9 @@ final class ChangeRulesChecker {
 
   private boolean isReleased(Stop stop) {
     return stop.commitsByFile.entrySet().stream()
-        .anyMatch(
-            at ->
-                IntStream.range(at.getValue() + 1, commits.size())
-                    .anyMatch(i -> changedBy(i).contains(at.getKey())));
+        .anyMatch(at ->
+            IntStream.range(at.getValue() + 1, commits.size())
+                .anyMatch(i -> changedBy(i).contains(at.getKey())));
   }
 
   /**
@@ -249,12 +248,11 @@ final class ChangeRulesChecker {
       excused.clear();
     }
     // An application's later commits wait for the review of its rollback.
-    underWay.forEach(
-        (file, content) -> {
-          if (content.isEmpty() || contentsEverPublished.contains(content)) {
-            excused.addAll(readersOf(List.of(file)));
-          }
-        });
+    underWay.forEach((file, content) -> {
+      if (content.isEmpty() || contentsEverPublished.contains(content)) {
+        excused.addAll(readersOf(List.of(file)));
+      }
+    });
     behind.removeIf(file -> head().getOrDefault(file, "").equals(underWay.get(file)));
     for (String file : behind) {
       require(Rule.NOTHING_IS_STUCK_SILENTLY, explained.contains(file), file + " is behind");

@@ -288,15 +288,13 @@ final class ChangeSimulation implements AutoCloseable {
     }
     Map<String, String> underWay = new HashMap<>();
     running()
-        .forEach(
-            rollout ->
-                contents(rollout)
-                    .forEach((file, content) -> underWay.put(file, Objects.toString(content, ""))));
+        .forEach(rollout ->
+            contents(rollout)
+                .forEach((file, content) -> underWay.put(file, Objects.toString(content, ""))));
     open()
-        .forEach(
-            request ->
-                contents(request)
-                    .forEach((file, content) -> underWay.put(file, Objects.toString(content, ""))));
+        .forEach(request ->
+            contents(request)
+                .forEach((file, content) -> underWay.put(file, Objects.toString(content, ""))));
     SourceProgress progress = progress();
     Set<String> explained = new HashSet<>(progress.drift(store.local()).keySet());
     progress.backlog().changes().stream()
@@ -504,11 +502,10 @@ final class ChangeSimulation implements AutoCloseable {
   private List<BranchStep> stepsTo(SourceRepository repository, Commit head) {
     int known = Integer.parseInt(Source.require(store.local(), NS).status().latest().id());
     return IntStream.range(known + 1, checker.commits.size())
-        .mapToObj(
-            i ->
-                new BranchStep(
-                    List.of(commit(i)),
-                    differences(checker.commits.get(i - 1), checker.commits.get(i))))
+        .mapToObj(i ->
+            new BranchStep(
+                List.of(commit(i)),
+                differences(checker.commits.get(i - 1), checker.commits.get(i))))
         .toList();
   }
 
@@ -547,9 +544,8 @@ final class ChangeSimulation implements AutoCloseable {
     Map<String, String> contents = new TreeMap<>();
     rollout
         .items()
-        .forEach(
-            part ->
-                contents.put(part.item(), part.isDeletion() ? null : part.content().data().utf8()));
+        .forEach(part ->
+            contents.put(part.item(), part.isDeletion() ? null : part.content().data().utf8()));
     return contents;
   }
 
@@ -557,9 +553,8 @@ final class ChangeSimulation implements AutoCloseable {
     Map<String, String> contents = new TreeMap<>();
     request
         .items()
-        .forEach(
-            item ->
-                contents.put(item.name(), item.isDeletion() ? null : item.content().data().utf8()));
+        .forEach(item ->
+            contents.put(item.name(), item.isDeletion() ? null : item.content().data().utf8()));
     return contents;
   }
 

@@ -18,7 +18,6 @@ import java.util.Map;
 
 /** The {@code gitea} on the PATH, offline on 127.0.0.1, with the administrator {@code ann}. */
 final class Gitea implements AutoCloseable {
-  
 
   private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
   private final URI uri = URI.create("http://127.0.0.1:" + Ports.free() + "/");
@@ -30,24 +29,27 @@ final class Gitea implements AutoCloseable {
   Gitea(Path directory) throws IOException {
     this.directory = Files.createDirectories(directory);
     this.log = directory.resolve("output.log");
-    Files.writeString(directory.resolve("app.ini"), """
-      I_AM_BEING_UNSAFE_RUNNING_AS_ROOT = true
-      [server]
-      HTTP_ADDR = 127.0.0.1
-      HTTP_PORT = %d
-      ROOT_URL = %s
-      OFFLINE_MODE = true
-      DISABLE_SSH = true
-      [database]
-      DB_TYPE = sqlite3
-      [security]
-      INSTALL_LOCK = true
-      [webhook]
-      ALLOWED_HOST_LIST = loopback
-      DELIVER_TIMEOUT = 30
-      [cron.update_checker]
-      ENABLED = false
-      """.formatted(uri.getPort(), uri));
+    Files.writeString(
+        directory.resolve("app.ini"),
+        """
+        I_AM_BEING_UNSAFE_RUNNING_AS_ROOT = true
+        [server]
+        HTTP_ADDR = 127.0.0.1
+        HTTP_PORT = %d
+        ROOT_URL = %s
+        OFFLINE_MODE = true
+        DISABLE_SSH = true
+        [database]
+        DB_TYPE = sqlite3
+        [security]
+        INSTALL_LOCK = true
+        [webhook]
+        ALLOWED_HOST_LIST = loopback
+        DELIVER_TIMEOUT = 30
+        [cron.update_checker]
+        ENABLED = false
+        """
+            .formatted(uri.getPort(), uri));
     run("migrate");
     String created =
         run(

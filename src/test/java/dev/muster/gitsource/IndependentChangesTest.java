@@ -235,13 +235,8 @@ class IndependentChangesTest extends CanaryFixture {
             "GIT rolled-back [till.yml]",
             "GIT replaced [till.yml]"),
         entries.stream()
-            .map(
-                at ->
-                    at.record().origin().kind()
-                        + " "
-                        + at.outcome().text()
-                        + " "
-                        + at.record().items())
+            .map(at ->
+                at.record().origin().kind() + " " + at.outcome().text() + " " + at.record().items())
             .toList());
     assertEquals(
         List.of(bad, fix),

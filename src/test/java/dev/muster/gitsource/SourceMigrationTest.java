@@ -28,8 +28,6 @@ import org.junit.jupiter.api.Test;
 /** A source goes on from the status that 0.2.0 or 0.3.0 has written, which had no backlog. */
 class SourceMigrationTest extends CanaryFixture {
   private static final Path SOURCE = NamespaceNodes.source(NS);
-  
-  
 
   @Test
   void currentDataIsLeftAlone() {
@@ -197,24 +195,29 @@ class SourceMigrationTest extends CanaryFixture {
             : "{\"commit\":%s,\"request\":%d}"
                 .formatted(json(now.proposal().commit(), ""), now.proposal().request());
     return """
-      {"current":%s,"proposal":%s,"warnings":[],"deletionsPostponed":%s,"failure":null,\
-      "handledTrigger":%d}""".formatted(
-        json(now.current(), ""), proposal, deletionsPostponed, now.handledTrigger());
+    {"current":%s,"proposal":%s,"warnings":[],"deletionsPostponed":%s,"failure":null,\
+    "handledTrigger":%d}\
+    """
+        .formatted(json(now.current(), ""), proposal, deletionsPostponed, now.handledTrigger());
   }
 
   private void storeAs030(String stopped, String withheld) {
     SourceStatus now = progress().status();
     String current = json(now.latest(), ",\"refNames\":[\"main\"],\"parts\":null");
-    storeWithoutBacklog("""
-      {"current":%s,"proposal":null,"warnings":["The change to 'cart.yml' was halted, aborted or \
-      rolled back, and stays unpublished. Fix or revert it in Git, or sync with reapply=true.",\
-      "Another warning"],"deletionsPostponed":false,"stopped":%s,"withheld":%s,"failure":null,\
-      "handledTrigger":%d}""".formatted(current, stopped, withheld, now.handledTrigger()));
+    storeWithoutBacklog(
+        """
+        {"current":%s,"proposal":null,"warnings":["The change to 'cart.yml' was halted, aborted or \
+        rolled back, and stays unpublished. Fix or revert it in Git, or sync with reapply=true.",\
+        "Another warning"],"deletionsPostponed":false,"stopped":%s,"withheld":%s,"failure":null,\
+        "handledTrigger":%d}\
+        """
+            .formatted(current, stopped, withheld, now.handledTrigger()));
   }
 
   private static String json(Commit commit, String more) {
     return """
-        {"id":"%s","tree":"%s","author":"%s","subject":"%s","timeMillis":%d%s}"""
+    {"id":"%s","tree":"%s","author":"%s","subject":"%s","timeMillis":%d%s}\
+    """
         .formatted(
             commit.id(),
             commit.tree(),

@@ -151,10 +151,9 @@ class SourceRepositoriesTest extends SourceFixture {
             "pin", Map.of("pin", "abc1234"),
             "exclude", Map.of("exclude", List.of("# comment")),
             "labels", Map.of("labels", List.of("")))
-        .forEach(
-            (field, fields) -> {
-              var failure = assertThrows(CompletionException.class, () -> followWith(fields));
-              assertEquals(field, ((MusterException) failure.getCause()).member("field"));
-            });
+        .forEach((field, fields) -> {
+          var failure = assertThrows(CompletionException.class, () -> followWith(fields));
+          assertEquals(field, ((MusterException) failure.getCause()).member("field"));
+        });
   }
 }

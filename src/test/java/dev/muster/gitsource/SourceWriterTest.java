@@ -176,21 +176,19 @@ class SourceWriterTest extends SourceFixture {
             "other",
             "labels",
             List.of("*"))
-        .forEach(
-            (field, value) -> {
-              sources.put(NS, settings(stored), token).join();
-              var fields = new HashMap<>(stored);
-              fields.put(field, value);
-              SourceSettings changed = settings(fields);
-              assertThrows(
-                  MusterException.class,
-                  () -> sources.preview(store.local(), NS, changed, CredentialUpdate.NONE),
-                  field);
-              assertEquals(
-                  "token",
-                  failure(sources.put(NS, changed, CredentialUpdate.NONE)).member("field"));
-              sources.put(NS, changed, token).join();
-            });
+        .forEach((field, value) -> {
+          sources.put(NS, settings(stored), token).join();
+          var fields = new HashMap<>(stored);
+          fields.put(field, value);
+          SourceSettings changed = settings(fields);
+          assertThrows(
+              MusterException.class,
+              () -> sources.preview(store.local(), NS, changed, CredentialUpdate.NONE),
+              field);
+          assertEquals(
+              "token", failure(sources.put(NS, changed, CredentialUpdate.NONE)).member("field"));
+          sources.put(NS, changed, token).join();
+        });
 
     sources.put(NS, settings(stored), token).join();
     var narrower = new HashMap<>(stored);

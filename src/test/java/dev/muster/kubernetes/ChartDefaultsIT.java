@@ -258,9 +258,8 @@ class ChartDefaultsIT {
       Map<String, String> data = new TreeMap<>();
       secret
           .path("data")
-          .forEachEntry(
-              (key, value) ->
-                  data.put(key, new String(Base64.getDecoder().decode(value.asText()), UTF_8)));
+          .forEachEntry((key, value) ->
+              data.put(key, new String(Base64.getDecoder().decode(value.asText()), UTF_8)));
       secrets.put(secret.at("/metadata/name").asText(), data);
     }
     return secrets;

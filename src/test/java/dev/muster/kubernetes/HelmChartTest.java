@@ -295,7 +295,8 @@ class HelmChartTest {
         a [pods,services] [list,watch]
         b [endpointslices] [list,watch]
         b [pods,services] [list,watch]
-        b [secrets] [list,watch,patch]""",
+        b [secrets] [list,watch,patch]\
+        """,
         String.join("\n", grants).replace("\"", ""));
     assertTrue(yaml.contains("automountServiceAccountToken: true"));
   }

@@ -441,15 +441,14 @@ class KubernetesBridgeIT {
         .during(Duration.ofSeconds(5))
         .atMost(Duration.ofSeconds(30))
         .pollInterval(Duration.ofMillis(500))
-        .until(
-            () -> {
-              api.send(
-                  "PATCH",
-                  SLICES + "/big-0",
-                  "{\"metadata\": {\"annotations\": {\"n\": \"%d\"}}}"
-                      .formatted(events.incrementAndGet()));
-              return applied() <= applied + 1;
-            });
+        .until(() -> {
+          api.send(
+              "PATCH",
+              SLICES + "/big-0",
+              "{\"metadata\": {\"annotations\": {\"n\": \"%d\"}}}"
+                  .formatted(events.incrementAndGet()));
+          return applied() <= applied + 1;
+        });
     assertEquals("synced", status().path("state").asText());
 
     api.send("DELETE", SLICES + "/big-9", "");
@@ -477,17 +476,18 @@ class KubernetesBridgeIT {
   /** No lease of these registrations ends during the tests. */
   private static void registerByEveryProtocol(String address) throws IOException {
     register("by-rest", "self", address);
-    
+
     CLIENT
         .send(
             muster.uri(),
             "POST",
             "/eureka/apps/BY-EUREKA",
             """
-        {"instance": {"instanceId": "self", "app": "BY-EUREKA", "hostName": "pay-1", "ipAddr": "%s",
-         "status": "UP", "port": {"$": 8080, "@enabled": "true"}, "dataCenterInfo": {"name": "MyOwn"},
-         "leaseInfo": {"durationInSecs": 3600}}}
-        """.formatted(address),
+            {"instance": {"instanceId": "self", "app": "BY-EUREKA", "hostName": "pay-1", "ipAddr": "%s",
+             "status": "UP", "port": {"$": 8080, "@enabled": "true"}, "dataCenterInfo": {"name": "MyOwn"},
+             "leaseInfo": {"durationInSecs": 3600}}}
+            """
+                .formatted(address),
             "Content-Type",
             "application/json")
         .expect(204);

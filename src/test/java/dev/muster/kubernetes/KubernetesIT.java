@@ -309,10 +309,15 @@ class KubernetesIT {
   }
 
   private static void putRole(String name, String holder) throws IOException {
-    
-    admin("PUT", "/api/v1/access/roles/" + name, """
-        {"grants": [{"verbs": ["read"], "on": "/namespaces/shop"}], "holders": ["%s"]}
-        """.formatted(holder)).expect(200, 201);
+
+    admin(
+            "PUT",
+            "/api/v1/access/roles/" + name,
+            """
+            {"grants": [{"verbs": ["read"], "on": "/namespaces/shop"}], "holders": ["%s"]}
+            """
+                .formatted(holder))
+        .expect(200, 201);
   }
 
   private static void assertRejected(String token, String reason) throws IOException {

@@ -95,7 +95,8 @@ public final class Shop implements AutoCloseable {
   /** Returns a pod's spec as JSON. */
   public static String podSpec(String version) {
     return """
-        {"nodeName": "n1", "containers": [{"name": "app", "image": "app:%s"}]}"""
+    {"nodeName": "n1", "containers": [{"name": "app", "image": "app:%s"}]}\
+    """
         .formatted(version);
   }
 

@@ -16,13 +16,12 @@ final class TcpRelay implements AutoCloseable {
   private volatile boolean refuses;
 
   TcpRelay(int targetPort) throws IOException {
-    threads.submit(
-        () -> {
-          while (true) {
-            Socket client = listener.accept();
-            threads.submit(() -> forward(client, targetPort));
-          }
-        });
+    threads.submit(() -> {
+      while (true) {
+        Socket client = listener.accept();
+        threads.submit(() -> forward(client, targetPort));
+      }
+    });
   }
 
   int port() {

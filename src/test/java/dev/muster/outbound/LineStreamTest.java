@@ -52,18 +52,17 @@ class LineStreamTest {
   private void read(String response, boolean closes, Duration silenceMax) throws Exception {
     try (var listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       var server =
-          new FutureTask<>(
-              () -> {
-                try (Socket socket = listener.accept()) {
-                  var request =
-                      new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
-                  request.lines().takeWhile(line -> !line.isEmpty()).forEach(line -> {});
-                  socket.getOutputStream().write(response.getBytes(UTF_8));
-                  return closes || request.read() < 0;
-                } catch (SocketException reset) {
-                  return true;
-                }
-              });
+          new FutureTask<>(() -> {
+            try (Socket socket = listener.accept()) {
+              var request =
+                  new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+              request.lines().takeWhile(line -> !line.isEmpty()).forEach(line -> {});
+              socket.getOutputStream().write(response.getBytes(UTF_8));
+              return closes || request.read() < 0;
+            } catch (SocketException reset) {
+              return true;
+            }
+          });
       Threads.create("stream-server", server).start();
       try {
         RemoteServer.withToken(http, "http://127.0.0.1:" + listener.getLocalPort(), "").stream(

@@ -84,14 +84,13 @@ class RemoteServerTest {
   void logsInToNacosAgainWhenItsTokenExpires() {
     var token = new AtomicReference<>("first");
     String url =
-        serve(
-            exchange -> {
-              boolean allowed =
-                  exchange.getRequestMethod().equals("POST")
-                      || ("Bearer " + token)
-                          .equals(exchange.getRequestHeaders().getFirst("authorization"));
-              respond(exchange, allowed ? 200 : 403, "{\"accessToken\":\"" + token + "\"}");
-            });
+        serve(exchange -> {
+          boolean allowed =
+              exchange.getRequestMethod().equals("POST")
+                  || ("Bearer " + token)
+                      .equals(exchange.getRequestHeaders().getFirst("authorization"));
+          respond(exchange, allowed ? 200 : 403, "{\"accessToken\":\"" + token + "\"}");
+        });
     RemoteServer nacos = RemoteServer.nacos(http, url, "me:p&:w");
     nacos.get("/a").requireSuccess();
     token.set("second");
@@ -118,11 +117,10 @@ class RemoteServerTest {
   })
   void errorsQuoteNeitherTheQueryNorTheBody(int status, String body, String problem) {
     String url =
-        serve(
-            exchange -> {
-              exchange.getResponseHeaders().add("Location", "/moved");
-              respond(exchange, status, body);
-            });
+        serve(exchange -> {
+          exchange.getResponseHeaders().add("Location", "/moved");
+          respond(exchange, status, body);
+        });
     assertEquals(
         "GET /v1/a returned " + problem,
         failure(() -> RemoteServer.consul(http, url, "secret").get("/v1/a?b=secret").json("/c")));
@@ -132,12 +130,11 @@ class RemoteServerTest {
   @Test
   void movesOnToAPeerThatIsAvailableAndStaysThere() {
     String url =
-        serve(
-            exchange ->
-                respond(
-                    exchange,
-                    exchange.getRequestURI().getPath().startsWith("/busy") ? 503 : 200,
-                    "{}"));
+        serve(exchange ->
+            respond(
+                exchange,
+                exchange.getRequestURI().getPath().startsWith("/busy") ? 503 : 200,
+                "{}"));
     String stopped = "http://127.0.0.1:" + Ports.free();
     RemoteServer eureka = RemoteServer.eureka(http, stopped + "," + url + "/busy," + url, "");
     eureka.get("/a").requireSuccess();
@@ -190,17 +187,16 @@ class RemoteServerTest {
   @Test
   void limitsTheDecompressedSize() {
     String url =
-        serve(
-            exchange -> {
-              exchange.getResponseHeaders().add("Content-Encoding", "gzip");
-              exchange.sendResponseHeaders(200, 0);
-              try (var body = new GZIPOutputStream(exchange.getResponseBody())) {
-                byte[] block = new byte[1 << 20];
-                for (int sent = 0; sent <= RemoteServer.RESPONSE_BYTES_MAX; sent += block.length) {
-                  body.write(block);
-                }
-              }
-            });
+        serve(exchange -> {
+          exchange.getResponseHeaders().add("Content-Encoding", "gzip");
+          exchange.sendResponseHeaders(200, 0);
+          try (var body = new GZIPOutputStream(exchange.getResponseBody())) {
+            byte[] block = new byte[1 << 20];
+            for (int sent = 0; sent <= RemoteServer.RESPONSE_BYTES_MAX; sent += block.length) {
+              body.write(block);
+            }
+          }
+        });
     assertEquals(
         "GET /a returned more than 64 MiB",
         failure(() -> Heap.FETCHES.run(() -> RemoteServer.consul(http, url, "").get("/a"))));

@@ -20,11 +20,10 @@ class ThrottleTest {
   private final Throttle throttle = new Throttle(nanos::get);
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final StubServer stub =
-      new StubServer(
-          request -> {
-            requests.add(request);
-            return "{}";
-          });
+      new StubServer(request -> {
+        requests.add(request);
+        return "{}";
+      });
 
   ThrottleTest() throws IOException {}
 

@@ -18,7 +18,13 @@ final class Hosts {
     var host = new MusterProcess(address, directory, directory.resolve("logs"));
     host.command(
             List.of(
-                "unshare", "--mount-proc", "--pid", "--fork", "--kill-child", SCRIPTS + "/boot", System.getProperty("java.home")))
+                "unshare",
+                "--mount-proc",
+                "--pid",
+                "--fork",
+                "--kill-child",
+                SCRIPTS + "/boot",
+                System.getProperty("java.home")))
         .start();
     Await.until(MusterProcess.READY_WITHIN, host::output, () -> host.output().contains("Booted"));
     Files.writeString(directory.resolve(address), Long.toString(host.pid()));

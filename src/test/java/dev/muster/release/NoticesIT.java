@@ -91,15 +91,14 @@ class NoticesIT {
   /** Add the notice of a component that fails this test to src/main/notices/supplement.txt. */
   @Test
   void haveTheCopyrightOfEachComponentWhoseLicenseRequiresIt() {
-    listed.forEach(
-        (name, licenses) -> {
-          String withoutVersion = name.replaceFirst("[:@][^:@]*$", "");
-          assertTrue(
-              NEEDS_NO_COPYRIGHT.matcher(licenses).find()
-                  || notices.contains("\nFrom " + name + "\n")
-                  || notices.contains("\nFor " + withoutVersion + "\n"),
-              name + " (" + licenses + ")");
-        });
+    listed.forEach((name, licenses) -> {
+      String withoutVersion = name.replaceFirst("[:@][^:@]*$", "");
+      assertTrue(
+          NEEDS_NO_COPYRIGHT.matcher(licenses).find()
+              || notices.contains("\nFrom " + name + "\n")
+              || notices.contains("\nFor " + withoutVersion + "\n"),
+          name + " (" + licenses + ")");
+    });
   }
 
   @Test

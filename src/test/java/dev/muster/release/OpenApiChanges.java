@@ -62,10 +62,9 @@ final class OpenApiChanges {
             schema(location, a.path("schema"), b.path("schema"), Direction.REQUEST));
     newParameters
         .properties()
-        .forEach(
-            each ->
-                checkStillOptional(
-                    id + " " + each.getKey(), oldParameters.path(each.getKey()), each.getValue()));
+        .forEach(each ->
+            checkStillOptional(
+                id + " " + each.getKey(), oldParameters.path(each.getKey()), each.getValue()));
     checkStillOptional(id + " body", old.path("requestBody"), current.path("requestBody"));
     content(id + " body", old.path("requestBody"), current.path("requestBody"), Direction.REQUEST);
     for (var response : old.path("responses").properties()) {

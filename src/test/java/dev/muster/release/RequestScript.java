@@ -149,17 +149,15 @@ record RequestScript(String release, Map<String, String> variables) {
     NetServer server =
         vertx
             .createNetServer()
-            .connectHandler(
-                from -> {
-                  from.pause();
-                  client
-                      .connect(port, "127.0.0.1")
-                      .onSuccess(
-                          to -> {
-                            from.pipeTo(to);
-                            to.pipeTo(from);
-                          });
-                });
+            .connectHandler(from -> {
+              from.pause();
+              client
+                  .connect(port, "127.0.0.1")
+                  .onSuccess(to -> {
+                    from.pipeTo(to);
+                    to.pipeTo(from);
+                  });
+            });
     server.listen(0, RELAY_HOST).toCompletionStage().toCompletableFuture().join();
     return "http://" + RELAY_HOST + ":" + server.actualPort();
   }
@@ -181,15 +179,14 @@ record RequestScript(String release, Map<String, String> variables) {
   private static String expandRepetitions(String line) {
     return Pattern.compile("\\$(\\d+)(x|items)")
         .matcher(line)
-        .replaceAll(
-            match -> {
-              int count = Integer.parseInt(match.group(1));
-              return match.group(2).equals("x")
-                  ? "x".repeat(count)
-                  : IntStream.range(0, count)
-                      .mapToObj("{\"item\":\"item-%d.yaml\",\"content\":\"a: 1\"}"::formatted)
-                      .collect(Collectors.joining(","));
-            });
+        .replaceAll(match -> {
+          int count = Integer.parseInt(match.group(1));
+          return match.group(2).equals("x")
+              ? "x".repeat(count)
+              : IntStream.range(0, count)
+                  .mapToObj("{\"item\":\"item-%d.yaml\",\"content\":\"a: 1\"}"::formatted)
+                  .collect(Collectors.joining(","));
+        });
   }
 
   /** Waits until the response to a GET of the line's path contains the line's text. */
@@ -279,10 +276,9 @@ record RequestScript(String release, Map<String, String> variables) {
     List<String> supported =
         ReleasedData.RELEASES.subList(0, ReleasedData.RELEASES.indexOf(release) + 1);
     return Files.readAllLines(ReleasedData.FIXTURES.resolve("requests.txt")).stream()
-        .takeWhile(
-            line ->
-                !line.startsWith("# since ")
-                    || supported.stream().anyMatch(each -> line.startsWith("# since " + each)))
+        .takeWhile(line ->
+            !line.startsWith("# since ")
+                || supported.stream().anyMatch(each -> line.startsWith("# since " + each)))
         .map(line -> line.replace("ONLY " + release + " ", ""))
         .filter(line -> line.matches("(" + keywords + ") .*"))
         .map(line -> line.replace("~", "/namespaces/shop"))

@@ -28,10 +28,9 @@ class ConcurrencyLimitTest {
       assertThrows(
           IllegalStateException.class,
           () ->
-              run(
-                  () -> {
-                    throw new IllegalStateException("fails at once");
-                  }));
+              run(() -> {
+                throw new IllegalStateException("fails at once");
+              }));
     }
     run(() -> Uni.createFrom().nothing());
     MusterException rejected =

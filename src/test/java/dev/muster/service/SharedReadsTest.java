@@ -75,14 +75,13 @@ class SharedReadsTest {
 
   private CompletableFuture<Outcome> readOn(ContextInternal context) {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-    context.dispatch(
-        () ->
-            reads
-                .linearizable()
-                .subscribe()
-                .with(
-                    state -> outcome.complete(new Outcome(Vertx.currentContext(), state)),
-                    failure -> outcome.complete(new Outcome(Vertx.currentContext(), failure))));
+    context.dispatch(() ->
+        reads
+            .linearizable()
+            .subscribe()
+            .with(
+                state -> outcome.complete(new Outcome(Vertx.currentContext(), state)),
+                failure -> outcome.complete(new Outcome(Vertx.currentContext(), failure))));
     return outcome;
   }
 

@@ -127,7 +127,8 @@ class ClusterSetupTest {
         MUSTER_CREDENTIALS_DIR=/etc/muster/credentials
         MUSTER_BACKUP_DIR=/var/lib/muster/backups
         JAVA_OPTS=-Xmx8g
-        %s"""
+        %s\
+        """
             .formatted(MEMBERS, key),
         read("n4/muster.env"));
   }

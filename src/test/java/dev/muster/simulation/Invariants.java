@@ -37,12 +37,11 @@ public final class Invariants {
     assertEquals(expirable, new TreeSet<>(state.tree().expirable()), "expirable nodes");
     state
         .sessions()
-        .forEach(
-            (id, session) -> {
-              assertEquals(id, session.id());
-              assertEquals(owned.get(id), new TreeSet<>(session.ephemerals()), "owned by " + id);
-              assertTrue(session.openedMillis() <= state.timeMillis(), "opened in the future");
-            });
+        .forEach((id, session) -> {
+          assertEquals(id, session.id());
+          assertEquals(owned.get(id), new TreeSet<>(session.ephemerals()), "owned by " + id);
+          assertTrue(session.openedMillis() <= state.timeMillis(), "opened in the future");
+        });
     for (Proposer proposer : state.proposers().values()) {
       assertTrue(
           proposer.recentReplies().size() <= Limits.ENTRIES_IN_FLIGHT_MAX,
@@ -158,15 +157,14 @@ public final class Invariants {
     }
     Map<Path, Node> after = nodes(result.state().tree());
     assertEquals(after.keySet(), known.keySet(), "paths after replaying the events");
-    after.forEach(
-        (path, node) -> {
-          Node replayed = known.get(path);
-          assertSame(node.data(), replayed.data(), () -> "data of " + path);
-          assertSame(node.attributes(), replayed.attributes(), () -> "attributes of " + path);
-          assertEquals(node.stat().createdRevision(), replayed.stat().createdRevision());
-          assertEquals(node.stat().modifiedRevision(), replayed.stat().modifiedRevision());
-          assertEquals(node.stat().version(), replayed.stat().version());
-        });
+    after.forEach((path, node) -> {
+      Node replayed = known.get(path);
+      assertSame(node.data(), replayed.data(), () -> "data of " + path);
+      assertSame(node.attributes(), replayed.attributes(), () -> "attributes of " + path);
+      assertEquals(node.stat().createdRevision(), replayed.stat().createdRevision());
+      assertEquals(node.stat().modifiedRevision(), replayed.stat().modifiedRevision());
+      assertEquals(node.stat().version(), replayed.stat().version());
+    });
   }
 
   /** Returns all paths of a tree, parents before children. */

@@ -396,22 +396,19 @@ class ConfigListenersTest {
       boolean isShared = known.isEmpty();
       member.completePoll("c" + i, isShared ? shared : Batch.of(known), newest);
       (isShared ? current : known)
-          .forEach(
-              (name, has) -> {
-                int[] count =
-                    expected.computeIfAbsent(new Target(name, false), target -> new int[2]);
-                count[0]++;
-                count[1] += has.equals(current.get(name)) ? 0 : 1;
-              });
+          .forEach((name, has) -> {
+            int[] count = expected.computeIfAbsent(new Target(name, false), target -> new int[2]);
+            count[0]++;
+            count[1] += has.equals(current.get(name)) ? 0 : 1;
+          });
     }
     for (String prefix : List.of("", "a", "b/")) {
       List<Count> lines = new ArrayList<>();
-      expected.forEach(
-          (target, count) -> {
-            if (target.name().startsWith(prefix)) {
-              lines.add(new Count(target, count[0], count[1]));
-            }
-          });
+      expected.forEach((target, count) -> {
+        if (target.name().startsWith(prefix)) {
+          lines.add(new Count(target, count[0], count[1]));
+        }
+      });
       for (int limit : new int[] {1, 2, 3, 100}) {
         assertEquals(lines, pages(prefix, limit));
       }

@@ -158,10 +158,9 @@ class DrainCheckClusterTest {
         "all nodes are connected and know the leader",
         () ->
             members.values().stream()
-                .allMatch(
-                    member ->
-                        member.store.status().leader() != null
-                            && member.store.peers().reachable().size() == NAMES.size()));
+                .allMatch(member ->
+                    member.store.status().leader() != null
+                        && member.store.peers().reachable().size() == NAMES.size()));
   }
 
   private void start(RaftConfig config) {

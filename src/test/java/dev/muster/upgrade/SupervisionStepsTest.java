@@ -66,7 +66,8 @@ class SupervisionStepsTest {
        "permit":{"holders":[{"client":"cart-1","run":"a1","name":"a"},{"client":"cart-2","run":"b2","name":"b"}],
          "target":{"purpose":"PUBLICATION","revision":7,"revisions":[7],"millis":1000},
          "ground":"WELL","revision":9,"millis":2000,"wellBefore":20,"needsInstance":true},
-       "past":{"revision":7,"untilMillis":1000,"baselines":{}},"misses":[5],"confirmedRevision":3,"excusedMillis":500}""";
+       "past":{"revision":7,"untilMillis":1000,"baselines":{}},"misses":[5],"confirmedRevision":3,"excusedMillis":500}\
+      """;
 
   private final LocalStore store = new LocalStore();
 
@@ -123,10 +124,15 @@ class SupervisionStepsTest {
   }
 
   private void putRecord(String end, String reason) {
-    
-    put(RECORD, """
+
+    put(
+        RECORD,
+        """
         {"origin":{"kind":"DIRECT"},"request":0,"items":["cart.yml"],
-         "canary":{"end":"%s","revision":5,"reason":"%s","suspects":["cart.yml"],"failed":[]}}""".formatted(end, reason), Map.of());
+         "canary":{"end":"%s","revision":5,"reason":"%s","suspects":["cart.yml"],"failed":[]}}\
+        """
+            .formatted(end, reason),
+        Map.of());
   }
 
   private Reason recordedReason() {
@@ -267,7 +273,8 @@ class SupervisionStepsTest {
         {"application":"cart","profiles":"prod",
          "progress":{"stage":"WAITING","hold":"UPGRADE","inconclusive":false,"account":"Muster restarts nothing.",
            "evidence":"AWAITS_UPGRADE","left":3,"updated":0,"available":0,"revisions":[7],"millis":1000},
-         "update":null,"past":null,"confirmedRevision":0,"permit":null,"misses":[],"excusedMillis":0,"acceptedRevision":0}""";
+         "update":null,"past":null,"confirmedRevision":0,"permit":null,"misses":[],"excusedMillis":0,"acceptedRevision":0}\
+        """;
     put(restarts().recordPath(CART), json, Map.of());
 
     assertNull(restarts().find(CART).progress().hold());

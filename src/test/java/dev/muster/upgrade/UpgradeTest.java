@@ -53,14 +53,13 @@ class UpgradeTest {
     searches++;
     return state.tree().children(RECORDS).entrySet().stream()
         .filter(record -> !record.getValue().data().utf8().endsWith("+"))
-        .map(
-            record -> {
-              Path path = RECORDS.child(record.getKey());
-              Bytes data = Bytes.utf8(record.getValue().data().utf8() + "+");
-              return new Command.Transact(
-                  List.of(Guard.asRead(path, record.getValue())),
-                  List.of(new Change.SetData(path, data)));
-            });
+        .map(record -> {
+          Path path = RECORDS.child(record.getKey());
+          Bytes data = Bytes.utf8(record.getValue().data().utf8() + "+");
+          return new Command.Transact(
+              List.of(Guard.asRead(path, record.getValue())),
+              List.of(new Change.SetData(path, data)));
+        });
   }
 
   @Test

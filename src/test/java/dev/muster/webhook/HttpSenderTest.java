@@ -84,7 +84,8 @@ class HttpSenderTest {
     assertEquals(
         """
         {"type":"rollout.halted","timestamp":"1970-01-01T00:00:01Z","data":\
-        {"namespace":"shop","revision":7,"summary":"text","item":"ä"}}""",
+        {"namespace":"shop","revision":7,"summary":"text","item":"ä"}}\
+        """,
         request.body());
     assertEquals("msg_1", request.id());
     assertEquals("" + SECONDS, request.headers().getFirst("webhook-timestamp"));

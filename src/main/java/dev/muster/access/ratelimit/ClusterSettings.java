@@ -41,14 +41,13 @@ public final class ClusterSettings {
   public record Update(@Nullable Long dataBudgetBytes, Map<RequestRate, Long> perSecond) {
     public Update {
       perSecond = Map.copyOf(perSecond);
-      perSecond.forEach(
-          (rate, limit) ->
-              Limits.requireBetween(
-                  "requests." + rate.text(),
-                  limit,
-                  1,
-                  AccessLimits.REQUESTS_PER_SECOND_MAX,
-                  "per second"));
+      perSecond.forEach((rate, limit) ->
+          Limits.requireBetween(
+              "requests." + rate.text(),
+              limit,
+              1,
+              AccessLimits.REQUESTS_PER_SECOND_MAX,
+              "per second"));
     }
   }
 

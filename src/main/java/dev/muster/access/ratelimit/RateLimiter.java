@@ -40,11 +40,10 @@ public final class RateLimiter {
   static LocalBucket newBucket(long perSecond) {
     return Bucket.builder()
         .withNanosecondPrecision() // The default is the wall clock.
-        .addLimit(
-            limit ->
-                limit
-                    .capacity(perSecond * AccessLimits.BURST_SECONDS)
-                    .refillGreedy(perSecond, Duration.ofSeconds(1)))
+        .addLimit(limit ->
+            limit
+                .capacity(perSecond * AccessLimits.BURST_SECONDS)
+                .refillGreedy(perSecond, Duration.ofSeconds(1)))
         .build();
   }
 

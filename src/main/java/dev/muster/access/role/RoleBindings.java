@@ -35,12 +35,11 @@ public final class RoleBindings {
     if (roles != null) {
       roles
           .children()
-          .forEach(
-              (name, role) -> {
-                for (Principal principal : Role.principals(role)) {
-                  byPrincipal.computeIfAbsent(principal, any -> new ArrayList<>()).add(name);
-                }
-              });
+          .forEach((name, role) -> {
+            for (Principal principal : Role.principals(role)) {
+              byPrincipal.computeIfAbsent(principal, any -> new ArrayList<>()).add(name);
+            }
+          });
     }
     index = new Index(roles, byPrincipal);
     return byPrincipal;

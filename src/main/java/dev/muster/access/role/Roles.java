@@ -131,14 +131,13 @@ public final class Roles {
     }
     guards.add(new Guard.Unchanged(parent, all.stat().subtreeRevision()));
     all.children()
-        .forEach(
-            (assignee, node) -> {
-              if (AccessNodes.roles(node).contains(name)) {
-                throw new MusterException(
-                    ErrorCode.ROLE_IN_USE,
-                    "Role '" + name + "' is still assigned to " + kind + " '" + assignee + "'.");
-              }
-            });
+        .forEach((assignee, node) -> {
+          if (AccessNodes.roles(node).contains(name)) {
+            throw new MusterException(
+                ErrorCode.ROLE_IN_USE,
+                "Role '" + name + "' is still assigned to " + kind + " '" + assignee + "'.");
+          }
+        });
   }
 
   static @Nullable Role find(State state, String name) {

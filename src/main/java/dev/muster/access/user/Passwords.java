@@ -75,11 +75,10 @@ final class Passwords {
     // Normalizing a long text with many accents would take longer than hashing it.
     boolean validLength = password.length() <= 2 * AccessLimits.PASSWORD_CHARACTERS_MAX;
     String compared = validLength ? password : "";
-    return run(
-        () ->
-            PasswordHash.matches(storedHash == null ? dummyHash : storedHash, normalize(compared))
-                && validLength
-                && storedHash != null);
+    return run(() ->
+        PasswordHash.matches(storedHash == null ? dummyHash : storedHash, normalize(compared))
+            && validLength
+            && storedHash != null);
   }
 
   /** Normalizes Unicode, because keyboards encode the same characters in different ways. */

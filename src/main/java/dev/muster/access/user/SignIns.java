@@ -93,14 +93,12 @@ public final class SignIns {
   /** Verifies the password and opens a session. Rehashes the password if its hash is outdated. */
   public CompletableFuture<SignedIn> signIn(Attempt attempt) {
     return verifyPassword(attempt)
-        .thenCompose(
-            storedHash ->
-                PasswordHash.isOutdated(storedHash)
-                    ? passwords
-                        .hash(attempt.password())
-                        .thenCompose(
-                            hash -> openSession(attempt, storedHash, new NewHash(hash, null)))
-                    : openSession(attempt, storedHash, null));
+        .thenCompose(storedHash ->
+            PasswordHash.isOutdated(storedHash)
+                ? passwords
+                    .hash(attempt.password())
+                    .thenCompose(hash -> openSession(attempt, storedHash, new NewHash(hash, null)))
+                : openSession(attempt, storedHash, null));
   }
 
   /** Verifies the old password, stores the new one, and replaces all sessions with a new one. */
@@ -108,12 +106,10 @@ public final class SignIns {
       Attempt attempt, String password, AuditedOperation event) {
     Passwords.checkStrength(attempt.name(), password);
     return verifyPassword(attempt)
-        .thenCompose(
-            storedHash ->
-                passwords
-                    .hash(password)
-                    .thenCompose(
-                        hash -> openSession(attempt, storedHash, new NewHash(hash, event))));
+        .thenCompose(storedHash ->
+            passwords
+                .hash(password)
+                .thenCompose(hash -> openSession(attempt, storedHash, new NewHash(hash, event))));
   }
 
   /**
@@ -129,23 +125,21 @@ public final class SignIns {
     }
     return store
         .linearizable()
-        .thenCompose(
-            state -> {
-              Node user = Users.node(state, attempt.name());
-              Optional<String> storedHash =
-                  Optional.ofNullable(user)
-                      .filter(node -> !node.attributes().containsKey(AccessNodes.DISABLED))
-                      .map(node -> node.attributes().get(Users.PASSWORD));
-              return passwords
-                  .matches(storedHash.orElse(null), attempt.password())
-                  .thenApply(matches -> storedHash.filter(hash -> matches));
-            })
-        .whenComplete(
-            (verified, failure) -> {
-              if (failure != null || verified.isPresent()) {
-                refund.run();
-              }
-            })
+        .thenCompose(state -> {
+          Node user = Users.node(state, attempt.name());
+          Optional<String> storedHash =
+              Optional.ofNullable(user)
+                  .filter(node -> !node.attributes().containsKey(AccessNodes.DISABLED))
+                  .map(node -> node.attributes().get(Users.PASSWORD));
+          return passwords
+              .matches(storedHash.orElse(null), attempt.password())
+              .thenApply(matches -> storedHash.filter(hash -> matches));
+        })
+        .whenComplete((verified, failure) -> {
+          if (failure != null || verified.isPresent()) {
+            refund.run();
+          }
+        })
         .thenApply(verified -> verified.orElseThrow(SignIns::wrongPassword));
   }
 

@@ -104,18 +104,16 @@ public final class Users {
       Spec spec, Precondition precondition, Function<Boolean, AuditedOperation> event) {
     return store
         .linearizable()
-        .thenCompose(
-            latest -> {
-              boolean generate = spec.generatePassword() || node(latest, spec.name()) == null;
-              String generated = generate && spec.password() == null ? passwords.generate() : null;
-              String password = generated == null ? spec.password() : generated;
-              return password == null
-                  ? put(spec, precondition, null, null, event.apply(false))
-                  : passwords
-                      .hash(password)
-                      .thenCompose(
-                          hash -> put(spec, precondition, hash, generated, event.apply(true)));
-            });
+        .thenCompose(latest -> {
+          boolean generate = spec.generatePassword() || node(latest, spec.name()) == null;
+          String generated = generate && spec.password() == null ? passwords.generate() : null;
+          String password = generated == null ? spec.password() : generated;
+          return password == null
+              ? put(spec, precondition, null, null, event.apply(false))
+              : passwords
+                  .hash(password)
+                  .thenCompose(hash -> put(spec, precondition, hash, generated, event.apply(true)));
+        });
   }
 
   private CompletableFuture<Written> put(

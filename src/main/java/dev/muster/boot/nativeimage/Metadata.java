@@ -98,12 +98,11 @@ final class Metadata {
   private void addMuster() {
     classPath
         .classes(MUSTER)
-        .filter(
-            type ->
-                type.isRecord()
-                    || type.isEnum()
-                    || hasAnnotation(type, "picocli", "com.fasterxml.jackson", "jakarta.ws.rs")
-                    || isSubtype(type, "picocli.", "com.fasterxml.jackson."))
+        .filter(type ->
+            type.isRecord()
+                || type.isEnum()
+                || hasAnnotation(type, "picocli", "com.fasterxml.jackson", "jakarta.ws.rs")
+                || isSubtype(type, "picocli.", "com.fasterxml.jackson."))
         .forEach(this::introspect);
     classPath.classes(MUSTER).filter(Class::isRecord).forEach(type -> named.add(type.arrayType()));
     classPath
@@ -119,10 +118,9 @@ final class Metadata {
         .flatMap(classPath::load)
         .forEach(named::add);
     Stream.concat(classPath.classes(JGROUPS), classPath.classes(MUSTER))
-        .filter(
-            type ->
-                isSubtype(type, "org.jgroups.util.Streamable", "org.jgroups.conf.PropertyConverter")
-                    && !type.getName().startsWith("org.jgroups.demos"))
+        .filter(type ->
+            isSubtype(type, "org.jgroups.util.Streamable", "org.jgroups.conf.PropertyConverter")
+                && !type.getName().startsWith("org.jgroups.demos"))
         .forEach(instantiated::add);
     // Protocols outside Muster's stacks stay out of the executable.
     resources.stream()

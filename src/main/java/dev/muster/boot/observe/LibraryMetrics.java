@@ -66,9 +66,8 @@ class LibraryMetrics {
     Map<Software, Integer> counts = new HashMap<>();
     subscriptions
         .clients()
-        .forEach(
-            client ->
-                counts.merge(new Software(client.protocol(), client.agent()), 1, Integer::sum));
+        .forEach(client ->
+            counts.merge(new Software(client.protocol(), client.agent()), 1, Integer::sum));
     publish(clients, counts);
     State state = store.local();
     long revision = state.tree().subtreeRevision(InstanceKey.SERVICES);
@@ -81,13 +80,12 @@ class LibraryMetrics {
   private static Map<Software, Integer> countInstances(State state) {
     Map<Software, Integer> counts = new HashMap<>();
     InstanceKey.allServices(state)
-        .forEach(
-            (path, service) -> {
-              if (!path.name().equals(AgentOptions.NODES_SERVICE)) {
-                InstanceKey.instances(service)
-                    .forEach((id, instance) -> counts.merge(softwareOf(instance), 1, Integer::sum));
-              }
-            });
+        .forEach((path, service) -> {
+          if (!path.name().equals(AgentOptions.NODES_SERVICE)) {
+            InstanceKey.instances(service)
+                .forEach((id, instance) -> counts.merge(softwareOf(instance), 1, Integer::sum));
+          }
+        });
     return counts;
   }
 

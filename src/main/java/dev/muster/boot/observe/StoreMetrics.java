@@ -91,12 +91,11 @@ public class StoreMetrics {
   private void refreshMembers() {
     memberLag.register(
         store.status().members().stream()
-            .<MultiGauge.Row<?>>map(
-                member ->
-                    MultiGauge.Row.of(
-                        Tags.of("member", member.name()),
-                        store,
-                        source -> lagOf(source, member.name())))
+            .<MultiGauge.Row<?>>map(member ->
+                MultiGauge.Row.of(
+                    Tags.of("member", member.name()),
+                    store,
+                    source -> lagOf(source, member.name())))
             .toList());
   }
 

@@ -31,10 +31,11 @@ final class FleetWorkload {
   private static final String CONFIGURATION = NAMESPACE + "/effective/app#?resolve=false";
   private static final String SERVICE =
       NAMESPACE + "/services/app#/instances?health=passing&limit=1000";
-  
+
   private static final String ROLE =
       """
-      {"grants":[{"verbs":["read","register"],"on":"/namespaces/fleet"}]}""";
+      {"grants":[{"verbs":["read","register"],"on":"/namespaces/fleet"}]}\
+      """;
   private static final Pattern TOKEN = Pattern.compile("\"token\":\"([^\"]+)");
 
   private final URI api;
@@ -85,8 +86,13 @@ final class FleetWorkload {
   private String deliver(List<String> services) {
     var polls =
         sendAll(
-            "POST", "poll", i -> """
-      {"content":true,"items":[],"watches":[{"path":"%s","etag":%s},{"path":"%s","etag":%s}]}""".formatted(CONFIGURATION, applied, SERVICE, services.get(i)));
+            "POST",
+            "poll",
+            i ->
+                """
+                {"content":true,"items":[],"watches":[{"path":"%s","etag":%s},{"path":"%s","etag":%s}]}\
+                """
+                    .formatted(CONFIGURATION, applied, SERVICE, services.get(i)));
     await(sendAll("PUT", INSTANCE + "/lease", i -> "")); // Meanwhile, the polls start to wait.
     String revision = publish();
     await(polls);
@@ -147,13 +153,12 @@ final class FleetWorkload {
 
   private CompletableFuture<HttpResponse<String>> send(HttpRequest.Builder request) {
     return http.sendAsync(request.build(), BodyHandlers.ofString())
-        .thenApply(
-            response -> {
-              if (response.statusCode() >= 300) {
-                throw new IllegalStateException(response + ": " + response.body());
-              }
-              return response;
-            });
+        .thenApply(response -> {
+          if (response.statusCode() >= 300) {
+            throw new IllegalStateException(response + ": " + response.body());
+          }
+          return response;
+        });
   }
 
   /** Waits for the responses, and returns their ETags. */

@@ -145,14 +145,13 @@ final class ConsulRemote implements RemoteRegistry {
   private static ObjectNode acceptedMeta(Map<String, String> meta) {
     ObjectNode accepted =
         JsonNodeFactory.instance.objectNode().put(OriginMark.KEY, meta.get(OriginMark.KEY));
-    meta.forEach(
-        (key, value) -> {
-          if (accepted.size() < META_ENTRIES_MAX
-              && META_KEY.matcher(key).matches()
-              && value.getBytes(UTF_8).length <= META_VALUE_BYTES_MAX) {
-            accepted.put(key, value);
-          }
-        });
+    meta.forEach((key, value) -> {
+      if (accepted.size() < META_ENTRIES_MAX
+          && META_KEY.matcher(key).matches()
+          && value.getBytes(UTF_8).length <= META_VALUE_BYTES_MAX) {
+        accepted.put(key, value);
+      }
+    });
     return accepted;
   }
 }

@@ -148,24 +148,22 @@ final class RemoteCatalog {
     names.addAll(fieldNames(copied));
     if (isFiltered(catalog)) {
       // Only a read of a service that has vanished shows whether it is hidden or gone.
-      services.forEach(
-          (name, cached) -> {
-            if (cached.isFiltered || !cached.isEmpty()) {
-              names.add(name);
-            }
-          });
+      services.forEach((name, cached) -> {
+        if (cached.isFiltered || !cached.isEmpty()) {
+          names.add(name);
+        }
+      });
     }
     services.keySet().retainAll(names);
 
     Map<Subject, Health> failing = failingChecks();
     services
         .values()
-        .removeIf(
-            cached ->
-                !cached.catalogIndex.equals(index)
-                    || cached.isFiltered
-                    || cached.isEmpty()
-                    || !hasCurrentHealth(cached, failing));
+        .removeIf(cached ->
+            !cached.catalogIndex.equals(index)
+                || cached.isFiltered
+                || cached.isEmpty()
+                || !hasCurrentHealth(cached, failing));
     Set<String> missing = new HashSet<>(names);
     missing.removeIf(name -> services.containsKey(name) || !isReadable(name));
     if (missing.size() > READS_IN_FLIGHT_MAX && missing.size() * DUMP_SURPLUS_MAX >= catalogSize) {
@@ -240,9 +238,8 @@ final class RemoteCatalog {
     ExecutorService threads = Threads.fixedPool("muster-bridge-read", READS_IN_FLIGHT_MAX);
     try {
       names.stream()
-          .map(
-              name ->
-                  CompletableFuture.runAsync(() -> memory.join(() -> read.accept(name)), threads))
+          .map(name ->
+              CompletableFuture.runAsync(() -> memory.join(() -> read.accept(name)), threads))
           .toList()
           .forEach(CompletableFuture::join);
     } catch (CompletionException failed) {
@@ -372,9 +369,8 @@ final class RemoteCatalog {
       Health health =
           checks
               .valueStream()
-              .filter(
-                  check ->
-                      List.of("", subject.serviceId).contains(check.path("ServiceID").asText("")))
+              .filter(check ->
+                  List.of("", subject.serviceId).contains(check.path("ServiceID").asText("")))
               .map(check -> Health.find(check.path("Status").asText()))
               .map(status -> Objects.requireNonNullElse(status, Health.CRITICAL))
               .reduce(Health.PASSING, Health::worse);

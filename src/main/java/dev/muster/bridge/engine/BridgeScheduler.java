@@ -1,6 +1,5 @@
 package dev.muster.bridge.engine;
 
-import java.util.Objects;
 import dev.muster.bridge.engine.Bridge.Retired;
 import dev.muster.bridge.engine.RegionMonitor.Contact;
 import dev.muster.bridge.engine.RegionMonitor.Link;
@@ -18,6 +17,7 @@ import dev.muster.store.replicated.ReplicatedStore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;

@@ -374,25 +374,23 @@ final class BridgeSync {
     remoteEntries.keySet().forEach(service -> localEntries.put(service, new ArrayList<>()));
     bridge
         .services(state)
-        .forEach(
-            (name, service) -> {
-              if (settings.exports() && settings.selects(name)) {
-                localEntries
-                    .computeIfAbsent(remote.serviceName(name), key -> new ArrayList<>())
-                    .addAll(Entry.of(CopyOwner.of(bridge, List.of()), service));
-              }
-            });
+        .forEach((name, service) -> {
+          if (settings.exports() && settings.selects(name)) {
+            localEntries
+                .computeIfAbsent(remote.serviceName(name), key -> new ArrayList<>())
+                .addAll(Entry.of(CopyOwner.of(bridge, List.of()), service));
+          }
+        });
     Map<String, CopyPlan> plans = new TreeMap<>();
-    localEntries.forEach(
-        (service, source) ->
-            plans.put(
-                service,
-                CopyPlan.of(
-                    source,
-                    withoutMoved(
-                        remote, service, source, remoteEntries.getOrDefault(service, List.of())),
-                    bridge::exportMark,
-                    remote::copyIds)));
+    localEntries.forEach((service, source) ->
+        plans.put(
+            service,
+            CopyPlan.of(
+                source,
+                withoutMoved(
+                    remote, service, source, remoteEntries.getOrDefault(service, List.of())),
+                bridge::exportMark,
+                remote::copyIds)));
     return plans;
   }
 

@@ -100,18 +100,17 @@ record CopyPlan(
     }
     Set<String> endpoints = originals.stream().map(Entry::endpoint).collect(Collectors.toSet());
     return target.stream()
-        .map(
-            copy ->
-                copy.role() == Role.UNREACHABLE_COPY && endpoints.contains(copy.endpoint())
-                    ? new Entry(
-                        copy.id(),
-                        copy.instance(),
-                        copy.health(),
-                        copy.drained(),
-                        Role.OWN_COPY,
-                        "",
-                        null)
-                    : copy)
+        .map(copy ->
+            copy.role() == Role.UNREACHABLE_COPY && endpoints.contains(copy.endpoint())
+                ? new Entry(
+                    copy.id(),
+                    copy.instance(),
+                    copy.health(),
+                    copy.drained(),
+                    Role.OWN_COPY,
+                    "",
+                    null)
+                : copy)
         .toList();
   }
 

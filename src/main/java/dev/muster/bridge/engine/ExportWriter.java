@@ -141,17 +141,16 @@ final class ExportWriter {
           writes.put(
               write, () -> isOverridden(write, put) ? giveWay(service, put) : put(service, put));
         };
-    plans.forEach(
-        (service, plan) -> {
-          plan.updates().forEach(put -> addPut.accept(service, put));
-          for (Entry copy : plan.removals()) {
-            writes.put(
-                new Write(Kind.REMOVE, service, copy.id(), copy.handle()),
-                () -> remove(copy.toRemote(service)));
-          }
-          result.copies += plan.unchanged();
-          result.addUnplaced(service, plan);
-        });
+    plans.forEach((service, plan) -> {
+      plan.updates().forEach(put -> addPut.accept(service, put));
+      for (Entry copy : plan.removals()) {
+        writes.put(
+            new Write(Kind.REMOVE, service, copy.id(), copy.handle()),
+            () -> remove(copy.toRemote(service)));
+      }
+      result.copies += plan.unchanged();
+      result.addUnplaced(service, plan);
+    });
     for (RemoteInstance copy : leased) {
       writes.put(
           new Write(Kind.RENEW, copy.service(), copy.id(), copy.handle()), () -> renew(copy));

@@ -85,12 +85,11 @@ final class ImportWriter {
   SyncResult write(Set<String> remoteServices, BiFunction<String, List<Entry>, CopyPlan> planner) {
     Set<String> names = new TreeSet<>(remoteServices);
     services(store.local())
-        .forEach(
-            (name, service) -> {
-              if (InstanceKey.instances(service).values().stream().anyMatch(this::isOwnCopy)) {
-                names.add(name);
-              }
-            });
+        .forEach((name, service) -> {
+          if (InstanceKey.instances(service).values().stream().anyMatch(this::isOwnCopy)) {
+            names.add(name);
+          }
+        });
     return writeOnly(names, planner);
   }
 

@@ -46,16 +46,15 @@ final class RegionExporter {
     rejections.values().removeIf(rejection -> now >= rejection.repeatMillis);
     Batch batch = new Batch();
     SyncResult result = batch.result;
-    plans.forEach(
-        (service, plan) -> {
-          result.copies += plan.unchanged();
-          result.addUnplaced(service, plan);
-          // The other region removes a registration that is left behind once it gets the put.
-          plan.removals().stream()
-              .filter(entry -> !entry.isKept())
-              .forEach(copy -> batch.remove(service, copy));
-          plan.updates().forEach(put -> batch.put(service, put));
-        });
+    plans.forEach((service, plan) -> {
+      result.copies += plan.unchanged();
+      result.addUnplaced(service, plan);
+      // The other region removes a registration that is left behind once it gets the put.
+      plan.removals().stream()
+          .filter(entry -> !entry.isKept())
+          .forEach(copy -> batch.remove(service, copy));
+      plan.updates().forEach(put -> batch.put(service, put));
+    });
     plans.forEach((service, plan) -> plan.additions().forEach(put -> batch.put(service, put)));
     boolean isRenewalDue =
         result.copies > 0 && (renewedMillis == null || now - renewedMillis >= RENEW_MILLIS);

@@ -82,11 +82,10 @@ public class RegionImporter {
                             local,
                             original -> Objects.requireNonNull(OriginMark.of(original.instance())),
                             RemoteRegistry::defaultCopyIds)
-                        .removingOnly(
-                            id ->
-                                removed.contains(new RemovedCopy(service, id))
-                                    || rejected.contains(
-                                        new RemovedCopy(service, id.replaceFirst("@[^@]*$", "")))));
+                        .removingOnly(id ->
+                            removed.contains(new RemovedCopy(service, id))
+                                || rejected.contains(
+                                    new RemovedCopy(service, id.replaceFirst("@[^@]*$", "")))));
     problems.addAll(result.problems);
     long version = store.local().tree().subtreeRevision(NamespaceNodes.services(namespace));
     return new Exported(version, result.copies, problems);

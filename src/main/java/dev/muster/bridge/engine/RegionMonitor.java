@@ -71,12 +71,10 @@ final class RegionMonitor {
     State state = context.store().local();
     Map<Link, Contact> contacts = new HashMap<>(imports);
     var regions = state.tree().children(NamespaceNodes.REGIONS);
-    regions.forEach(
-        (namespace, leases) ->
-            leases
-                .children()
-                .forEach(
-                    (id, lease) -> contacts.put(new Link(namespace, id, null), contact(lease))));
+    regions.forEach((namespace, leases) ->
+        leases
+            .children()
+            .forEach((id, lease) -> contacts.put(new Link(namespace, id, null), contact(lease))));
     settled.entrySet().retainAll(contacts.entrySet());
     for (var link : contacts.entrySet()) {
       if (!settled.containsKey(link.getKey())) {

@@ -47,36 +47,34 @@ record AccessReader(State state, String namespace, String caller) {
     List<SetupToken> tokens = new ArrayList<>();
     List<String> administrators = new ArrayList<>();
     Tokens.nodes(state)
-        .forEach(
-            (name, node) -> {
-              Token token = Token.of(name, node);
-              List<String> own = token.roles().stream().filter(roles::containsKey).toList();
-              if (name.equals(caller)) {
-                return;
-              }
-              if (!Collections.disjoint(token.roles(), administering)) {
-                administrators.add(name);
-              } else if (Collections.disjoint(token.roles(), staying)) {
-                if (token.roles().contains(Role.READER.name())) {
-                  gaps.add(
-                      gap(
-                          "token",
-                          name,
-                          "Its role 'reader' covers the whole cluster, and is not followed."));
-                }
-                if (!own.isEmpty()) {
-                  tokens.add(new SetupToken(name, Tokens.digest(node), own, token.expiresMillis()));
-                }
-              }
-            });
+        .forEach((name, node) -> {
+          Token token = Token.of(name, node);
+          List<String> own = token.roles().stream().filter(roles::containsKey).toList();
+          if (name.equals(caller)) {
+            return;
+          }
+          if (!Collections.disjoint(token.roles(), administering)) {
+            administrators.add(name);
+          } else if (Collections.disjoint(token.roles(), staying)) {
+            if (token.roles().contains(Role.READER.name())) {
+              gaps.add(
+                  gap(
+                      "token",
+                      name,
+                      "Its role 'reader' covers the whole cluster, and is not followed."));
+            }
+            if (!own.isEmpty()) {
+              tokens.add(new SetupToken(name, Tokens.digest(node), own, token.expiresMillis()));
+            }
+          }
+        });
     Node users = state.tree().find(AccessNodes.USERS);
     (users == null ? Map.<String, Node>of() : users.children())
-        .forEach(
-            (name, node) -> {
-              if (!Collections.disjoint(AccessNodes.roles(node), roles.keySet())) {
-                gaps.add(gap("user", name, "Users and their passwords are not followed."));
-              }
-            });
+        .forEach((name, node) -> {
+          if (!Collections.disjoint(AccessNodes.roles(node), roles.keySet())) {
+            gaps.add(gap("user", name, "Users and their passwords are not followed."));
+          }
+        });
     var record = new StandbyRecord(state, namespace);
     Map<String, String> inherited = new TreeMap<>(record.texts(StandbyRecord.INHERITED_ROLES));
     inherited.keySet().removeAll(staying); // These are not sent, although they still exist.
@@ -117,13 +115,12 @@ record AccessReader(State state, String namespace, String caller) {
     Map<String, Node> current = Tokens.nodes(state);
     List<SetupToken> revoked = new ArrayList<>();
     new TreeMap<>(record.inheritedTokens())
-        .forEach(
-            (name, digest) -> {
-              Node node = current.get(name);
-              if (node == null || !Tokens.digest(node).equals(digest)) {
-                revoked.add(new SetupToken(name, digest, List.of(), null));
-              }
-            });
+        .forEach((name, digest) -> {
+          Node node = current.get(name);
+          if (node == null || !Tokens.digest(node).equals(digest)) {
+            revoked.add(new SetupToken(name, digest, List.of(), null));
+          }
+        });
     return revoked;
   }
 

@@ -67,12 +67,11 @@ class DormantUrls implements PendingEncryption {
         (guards, changes) -> {
           guards.add(record.unchanged());
           Map<String, String> encrypted = new TreeMap<>(dormant.credentials());
-          plain.forEach(
-              (owner, url) ->
-                  encrypted.put(
-                      owner,
-                      credentials.encrypt(
-                          record.state(), record.namespace(), owner, url, guards, changes)));
+          plain.forEach((owner, url) ->
+              encrypted.put(
+                  owner,
+                  credentials.encrypt(
+                      record.state(), record.namespace(), owner, url, guards, changes)));
           changes.addAll(
               record.put(
                   StandbyRecord.DORMANT,

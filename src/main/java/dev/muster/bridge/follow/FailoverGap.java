@@ -32,14 +32,13 @@ public record FailoverGap(String kind, String name, String detail) {
     Map<String, List<FailoverGap>> byKind = new LinkedHashMap<>();
     gaps.forEach(gap -> byKind.computeIfAbsent(gap.kind, first -> new ArrayList<>()).add(gap));
     List<FailoverGap> shown = new ArrayList<>();
-    byKind.forEach(
-        (kind, all) -> {
-          all.stream().limit(PER_KIND_MAX).map(FailoverGap::forDisplay).forEach(shown::add);
-          if (all.size() > PER_KIND_MAX) {
-            String rest = "And %d more.".formatted(all.size() - PER_KIND_MAX);
-            shown.add(new FailoverGap(kind, "", rest).forDisplay());
-          }
-        });
+    byKind.forEach((kind, all) -> {
+      all.stream().limit(PER_KIND_MAX).map(FailoverGap::forDisplay).forEach(shown::add);
+      if (all.size() > PER_KIND_MAX) {
+        String rest = "And %d more.".formatted(all.size() - PER_KIND_MAX);
+        shown.add(new FailoverGap(kind, "", rest).forDisplay());
+      }
+    });
     return shown;
   }
 

@@ -43,12 +43,11 @@ public record FailoverGaps(State state, Bridge bridge) {
     String cluster = own == null ? "" : own.cluster();
     return Bridge.list(state).stream()
         .filter(other -> !FollowedServers.regions(state, List.of(other)).isEmpty())
-        .filter(
-            other -> {
-              StandbyRecord.Report report = new FailoverGaps(state, other).report();
-              return !Collections.disjoint(other.settings().urls(), bridge.settings().urls())
-                  || (report != null && !cluster.isEmpty() && cluster.equals(report.cluster()));
-            })
+        .filter(other -> {
+          StandbyRecord.Report report = new FailoverGaps(state, other).report();
+          return !Collections.disjoint(other.settings().urls(), bridge.settings().urls())
+              || (report != null && !cluster.isEmpty() && cluster.equals(report.cluster()));
+        })
         .toList();
   }
 
@@ -83,10 +82,8 @@ public record FailoverGaps(State state, Bridge bridge) {
               .collect(Collectors.toSet());
       report.namespaces().stream()
           .filter(name -> !followed.contains(name))
-          .forEach(
-              name ->
-                  gaps.add(
-                      new FailoverGap(FailoverGap.NAMESPACE, name, "It has no standby here.")));
+          .forEach(name ->
+              gaps.add(new FailoverGap(FailoverGap.NAMESPACE, name, "It has no standby here.")));
     }
     return gaps;
   }

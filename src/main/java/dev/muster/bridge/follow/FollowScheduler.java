@@ -103,9 +103,8 @@ public final class FollowScheduler implements LeaderTask {
           .filter(id -> !schedules.containsKey(id))
           .findFirst()
           .map(id -> FollowRecord.find(state, id).deleteSome())
-          .ifPresent(
-              changes ->
-                  cleanup = store.submit(new Command.Transact(List.of(term.fence()), changes)));
+          .ifPresent(changes ->
+              cleanup = store.submit(new Command.Transact(List.of(term.fence()), changes)));
     }
   }
 

@@ -100,13 +100,12 @@ final class FollowedAccess {
         putToken(token.name(), token.digest(), List.of(), null);
       }
     }
-    before.tokens.forEach(
-        (name, digest) -> {
-          SetupToken next = tokens.get(name);
-          if (!deleted.contains(name) && (next == null || !next.digest().equals(digest))) {
-            removeRoles(name, digest, managed);
-          }
-        });
+    before.tokens.forEach((name, digest) -> {
+      SetupToken next = tokens.get(name);
+      if (!deleted.contains(name) && (next == null || !next.digest().equals(digest))) {
+        removeRoles(name, digest, managed);
+      }
+    });
     tokens.values().forEach(token -> followToken(token, managed));
     before.roles.keySet().stream()
         .filter(name -> !after.roles.containsKey(name))
@@ -137,13 +136,12 @@ final class FollowedAccess {
    */
   private Marks handedOver(Map<String, String> inherited) {
     Map<String, String> roles = new TreeMap<>();
-    localRoles.forEach(
-        (name, role) -> {
-          if (role.grants().stream().allMatch(grant -> home.covers(grant.on()))
-              && hash(role).equals(inherited.get(name))) {
-            roles.put(name, hash(role));
-          }
-        });
+    localRoles.forEach((name, role) -> {
+      if (role.grants().stream().allMatch(grant -> home.covers(grant.on()))
+          && hash(role).equals(inherited.get(name))) {
+        roles.put(name, hash(role));
+      }
+    });
     return new Marks(roles, Map.of(), roles.keySet(), Set.of());
   }
 
@@ -151,10 +149,8 @@ final class FollowedAccess {
   void withdraw(ReplicatedStore store) {
     Set<String> added = new HashSet<>(before.roles.keySet());
     added.removeAll(before.ownRoles);
-    before.tokens.forEach(
-        (name, digest) ->
-            removeRoles(
-                name, digest, before.ownTokens.contains(name) ? added : before.roles.keySet()));
+    before.tokens.forEach((name, digest) ->
+        removeRoles(name, digest, before.ownTokens.contains(name) ? added : before.roles.keySet()));
     added.forEach(this::removeRole);
     changes.addAll(record.delete(StandbyRecord.ACCESS));
     changes.addAll(
@@ -217,11 +213,10 @@ final class FollowedAccess {
   private String hash(Role role) {
     return FollowRecord.hash(
         role.grants().stream()
-                .map(
-                    grant ->
-                        home.covers(grant.on())
-                            ? "in " + AccessReader.relativeLine(grant)
-                            : grant.toLine())
+                .map(grant ->
+                    home.covers(grant.on())
+                        ? "in " + AccessReader.relativeLine(grant)
+                        : grant.toLine())
                 .sorted()
                 .toList()
             + "\n"

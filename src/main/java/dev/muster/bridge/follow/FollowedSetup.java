@@ -100,13 +100,10 @@ final class FollowedSetup {
         });
     // A source must not run without its key, nor a webhook without its secret.
     boolean isUsable = unencrypted.isEmpty();
-    unencrypted.forEach(
-        gap ->
-            gaps.add(
-                new FailoverGap(
-                    gap.kind(),
-                    "",
-                    "The Git source and webhooks are not followed. " + gap.detail())));
+    unencrypted.forEach(gap ->
+        gaps.add(
+            new FailoverGap(
+                gap.kind(), "", "The Git source and webhooks are not followed. " + gap.detail())));
     SourceCopy source = isUsable ? setup.source() : null;
     changes.addAll(
         record.put(
@@ -135,15 +132,14 @@ final class FollowedSetup {
     State state = record.state();
     StandbyRecord.Dormant before = record.dormant();
     Map<String, String> encrypted = new TreeMap<>();
-    plain.forEach(
-        (owner, text) -> {
-          String stored = before == null ? null : before.credentials().get(owner);
-          encrypted.put(
-              owner,
-              stored != null && credentials.decrypt(state, namespace, owner, stored).equals(text)
-                  ? stored
-                  : credentials.encrypt(state, namespace, owner, text, guards, changes));
-        });
+    plain.forEach((owner, text) -> {
+      String stored = before == null ? null : before.credentials().get(owner);
+      encrypted.put(
+          owner,
+          stored != null && credentials.decrypt(state, namespace, owner, stored).equals(text)
+              ? stored
+              : credentials.encrypt(state, namespace, owner, text, guards, changes));
+    });
     return encrypted;
   }
 

@@ -1,6 +1,5 @@
 package dev.muster.bridge.follow;
 
-import java.util.Collections;
 import dev.muster.bridge.follow.NamespaceSetup.SetupWebhook;
 import dev.muster.outbound.HttpUrl;
 import dev.muster.outbound.RemoteException;
@@ -13,6 +12,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.StandbyNodes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

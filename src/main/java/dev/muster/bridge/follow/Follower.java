@@ -212,16 +212,15 @@ public final class Follower {
       }
       Submission.Outcome outcome =
           submission
-              .run(
-                  opened -> {
-                    List<Change> changes = new ArrayList<>(target.audit(batch.size(), opened));
-                    // The result commits with the request, so a new leader knows of the request.
-                    if (opened != 0) {
-                      FollowStatus status = plan.status(FollowState.IN_REVIEW, 0, opened);
-                      changes.addAll(record.putResult(new SyncResult(status, revision, proposal)));
-                    }
-                    return changes;
-                  })
+              .run(opened -> {
+                List<Change> changes = new ArrayList<>(target.audit(batch.size(), opened));
+                // The result commits with the request, so a new leader knows of the request.
+                if (opened != 0) {
+                  FollowStatus status = plan.status(FollowState.IN_REVIEW, 0, opened);
+                  changes.addAll(record.putResult(new SyncResult(status, revision, proposal)));
+                }
+                return changes;
+              })
               .join();
       WriteResult.Rejected.throwIfPresent(outcome.rejection());
       if (outcome.request() != 0) {

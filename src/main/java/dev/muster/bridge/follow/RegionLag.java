@@ -56,11 +56,10 @@ public final class RegionLag {
   public double largestSeconds() {
     State state = store.local();
     return FollowedServers.regions(state, Bridge.list(state)).stream()
-        .mapToDouble(
-            target -> {
-              Long millis = millis(state, target);
-              return millis == null ? Double.POSITIVE_INFINITY : millis / 1_000.0;
-            })
+        .mapToDouble(target -> {
+          Long millis = millis(state, target);
+          return millis == null ? Double.POSITIVE_INFINITY : millis / 1_000.0;
+        })
         .max()
         .orElse(0);
   }

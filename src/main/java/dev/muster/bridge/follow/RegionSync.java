@@ -162,14 +162,12 @@ final class RegionSync {
   private void confirmPublishedRequests() {
     boolean arePublished =
         proposed.entrySet().stream()
-            .allMatch(
-                each -> {
-                  ChangeRequest request =
-                      ChangeRequest.find(store.local(), namespace, each.getKey());
-                  return request != null
-                      && request.version() == each.getValue()
-                      && request.publishedRevision() != 0;
-                });
+            .allMatch(each -> {
+              ChangeRequest request = ChangeRequest.find(store.local(), namespace, each.getKey());
+              return request != null
+                  && request.version() == each.getValue()
+                  && request.publishedRevision() != 0;
+            });
     if (arePublished && !proposed.isEmpty()) {
       lag.confirm(target, proposedReadMillis);
     }
@@ -229,10 +227,9 @@ final class RegionSync {
           && underWay.equals(backlog.changes())) {
         proposed =
             underWay.stream()
-                .flatMap(
-                    change ->
-                        Stream.ofNullable(
-                            ChangeRequest.find(store.local(), namespace, change.request())))
+                .flatMap(change ->
+                    Stream.ofNullable(
+                        ChangeRequest.find(store.local(), namespace, change.request())))
                 .collect(Collectors.toMap(ChangeRequest::number, ChangeRequest::version));
         proposedReadMillis = readMillis;
       }

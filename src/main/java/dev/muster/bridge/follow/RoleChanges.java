@@ -1,6 +1,5 @@
 package dev.muster.bridge.follow;
 
-import java.util.Collections;
 import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.BridgeWriter;
@@ -38,6 +37,7 @@ import dev.muster.store.replicated.write.WriteDecision;
 import dev.muster.store.replicated.write.WriteQueues;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

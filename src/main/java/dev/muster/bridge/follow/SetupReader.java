@@ -1,6 +1,5 @@
 package dev.muster.bridge.follow;
 
-import java.util.Collections;
 import dev.muster.bridge.follow.NamespaceSetup.LabelSnapshot;
 import dev.muster.bridge.follow.NamespaceSetup.SetupAccess;
 import dev.muster.bridge.follow.NamespaceSetup.SetupLabel;
@@ -23,6 +22,7 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.ClusterIdentity;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -181,14 +181,13 @@ public record SetupReader(
       String name = webhook.name();
       Map<String, Supplier<String>> wanted = new HashMap<>();
       Map.of("url", settings.encryptedUrl(), "secret", settings.encryptedSecret())
-          .forEach(
-              (field, text) -> {
-                String owner = Webhook.credentialOwner(name, field);
-                if (!text.isEmpty()) {
-                  wanted.put(
-                      owner, () -> new Credentials(secrets).decrypt(state, namespace, owner, text));
-                }
-              });
+          .forEach((field, text) -> {
+            String owner = Webhook.credentialOwner(name, field);
+            if (!text.isEmpty()) {
+              wanted.put(
+                  owner, () -> new Credentials(secrets).decrypt(state, namespace, owner, text));
+            }
+          });
       // Whoever may list the webhooks sees this URL, and the other region may have no master key.
       Supplier<String> url =
           settings.format() == Webhook.Format.SLACK

@@ -88,15 +88,14 @@ public record SnapshotReader(State state, String namespace, List<String> prefixe
     }
     Limits.requireAtMost("bridge.keys", revisions.size(), RemoteKeys.KEYS_MAX, "keys");
     ListPage.childrenAfter(state.tree().find(Releases.path(namespace)), "")
-        .forEach(
-            history -> {
-              String name = Segments.decode(history.getKey());
-              var releases = history.getValue().children().values();
-              if (ConfigSnapshot.selects(prefixes, name) && !releases.isEmpty()) {
-                revisions.put(
-                    name, releases.stream().map(each -> each.stat().createdRevision()).toList());
-              }
-            });
+        .forEach(history -> {
+          String name = Segments.decode(history.getKey());
+          var releases = history.getValue().children().values();
+          if (ConfigSnapshot.selects(prefixes, name) && !releases.isEmpty()) {
+            revisions.put(
+                name, releases.stream().map(each -> each.stat().createdRevision()).toList());
+          }
+        });
     return revisions;
   }
 

@@ -153,12 +153,11 @@ final class ConfigFiller {
     Set<String> secret = new HashSet<>();
     effective
         .properties()
-        .forEach(
-            (key, setting) -> {
-              if (setting.isSecret()) {
-                secret.add(listOf.apply(key));
-              }
-            });
+        .forEach((key, setting) -> {
+          if (setting.isSecret()) {
+            secret.add(listOf.apply(key));
+          }
+        });
     SortedMap<String, Property> values = effective.values();
     values.keySet().removeIf(key -> secret.contains(listOf.apply(key)));
     return values;

@@ -223,9 +223,8 @@ final class KubernetesRemote implements RemotePlatform {
       imports =
           imports.stream()
               .filter(each -> !terminating.contains(each.handle()))
-              .filter(
-                  each ->
-                      !bound.registered().contains(new ServicePod(each.service(), each.handle())))
+              .filter(each ->
+                  !bound.registered().contains(new ServicePod(each.service(), each.handle())))
               .toList();
       problems.addAll(bound.problems());
       hasBacklog = !bound.isComplete();

@@ -97,10 +97,8 @@ final class PodRegistrations {
     var plan = new Plan(context, bridge, pods, services);
     bridge
         .services(plan.state)
-        .forEach(
-            (service, node) ->
-                InstanceKey.instances(node)
-                    .forEach((id, instance) -> plan.add(service, id, instance)));
+        .forEach((service, node) ->
+            InstanceKey.instances(node).forEach((id, instance) -> plan.add(service, id, instance)));
     // A pod that has become ready gets traffic before the one that it replaces stops. The writes
     // are
     // separate, so that a conflict with a pod that is starting does not delay those that stop.

@@ -17,10 +17,9 @@ record ServicePort(String name, int number, String protocol) {
   static List<ServicePort> read(JsonNode ports) {
     return ports
         .valueStream()
-        .map(
-            port ->
-                new ServicePort(
-                    port.path("name").asText(""), port.path("port").asInt(), protocol(port)))
+        .map(port ->
+            new ServicePort(
+                port.path("name").asText(""), port.path("port").asInt(), protocol(port)))
         .toList();
   }
 

@@ -186,10 +186,9 @@ final class MigrationScan {
         bridges.values().stream().mapToInt(Integer::intValue).sum(),
         bridges,
         providers.entrySet().stream()
-            .map(
-                each ->
-                    new ProviderGroup(
-                        each.getKey().protocol(), each.getKey().library(), each.getValue()))
+            .map(each ->
+                new ProviderGroup(
+                    each.getKey().protocol(), each.getKey().library(), each.getValue()))
             .sorted(Comparator.comparingInt(ProviderGroup::instances).reversed())
             .limit(GROUPS_MAX)
             .toList(),

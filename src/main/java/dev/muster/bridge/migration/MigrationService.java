@@ -35,20 +35,17 @@ public class MigrationService {
       Call call, String namespace, ServiceFilter filter, Cursor cursor, ReadOptions options) {
     Path services = InstanceKey.namespacePath(namespace);
     return call.perform(Action.READ, Addresses.services(namespace))
-        .run(
-            () ->
-                Workers.resumeOnEventLoop(
-                        Uni.createFrom().completionStage(cluster.consumers(services)))
-                    .flatMap(
-                        consumers ->
-                            queries.readOnWorker(
-                                call,
-                                options,
-                                state -> {
-                                  NamespaceChecks.requireExists(state, namespace);
-                                  return new MigrationScan(state.tree().find(services), consumers)
-                                      .page(filter.search(), cursor);
-                                }))
-                    .map(report -> report.largeIf(true)));
+        .run(() ->
+            Workers.resumeOnEventLoop(Uni.createFrom().completionStage(cluster.consumers(services)))
+                .flatMap(consumers ->
+                    queries.readOnWorker(
+                        call,
+                        options,
+                        state -> {
+                          NamespaceChecks.requireExists(state, namespace);
+                          return new MigrationScan(state.tree().find(services), consumers)
+                              .page(filter.search(), cursor);
+                        }))
+                .map(report -> report.largeIf(true)));
   }
 }

@@ -92,21 +92,18 @@ public class BridgePreviewService {
       @Nullable String credential,
       boolean force) {
     var operation = BridgeService.authorize(call, Action.BRIDGE_PREVIEW, key, settings);
-    return operation.run(
-        () ->
-            limit.run(
-                () ->
-                    Workers.resumeOnEventLoop(
-                        Uni.createFrom()
-                            .completionStage(
-                                store
-                                    .linearizable()
-                                    .thenApplyAsync(
-                                        state ->
-                                            Heap.FETCHES.call(
-                                                () ->
-                                                    read(state, key, settings, credential, force)),
-                                        PREVIEW_THREADS)))));
+    return operation.run(() ->
+        limit.run(() ->
+            Workers.resumeOnEventLoop(
+                Uni.createFrom()
+                    .completionStage(
+                        store
+                            .linearizable()
+                            .thenApplyAsync(
+                                state ->
+                                    Heap.FETCHES.call(
+                                        () -> read(state, key, settings, credential, force)),
+                                PREVIEW_THREADS)))));
   }
 
   private Versioned<BridgePreview> read(

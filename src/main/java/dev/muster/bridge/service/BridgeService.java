@@ -120,23 +120,19 @@ public class BridgeService implements NamespaceBridges {
             call.require(Verb.ADMIN, FailoverService.ACCESS);
           }
         };
-    return operation.run(
-        () ->
-            Workers.offload(() -> validateAndAudit(call, key, settings, credential))
-                .chain(
-                    valid ->
-                        Uni.createFrom()
-                            .completionStage(
-                                roles.putBridge(key, valid, credential, authorizeChange)))
-                .call(written -> awaitPass(key, written.revision()))
-                .chain(
-                    written ->
-                        queries
-                            .read(
-                                call,
-                                ReadOptions.LOCAL,
-                                state -> BridgeView.of(call, state, key.require(state), lag))
-                            .map(view -> view.createdIf(written.created()))));
+    return operation.run(() ->
+        Workers.offload(() -> validateAndAudit(call, key, settings, credential))
+            .chain(valid ->
+                Uni.createFrom()
+                    .completionStage(roles.putBridge(key, valid, credential, authorizeChange)))
+            .call(written -> awaitPass(key, written.revision()))
+            .chain(written ->
+                queries
+                    .read(
+                        call,
+                        ReadOptions.LOCAL,
+                        state -> BridgeView.of(call, state, key.require(state), lag))
+                    .map(view -> view.createdIf(written.created()))));
   }
 
   /**
@@ -224,11 +220,10 @@ public class BridgeService implements NamespaceBridges {
   public Uni<Versioned<Deleted>> delete(Call call, BridgeKey key, boolean force) {
     audit(call, Action.BRIDGE_DELETE, key, Map.of("force", Boolean.toString(force)));
     return administer(call, Action.BRIDGE_DELETE, key)
-        .run(
-            () ->
-                startDeletion(key, force)
-                    .call(() -> StateWait.until(store, key.path(), WAIT, s -> isSettled(s, key)))
-                    .map(deletion -> result(store.local(), key, deletion)));
+        .run(() ->
+            startDeletion(key, force)
+                .call(() -> StateWait.until(store, key.path(), WAIT, s -> isSettled(s, key)))
+                .map(deletion -> result(store.local(), key, deletion)));
   }
 
   @Override
@@ -242,13 +237,12 @@ public class BridgeService implements NamespaceBridges {
         .call(key -> startDeletion(key, false))
         .onItem()
         .ignoreAsUni()
-        .call(
-            () ->
-                StateWait.until(
-                    store,
-                    NamespaceNodes.bridges(namespace),
-                    WAIT,
-                    state -> keys.stream().allMatch(key -> isSettled(state, key))))
+        .call(() ->
+            StateWait.until(
+                store,
+                NamespaceNodes.bridges(namespace),
+                WAIT,
+                state -> keys.stream().allMatch(key -> isSettled(state, key))))
         .invoke(() -> requireNone(store.local(), namespace));
   }
 

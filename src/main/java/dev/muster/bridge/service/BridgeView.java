@@ -110,12 +110,11 @@ public record BridgeView(
             .toList(),
         status.problemsTotal(),
         bridge.retired().stream()
-            .map(
-                retired ->
-                    new BridgeCleanupView(
-                        retired.target().settings().url(),
-                        retired.sinceMillis(),
-                        orNull(retired.error())))
+            .map(retired ->
+                new BridgeCleanupView(
+                    retired.target().settings().url(),
+                    retired.sinceMillis(),
+                    orNull(retired.error())))
             .toList(),
         config(call, state, bridge),
         lag.millis(state, bridge),

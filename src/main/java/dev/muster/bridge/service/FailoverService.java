@@ -123,15 +123,14 @@ public class FailoverService {
 
   public Uni<Versioned<RegionStatus>> status(Call call, String namespace, ReadOptions options) {
     return call.perform(Action.READ, Addresses.services(NamespaceChecks.requireName(namespace)))
-        .run(
-            () ->
-                queries.read(
-                    call,
-                    options,
-                    state -> {
-                      NamespaceChecks.requireExists(state, namespace);
-                      return new RegionStatus(StandbyNodes.isSuperseded(state, namespace));
-                    }));
+        .run(() ->
+            queries.read(
+                call,
+                options,
+                state -> {
+                  NamespaceChecks.requireExists(state, namespace);
+                  return new RegionStatus(StandbyNodes.isSuperseded(state, namespace));
+                }));
   }
 
   /**

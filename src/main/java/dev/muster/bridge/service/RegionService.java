@@ -99,10 +99,8 @@ public class RegionService {
     var point = WatchPoint.subtree(InstanceKey.namespacePath(namespace));
     var stream = new ChangeStream(queries, call, point, this::describe);
     return call.perform(Action.READ, Addresses.services(namespace))
-        .run(
-            () ->
-                stream.open(
-                    options, after, state -> NamespaceChecks.requireExists(state, namespace)));
+        .run(() ->
+            stream.open(options, after, state -> NamespaceChecks.requireExists(state, namespace)));
   }
 
   /**
@@ -134,12 +132,11 @@ public class RegionService {
   public Uni<Versioned<Exported>> export(Call call, String namespace, RegionExport export) {
     return call.perform(
             Action.INSTANCE_PUT, Addresses.services(NamespaceChecks.requireName(namespace)))
-        .run(
-            () ->
-                queries
-                    .read(call, ReadOptions.LINEARIZABLE, state -> check(state, namespace, export))
-                    .chain(valid -> Workers.offload(() -> importer.write(namespace, valid.get())))
-                    .map(exported -> Versioned.at(store.local().revision(), exported)));
+        .run(() ->
+            queries
+                .read(call, ReadOptions.LINEARIZABLE, state -> check(state, namespace, export))
+                .chain(valid -> Workers.offload(() -> importer.write(namespace, valid.get())))
+                .map(exported -> Versioned.at(store.local().revision(), exported)));
   }
 
   private static RegionExport check(State state, String namespace, RegionExport export) {

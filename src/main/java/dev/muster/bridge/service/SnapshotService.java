@@ -74,11 +74,10 @@ public class SnapshotService {
               : reader.read(
                   secrets, item -> SecretAccess.tryReveal(call, new ItemKey(namespace, item)));
         };
-    return operation.run(
-        () ->
-            versionOnly
-                ? queries.read(call, ReadOptions.LINEARIZABLE, read)
-                : limit.run(() -> queries.readOnWorker(call, ReadOptions.LINEARIZABLE, read)));
+    return operation.run(() ->
+        versionOnly
+            ? queries.read(call, ReadOptions.LINEARIZABLE, read)
+            : limit.run(() -> queries.readOnWorker(call, ReadOptions.LINEARIZABLE, read)));
   }
 
   /**

@@ -72,12 +72,11 @@ public final class ContextsFile {
     return environment
         .setting(null, "MUSTER_CONTEXTS_FILE")
         .map(Path::of)
-        .or(
-            () ->
-                environment
-                    .setting(null, "HOME")
-                    .or(() -> environment.setting(null, "USERPROFILE"))
-                    .map(home -> Path.of(home, ".config", "muster", "contexts.json")));
+        .or(() ->
+            environment
+                .setting(null, "HOME")
+                .or(() -> environment.setting(null, "USERPROFILE"))
+                .map(home -> Path.of(home, ".config", "muster", "contexts.json")));
   }
 
   /** Returns the content, which is empty without a file. Fails if the file is invalid. */

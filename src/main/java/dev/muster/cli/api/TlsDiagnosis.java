@@ -68,12 +68,11 @@ final class TlsDiagnosis {
   /** A trusted CA may have the issuer's name but another key, as that of a second cluster does. */
   private static boolean lacksTrustedSignature(List<Throwable> chain) {
     return chain.stream()
-        .anyMatch(
-            cause ->
-                cause instanceof CertPathValidatorException invalid
-                    && (invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR
-                        || invalid.getReason()
-                            == CertPathValidatorException.BasicReason.INVALID_SIGNATURE));
+        .anyMatch(cause ->
+            cause instanceof CertPathValidatorException invalid
+                && (invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR
+                    || invalid.getReason()
+                        == CertPathValidatorException.BasicReason.INVALID_SIGNATURE));
   }
 
   private static boolean has(List<Throwable> chain, Class<? extends Throwable> type) {

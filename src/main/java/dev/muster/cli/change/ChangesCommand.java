@@ -120,14 +120,13 @@ public final class ChangesCommand implements Callable<Integer> {
         + change
             .path("items")
             .valueStream()
-            .map(
-                item ->
-                    item.path("unified").asText("").isEmpty()
-                        ? item.path("name").asText()
-                            + ": no diff. "
-                            + item.path("whyNoDiff")
-                                .asText(item.has("unified") ? "The content is unchanged." : "")
-                        : item.path("unified").asText().stripTrailing())
+            .map(item ->
+                item.path("unified").asText("").isEmpty()
+                    ? item.path("name").asText()
+                        + ": no diff. "
+                        + item.path("whyNoDiff")
+                            .asText(item.has("unified") ? "The content is unchanged." : "")
+                    : item.path("unified").asText().stripTrailing())
             .collect(Collectors.joining("\n", "\n", ""));
   }
 }

@@ -111,8 +111,12 @@ final class ItemEditing {
             .put("status", 412)
             .put("code", "revision-conflict")
             .put("actual", actual);
-    
-    return new CliException(problem.put("detail", "Revision %d has changed %s since revision %d, so nothing was written.".formatted(actual, item, base)));
+
+    return new CliException(
+        problem.put(
+            "detail",
+            "Revision %d has changed %s since revision %d, so nothing was written."
+                .formatted(actual, item, base)));
   }
 
   private synchronized void recordConflict(CliException failure) {

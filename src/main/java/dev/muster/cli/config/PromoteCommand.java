@@ -88,12 +88,11 @@ public final class PromoteCommand implements Callable<Integer> {
     }
     List<Map<String, ?>> picks = new ArrayList<>();
     items.stream().distinct().forEach(item -> picks.add(Map.of("name", item)));
-    keys.forEach(
-        (item, picked) ->
-            picks.add(
-                document == null
-                    ? Map.of("name", item, "keys", picked)
-                    : Map.of("name", item, "keys", picked, "document", document)));
+    keys.forEach((item, picked) ->
+        picks.add(
+            document == null
+                ? Map.of("name", item, "keys", picked)
+                : Map.of("name", item, "keys", picked, "document", document)));
     return picks;
   }
 

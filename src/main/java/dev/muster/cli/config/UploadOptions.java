@@ -35,10 +35,8 @@ final class UploadOptions {
   int run(ConnectionOptions connection, Terminal terminal, ApiRequest request, byte[] archive)
       throws IOException {
     BodyPublisher upload =
-        BodyPublishers.ofInputStream(
-            () ->
-                terminal.withProgress(
-                    "Uploading", archive.length, new ByteArrayInputStream(archive)));
+        BodyPublishers.ofInputStream(() ->
+            terminal.withProgress("Uploading", archive.length, new ByteArrayInputStream(archive)));
     attribution
         .applyTo(request)
         .param("mode", prune ? "mirror" : "merge")

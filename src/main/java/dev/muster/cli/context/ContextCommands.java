@@ -71,14 +71,13 @@ public record ContextCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "Delete a context, but not the files that it refers to.")
   void delete(@Parameters(paramLabel = "CONTEXT") String name) throws IOException {
     ContextsFile.of(connection)
-        .update(
-            content -> {
-              content.contexts.remove(content.get(name).name());
-              if (name.equals(content.current)) {
-                content.current = null;
-                terminal.note("There is no current context any longer.");
-              }
-            });
+        .update(content -> {
+          content.contexts.remove(content.get(name).name());
+          if (name.equals(content.current)) {
+            content.current = null;
+            terminal.note("There is no current context any longer.");
+          }
+        });
     terminal.result(named(name), "Deleted context " + name + ".");
   }
 
@@ -124,12 +123,11 @@ public record ContextCommands(ConnectionOptions connection, Terminal terminal) {
     return connection
         .setting(null, "MUSTER_URL")
         .map(url -> "MUSTER_URL")
-        .or(
-            () ->
-                connection
-                    .setting(null, "MUSTER_CONTEXT")
-                    .filter(name -> !name.equals(current))
-                    .map(name -> "MUSTER_CONTEXT"));
+        .or(() ->
+            connection
+                .setting(null, "MUSTER_CONTEXT")
+                .filter(name -> !name.equals(current))
+                .map(name -> "MUSTER_CONTEXT"));
   }
 
   private static ObjectNode named(String name) {

@@ -78,13 +78,12 @@ final class CompareOptions {
   /** Returns the URLs of the old server's peers, without credentials. */
   List<URI> baseUrls() {
     return parseUrls().stream()
-        .map(
-            given ->
-                URI.create(
-                    given.getScheme()
-                        + "://"
-                        + given.getRawAuthority().replaceFirst(".*@", "")
-                        + (given.getRawPath().matches("/?") ? defaultPath : given.getRawPath())))
+        .map(given ->
+            URI.create(
+                given.getScheme()
+                    + "://"
+                    + given.getRawAuthority().replaceFirst(".*@", "")
+                    + (given.getRawPath().matches("/?") ? defaultPath : given.getRawPath())))
         .toList();
   }
 

@@ -58,16 +58,14 @@ final class CompareOutput {
         .collect(
             groupingBy(
                 CompareOutput::line, LinkedHashMap::new, mapping(Difference::subject, toList())))
-        .forEach(
-            (line, subjects) ->
-                bySubjects.computeIfAbsent(subjects, _ -> new ArrayList<>()).add(line));
+        .forEach((line, subjects) ->
+            bySubjects.computeIfAbsent(subjects, _ -> new ArrayList<>()).add(line));
     List<String> lines = new ArrayList<>();
-    bySubjects.forEach(
-        (subjects, differences) -> {
-          lines.addAll(subjects);
-          lines.addAll(differences);
-          lines.add("");
-        });
+    bySubjects.forEach((subjects, differences) -> {
+      lines.addAll(subjects);
+      lines.addAll(differences);
+      lines.add("");
+    });
     for (ComparisonReport.Unreadable each : report.unreadable()) {
       lines.add("Cannot compare " + each.subject() + ": " + each.reason());
     }

@@ -34,12 +34,11 @@ public final class KeyText {
     return owner
         .path("unreadKeys")
         .valueStream()
-        .map(
-            each ->
-                each.path("key").asText()
-                    + (each.hasNonNull("similar")
-                        ? " (did you mean " + each.path("similar").asText() + "?)"
-                        : ""))
+        .map(each ->
+            each.path("key").asText()
+                + (each.hasNonNull("similar")
+                    ? " (did you mean " + each.path("similar").asText() + "?)"
+                    : ""))
         .toList();
   }
 

@@ -203,9 +203,8 @@ public final class Terminal {
     }
     String format =
         IntStream.range(0, fields.length)
-            .map(
-                column ->
-                    lines.stream().mapToInt(line -> line.get(column).length()).max().orElse(1))
+            .map(column ->
+                lines.stream().mapToInt(line -> line.get(column).length()).max().orElse(1))
             .mapToObj(width -> "%-" + width + "s")
             .collect(Collectors.joining("  "));
     return lines.stream()

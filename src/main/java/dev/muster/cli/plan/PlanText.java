@@ -116,14 +116,13 @@ public final class PlanText {
       byName.computeIfAbsent(nameOf(app), first -> new ArrayList<>()).add(app);
     }
     List<String> lines = new ArrayList<>();
-    byName.forEach(
-        (name, entries) -> {
-          if (isBrief && entries.stream().allMatch(PlanText::onlyAddsKeys)) {
-            lines.add(summary(name, entries));
-          } else {
-            entries.forEach(app -> lines.addAll(details(app)));
-          }
-        });
+    byName.forEach((name, entries) -> {
+      if (isBrief && entries.stream().allMatch(PlanText::onlyAddsKeys)) {
+        lines.add(summary(name, entries));
+      } else {
+        entries.forEach(app -> lines.addAll(details(app)));
+      }
+    });
     lines.addAll(restarts(namesWith(plan, "mayRestart"), namesWith(plan, "downDuringRestart")));
     if (plan.path("applicationsTruncated").asBoolean()) {
       lines.add("More applications may be affected. A limit or a missing permission hides them.");

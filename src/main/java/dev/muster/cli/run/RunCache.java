@@ -93,11 +93,10 @@ final class RunCache {
   private JsonNode decrypt(JsonNode saved) throws IOException {
     return ApiClient.JSON.readTree(
         open(saved, key)
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "it is damaged, or was encrypted with another token. With --cache-key-file,"
-                            + " it stays readable when the token changes.")));
+            .orElseThrow(() ->
+                new IOException(
+                    "it is damaged, or was encrypted with another token. With --cache-key-file,"
+                        + " it stays readable when the token changes.")));
   }
 
   /** Replaces the file atomically, since the copies of a program on one host share it. */

@@ -28,10 +28,9 @@ record RunReport(
       revisions.keySet().retainAll(suspects(good, failed));
     }
     return revisions.entrySet().stream()
-        .map(
-            item ->
-                new RunReport(
-                    item.getKey(), item.getValue(), reason, false, false, List.of(), List.of()))
+        .map(item ->
+            new RunReport(
+                item.getKey(), item.getValue(), reason, false, false, List.of(), List.of()))
         .toList();
   }
 
@@ -45,22 +44,21 @@ record RunReport(
     served
         .response()
         .revisions()
-        .forEach(
-            (item, revision) -> {
-              List<Use> own = uses.stream().filter(use -> use.items.contains(item)).toList();
-              List<Use> pending =
-                  own.stream().filter(use -> use.isChanged && !use.isOverridden).toList();
-              List<Use> overridden = own.stream().filter(Use::isOverridden).toList();
-              reports.add(
-                  new RunReport(
-                      item,
-                      revision,
-                      null,
-                      !pending.isEmpty(),
-                      overridden.stream().anyMatch(Use::isChanged),
-                      names(pending),
-                      names(overridden)));
-            });
+        .forEach((item, revision) -> {
+          List<Use> own = uses.stream().filter(use -> use.items.contains(item)).toList();
+          List<Use> pending =
+              own.stream().filter(use -> use.isChanged && !use.isOverridden).toList();
+          List<Use> overridden = own.stream().filter(Use::isOverridden).toList();
+          reports.add(
+              new RunReport(
+                  item,
+                  revision,
+                  null,
+                  !pending.isEmpty(),
+                  overridden.stream().anyMatch(Use::isChanged),
+                  names(pending),
+                  names(overridden)));
+        });
     return reports;
   }
 

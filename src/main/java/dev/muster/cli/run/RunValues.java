@@ -55,12 +55,11 @@ record RunValues(
     return problem == null
         && earlier.keys.entrySet().stream()
             .filter(each -> !each.getValue().isOverridden && !each.getValue().value.isEmpty())
-            .anyMatch(
-                each -> {
-                  Key key = keys.get(each.getKey());
-                  return key == null
-                      ? !each.getValue().name.matches(".*\\[[1-9]\\d*].*")
-                      : key.value.isEmpty();
-                });
+            .anyMatch(each -> {
+              Key key = keys.get(each.getKey());
+              return key == null
+                  ? !each.getValue().name.matches(".*\\[[1-9]\\d*].*")
+                  : key.value.isEmpty();
+            });
   }
 }

@@ -60,13 +60,12 @@ final class RunVariables {
     requireNoReservedName();
 
     Map<String, String> variables = new TreeMap<>();
-    keys.forEach(
-        (name, key) -> {
-          if (!key.isOverridden()) {
-            requirePassable(name, key.value());
-            variables.put(name, key.value());
-          }
-        });
+    keys.forEach((name, key) -> {
+      if (!key.isOverridden()) {
+        requirePassable(name, key.value());
+        variables.put(name, key.value());
+      }
+    });
     return new RunValues(response, variables, keys, null);
   }
 
@@ -113,11 +112,10 @@ final class RunVariables {
                         written.containsKey(key) ? variable(key) : key, key, EnvText.variable(key))
                     .flatMap(name -> referenced(name).stream())
                     .findFirst()
-                    .or(
-                        () ->
-                            written.containsKey(key)
-                                ? Optional.empty()
-                                : serviceLink(EnvText.variable(key))),
+                    .or(() ->
+                        written.containsKey(key)
+                            ? Optional.empty()
+                            : serviceLink(EnvText.variable(key))),
             (key, reference) -> {
               throw new CliException(response.describeUnresolved(key, reference));
             });
@@ -185,9 +183,8 @@ final class RunVariables {
     SortedMap<String, RunValues.Key> reserved = new TreeMap<>(keys);
     reserved
         .keySet()
-        .removeIf(
-            name ->
-                !EnvText.isReserved(canonical(name)) || options.allowedVariables.contains(name));
+        .removeIf(name ->
+            !EnvText.isReserved(canonical(name)) || options.allowedVariables.contains(name));
     if (!reserved.isEmpty()) {
       String item = reserved.values().iterator().next().item();
       throw new CliException(

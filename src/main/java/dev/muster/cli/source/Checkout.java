@@ -32,10 +32,9 @@ record Checkout(ConnectionOptions connection) {
             .map(line -> ownerAndName(line.substring(line.indexOf(' ') + 1)))
             .toList();
     return Stream.concat(Stream.of(source), source.path("repositories").valueStream())
-        .anyMatch(
-            repository ->
-                remotes.contains(ownerAndName(repository.path("url").asText()))
-                    || has(repository.at("/commit/id").asText()));
+        .anyMatch(repository ->
+            remotes.contains(ownerAndName(repository.path("url").asText()))
+                || has(repository.at("/commit/id").asText()));
   }
 
   private boolean has(String commit) {

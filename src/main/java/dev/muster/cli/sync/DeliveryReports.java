@@ -54,21 +54,20 @@ final class DeliveryReports {
       awaitingRestart.clear();
     }
     try {
-      revisions.forEach(
-          (item, revision) -> {
-            if (!revision.equals(applied.get(item))) {
-              api.json(
-                  identify
-                      .apply(connection.itemRequest("PUT", "reports", item))
-                      .param("revision", revision)
-                      .param("failed", failure)
-                      .param("restart", needsRestart ? "true" : null));
-              applied.put(item, failure == null ? revision : 0);
-              if (needsRestart) {
-                awaitingRestart.add(item);
-              }
-            }
-          });
+      revisions.forEach((item, revision) -> {
+        if (!revision.equals(applied.get(item))) {
+          api.json(
+              identify
+                  .apply(connection.itemRequest("PUT", "reports", item))
+                  .param("revision", revision)
+                  .param("failed", failure)
+                  .param("restart", needsRestart ? "true" : null));
+          applied.put(item, failure == null ? revision : 0);
+          if (needsRestart) {
+            awaitingRestart.add(item);
+          }
+        }
+      });
     } catch (CliException e) {
       notes.accept("Cannot report the delivery: " + e.getMessage());
     }

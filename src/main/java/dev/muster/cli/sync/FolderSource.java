@@ -72,11 +72,10 @@ final class FolderSource implements SyncSource {
     } while (api.isModified(read.apply(listing().param("limit", 1)), etag));
 
     Snapshot snapshot = new Snapshot(new TreeMap<>(), new TreeMap<>(), null);
-    items.forEach(
-        (name, item) -> {
-          snapshot.files().put(name.substring(prefix.length()), item.content.array());
-          snapshot.revisions().put(name, item.revision);
-        });
+    items.forEach((name, item) -> {
+      snapshot.files().put(name.substring(prefix.length()), item.content.array());
+      snapshot.revisions().put(name, item.revision);
+    });
     return snapshot;
   }
 
@@ -129,11 +128,9 @@ final class FolderSource implements SyncSource {
 
   private ApiRequest poll(boolean withContent) {
     List<Map<String, Object>> known = new ArrayList<>();
-    items.forEach(
-        (name, item) ->
-            known.add(
-                Map.of(
-                    "namespace", connection.namespace(), "name", name, "revision", item.revision)));
+    items.forEach((name, item) ->
+        known.add(
+            Map.of("namespace", connection.namespace(), "name", name, "revision", item.revision)));
     return identify
         .apply(new ApiRequest("POST", "poll"))
         .json(Map.of("items", known, "content", withContent));

@@ -152,9 +152,8 @@ final class InstanceLists implements AutoCloseable {
   /** Returns a long poll for each list. It ends once the list differs from the applied one. */
   List<Callable<Boolean>> polls() {
     List<Callable<Boolean>> polls = new ArrayList<>();
-    watches.forEach(
-        (query, watch) ->
-            polls.add(() -> api.isModified(subscribed(query).waiting(30), watch.applied.etag)));
+    watches.forEach((query, watch) ->
+        polls.add(() -> api.isModified(subscribed(query).waiting(30), watch.applied.etag)));
     return polls;
   }
 

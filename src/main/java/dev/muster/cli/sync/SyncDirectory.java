@@ -278,11 +278,10 @@ final class SyncDirectory {
       throws IOException {
     var staged = new StagedFile(file, Files.createTempFile(root, MANIFEST, ".tmp"));
     try {
-      staged.write(
-          out -> {
-            protect(staged.path(), name, widens);
-            out.write(content);
-          });
+      staged.write(out -> {
+        protect(staged.path(), name, widens);
+        out.write(content);
+      });
       return staged;
     } catch (IOException e) {
       staged.close();

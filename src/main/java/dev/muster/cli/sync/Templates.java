@@ -89,14 +89,13 @@ final class Templates {
    */
   Map<String, byte[]> render(Data data) {
     Map<String, byte[]> files = new TreeMap<>();
-    byFileName.forEach(
-        (name, template) -> {
-          try {
-            files.put(name, template.instance().setAttribute(DATA, data).render().getBytes(UTF_8));
-          } catch (RuntimeException e) {
-            throw describe(template, e);
-          }
-        });
+    byFileName.forEach((name, template) -> {
+      try {
+        files.put(name, template.instance().setAttribute(DATA, data).render().getBytes(UTF_8));
+      } catch (RuntimeException e) {
+        throw describe(template, e);
+      }
+    });
     return files;
   }
 

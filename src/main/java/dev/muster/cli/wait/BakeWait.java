@@ -22,12 +22,11 @@ record BakeWait(
     while (true) {
       JsonNode page =
           ApiClient.json(
-              waiter.read(
-                  () ->
-                      connection
-                          .request("GET", "changes")
-                          .param("since", revision - 1)
-                          .param("until", revision)));
+              waiter.read(() ->
+                  connection
+                      .request("GET", "changes")
+                      .param("since", revision - 1)
+                      .param("until", revision)));
       JsonNode change = page.at("/changes/0");
       if (change.isMissingNode()) {
         throw new CliException(

@@ -108,12 +108,11 @@ public final class ChangeWait {
   /** A user who presses Ctrl-C may believe that this stops the change. */
   private int notingInterruption(IntSupplier wait) {
     var hook =
-        new Thread(
-            () ->
-                note(
-                    "Stopped waiting. The change continues. To stop a rollout, use "
-                        + SuggestedCommand.in(connection.namespace(), "rollout abort ITEM")
-                        + "."));
+        new Thread(() ->
+            note(
+                "Stopped waiting. The change continues. To stop a rollout, use "
+                    + SuggestedCommand.in(connection.namespace(), "rollout abort ITEM")
+                    + "."));
     Runtime.getRuntime().addShutdownHook(hook);
     try {
       return wait.getAsInt();

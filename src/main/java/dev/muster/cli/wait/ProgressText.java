@@ -1,11 +1,11 @@
 package dev.muster.cli.wait;
 
-import java.util.Collections;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cli.output.KeyText;
 import dev.muster.cli.output.Terminal;
 import dev.muster.error.SuggestedCommand;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

@@ -66,12 +66,11 @@ public final class InstanceMapping {
     Map<EurekaField, String> derived =
         deriveFields(service, id, instance(info, metadata), ttlMillis);
     info.fields()
-        .forEach(
-            (field, value) -> {
-              if (!value.equals(derived.get(field))) {
-                metadata.put(field.metadataKey, value);
-              }
-            });
+        .forEach((field, value) -> {
+          if (!value.equals(derived.get(field))) {
+            metadata.put(field.metadataKey, value);
+          }
+        });
     info.dataCenter().forEach((name, value) -> metadata.put(DATA_CENTER_PREFIX + name, value));
     return instance(info, metadata);
   }
@@ -96,14 +95,13 @@ public final class InstanceMapping {
     Map<String, String> dataCenter = new TreeMap<>();
     instance
         .metadata()
-        .forEach(
-            (key, value) -> {
-              if (key.startsWith(DATA_CENTER_PREFIX)) {
-                dataCenter.put(key.substring(DATA_CENTER_PREFIX.length()), value);
-              } else if (!isReserved(key)) {
-                metadata.put(key, value);
-              }
-            });
+        .forEach((key, value) -> {
+          if (key.startsWith(DATA_CENTER_PREFIX)) {
+            dataCenter.put(key.substring(DATA_CENTER_PREFIX.length()), value);
+          } else if (!isReserved(key)) {
+            metadata.put(key, value);
+          }
+        });
     dataCenter.keySet().removeAll(Set.of("", InstanceInfo.TYPE_MARKER));
     if (instance.metadata().containsKey(SECURE_ADDED)) {
       metadata.remove("secure");

@@ -138,12 +138,11 @@ public record NacosFields(JsonNode json, String defaultNamespace) {
   /** Returns all fields that are not null. */
   public SortedMap<String, String> toMap() {
     SortedMap<String, String> map = new TreeMap<>();
-    json.forEachEntry(
-        (name, value) -> {
-          if (!value.isNull()) {
-            map.put(name, text(name));
-          }
-        });
+    json.forEachEntry((name, value) -> {
+      if (!value.isNull()) {
+        map.put(name, text(name));
+      }
+    });
     return map;
   }
 }

@@ -102,10 +102,9 @@ public final class NacosInstances {
 
   public static String weight(NacosFields fields) {
     return NacosMetadata.parseWeight(fields.text("weight", "1"))
-        .orElseThrow(
-            () ->
-                MusterException.invalidParameter(
-                    "weight", "must be a number from 0 to " + DiscoveryLimits.WEIGHT_MAX))
+        .orElseThrow(() ->
+            MusterException.invalidParameter(
+                "weight", "must be a number from 0 to " + DiscoveryLimits.WEIGHT_MAX))
         .toString();
   }
 
@@ -128,13 +127,12 @@ public final class NacosInstances {
             .ifPresent(registered -> metadata.put(key, registered));
       }
     }
-    override.forEach(
-        (key, value) -> {
-          String registered = metadata.put(key, value);
-          if (registered != null && !isReserved(key)) {
-            metadata.put(REGISTERED_PREFIX + key, registered);
-          }
-        });
+    override.forEach((key, value) -> {
+      String registered = metadata.put(key, value);
+      if (registered != null && !isReserved(key)) {
+        metadata.put(REGISTERED_PREFIX + key, registered);
+      }
+    });
     return withMetadata(current, metadata);
   }
 
@@ -217,20 +215,18 @@ public final class NacosInstances {
             .put("serviceName", service.groupedName());
     ObjectNode metadata = json.putObject("metadata");
     if (instance.ports().stream()
-        .anyMatch(
-            port ->
-                port.number() == instance.port()
-                    && (port.name().equals("https") || "https".equals(port.protocol())))) {
+        .anyMatch(port ->
+            port.number() == instance.port()
+                && (port.name().equals("https") || "https".equals(port.protocol())))) {
       metadata.put("secure", "true");
     }
     Optional.ofNullable(instance.zone()).ifPresent(zone -> metadata.put("zone", zone));
     Optional.ofNullable(instance.version()).ifPresent(version -> metadata.put("version", version));
-    stored.forEach(
-        (key, value) -> {
-          if (!isReserved(key)) {
-            metadata.put(key, value);
-          }
-        });
+    stored.forEach((key, value) -> {
+      if (!isReserved(key)) {
+        metadata.put(key, value);
+      }
+    });
     return json;
   }
 

@@ -30,8 +30,6 @@ public final class EnsembleConfig implements LeaderTask {
   private static final long POLL_MILLIS = 1_000;
 
   /** Elections use the cluster port, but ZooKeeper's parser requires two different ports. */
-  
-
   private static final Pattern LINE = Pattern.compile("server\\.(\\d{1,9})=(.+):0:[a-z]+\n");
 
   private final ReplicatedStore store;
@@ -98,8 +96,8 @@ public final class EnsembleConfig implements LeaderTask {
         lastId = Math.max(lastId, id);
         lines.put(
             id,
-            "server.%s=%s:0:%s\n".formatted(
-                id, address, member.role() == Role.VOTER ? "participant" : "observer"));
+            "server.%s=%s:0:%s\n"
+                .formatted(id, address, member.role() == Role.VOTER ? "participant" : "observer"));
       }
     }
     return String.join("", lines.values());

@@ -89,21 +89,19 @@ public final class ZnodeSessions {
       var setTimeout = new Command.SetTimeToLive(session.id(), session.timeoutMillis());
       held = held.thenCompose(reply -> store.submit(setTimeout));
     }
-    return held.thenCompose(
-        reply ->
-            reply instanceof Reply.Done done ? whenVisible(done.revision(), session) : expired);
+    return held.thenCompose(reply ->
+        reply instanceof Reply.Done done ? whenVisible(done.revision(), session) : expired);
   }
 
   /** Renews the session. Fails if it has ended or no leader confirms the renewal. */
   public CompletableFuture<Void> renew(ZnodeSession session) {
     return sessions
         .renew(session.id())
-        .thenAccept(
-            renewed -> {
-              if (!renewed) {
-                throw SessionErrors.noSession(SessionId.format(session.id()));
-              }
-            });
+        .thenAccept(renewed -> {
+          if (!renewed) {
+            throw SessionErrors.noSession(SessionId.format(session.id()));
+          }
+        });
   }
 
   /** Returns false if the session has ended or moved to another connection. */

@@ -27,12 +27,11 @@ record AffectedEntries(
           .filter(entry -> entry.mayBeAffectedBy(write))
           .forEach(entry -> found.put(entry.name(), entry));
     }
-    found.replaceAll(
-        (name, entry) ->
-            before
-                .entries()
-                .getOrDefault(name, entry)
-                .union(after.entries().getOrDefault(name, entry)));
+    found.replaceAll((name, entry) ->
+        before
+            .entries()
+            .getOrDefault(name, entry)
+            .union(after.entries().getOrDefault(name, entry)));
     Comparator<IndexedApplication> ownFirst =
         Comparator.comparing(
             entry -> entry.application().items().stream().noneMatch(change.items()::contains));

@@ -148,11 +148,8 @@ public final class ApplicationIndex {
     }
     return entry.requests().stream()
         .min(Comparator.comparing(request -> !request.profiles().equals(client.profiles())))
-        .map(
-            request ->
-                entry
-                    .withParents(request.withProfiles(client.profiles()))
-                    .withLabels(client.labels()))
+        .map(request ->
+            entry.withParents(request.withProfiles(client.profiles())).withLabels(client.labels()))
         .orElse(client);
   }
 

@@ -71,11 +71,9 @@ public record ApplicationNames(
   /** Returns the sorted items of each application that has any. */
   Map<String, List<String>> ownItems() {
     List<File> sorted = new ArrayList<>();
-    files.forEach(
-        (item, isData) ->
-            sorted.add(
-                new File(
-                    item, Objects.requireNonNull(LayerName.parse(layout.pathOf(item))), isData)));
+    files.forEach((item, isData) ->
+        sorted.add(
+            new File(item, Objects.requireNonNull(LayerName.parse(layout.pathOf(item))), isData)));
     // Unambiguous and short names come first, because they help to split the longer ones.
     sorted.sort(
         Comparator.comparingInt(file -> isAmbiguous(file.name) ? file.name.base().length() : 0));

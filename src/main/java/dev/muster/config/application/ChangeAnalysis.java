@@ -145,10 +145,8 @@ public final class ChangeAnalysis {
     return affected().isExhaustive()
         && !budget.hasRefused()
         && affected().entries().stream()
-            .allMatch(
-                entry ->
-                    entry.footprint() != null
-                        && (entry.requests().isEmpty() || !lacksReads(entry)));
+            .allMatch(entry ->
+                entry.footprint() != null && (entry.requests().isEmpty() || !lacksReads(entry)));
   }
 
   private boolean lacksReads(IndexedApplication entry) {

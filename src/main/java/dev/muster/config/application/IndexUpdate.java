@@ -69,12 +69,11 @@ final class IndexUpdate {
     itemsRevision = subtreeRevision(state.tree().find(NamespaceNodes.configs(namespace)));
     readsRevision = subtreeRevision(state.tree().find(ObservedRead.path(namespace)));
     children(NamespaceNodes.services(namespace))
-        .forEach(
-            (name, service) -> {
-              if (service.children().ceilingKey(NamespaceNodes.FIRST_INSTANCE_ID) != null) {
-                registered.add(name);
-              }
-            });
+        .forEach((name, service) -> {
+          if (service.children().ceilingKey(NamespaceNodes.FIRST_INSTANCE_ID) != null) {
+            registered.add(name);
+          }
+        });
   }
 
   /** Revisions reveal only later changes to the items, so the earlier data must not be newer. */
@@ -96,12 +95,11 @@ final class IndexUpdate {
     Footprint write = Footprint.ofItems(base == null ? List.of() : changed);
     Map<String, Node> reads = new HashMap<>();
     children(ObservedRead.path(namespace))
-        .forEach(
-            (segment, node) -> {
-              if (!node.children().isEmpty()) {
-                reads.put(Segments.decode(segment), node);
-              }
-            });
+        .forEach((segment, node) -> {
+          if (!node.children().isEmpty()) {
+            reads.put(Segments.decode(segment), node);
+          }
+        });
     PSortedMap<String, IndexedApplication> scanned = base == null ? TreePMap.empty() : base.scanned;
 
     // The defaults come first, because their profiles help to tell the other files apart.

@@ -101,10 +101,8 @@ public record ChangeTimeline(
     }
     ChangeRecord.newestFirst(state, namespace)
         .filter(node -> !ChangeRecord.hasReleases(node))
-        .filter(
-            node ->
-                isInRange(
-                    node.stat().createdRevision(), node.stat().createdMillis(), belowRevision))
+        .filter(node ->
+            isInRange(node.stat().createdRevision(), node.stat().createdMillis(), belowRevision))
         .map(this::aborted)
         .forEach(add);
     return new ListPage<>(
@@ -125,15 +123,12 @@ public record ChangeTimeline(
       Releases.newestFirst(state, namespace, item)
           .takeWhile(release -> newest.size() < limit || release.revision() >= newest.firstKey())
           .filter(release -> isInRange(release.revision(), release.millis(), belowRevision))
-          .forEach(
-              release -> {
-                newest
-                    .computeIfAbsent(release.revision(), first -> new TreeMap<>())
-                    .put(item, release);
-                if (newest.size() > limit) {
-                  newest.pollFirstEntry();
-                }
-              });
+          .forEach(release -> {
+            newest.computeIfAbsent(release.revision(), first -> new TreeMap<>()).put(item, release);
+            if (newest.size() > limit) {
+              newest.pollFirstEntry();
+            }
+          });
     }
     return newest;
   }

@@ -123,10 +123,8 @@ public final class CheckedPlan {
     Set<Path> ended =
         plan.endedRollouts().stream().map(ChangeRollout::path).collect(Collectors.toSet());
     return new BreakCheck(plan.state(), plan.namespace(), edits, plan.planner().secrets())
-        .run(
-            rollout ->
-                !ended.contains(rollout.path())
-                    && Collections.disjoint(items, rollout.itemNames()));
+        .run(rollout ->
+            !ended.contains(rollout.path()) && Collections.disjoint(items, rollout.itemNames()));
   }
 
   private static CheckedPlan refuseHarms(Plan plan, @Nullable Result analysis) {

@@ -23,9 +23,8 @@ public final class ConfigEvents {
     ItemNames labels =
         new ItemNames(
             items.all().stream()
-                .map(
-                    name ->
-                        isMixed && actions.get(name) == Action.DELETED ? name + " (deleted)" : name)
+                .map(name ->
+                    isMixed && actions.get(name) == Action.DELETED ? name + " (deleted)" : name)
                 .toList());
     String verb = isMixed ? "Changed" : verb(actions.values().iterator().next());
     return new Notification(

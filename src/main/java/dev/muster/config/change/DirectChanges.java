@@ -157,11 +157,10 @@ public class DirectChanges {
     return ParseExecutor.run(
             ParseExecutor.isLarge(content.data().length()),
             () -> Optional.ofNullable(ContentValidator.checkSyntax(item, content)).map(mask))
-        .thenCompose(
-            rejection ->
-                rejection.isPresent()
-                    ? CompletableFuture.completedFuture(rejection.get())
-                    : publish(namespace, item, edit, publication, precondition));
+        .thenCompose(rejection ->
+            rejection.isPresent()
+                ? CompletableFuture.completedFuture(rejection.get())
+                : publish(namespace, item, edit, publication, precondition));
   }
 
   /** Updates an item's metadata, preserving its content and its secret flag. */
@@ -184,20 +183,15 @@ public class DirectChanges {
       Precondition precondition) {
     return ParseExecutor.run(
             ParseExecutor.isLarge(patch.length), () -> Syntax.check(Format.JSON, patch))
-        .thenCompose(
-            problems ->
-                problems.isEmpty()
-                    ? publish(
-                        namespace,
-                        item,
-                        ItemEdits.patch(patch, document),
-                        publication,
-                        precondition)
-                    : CompletableFuture.completedFuture(
-                        new Rejected(
-                            ErrorCode.INVALID_JSON,
-                            "The patch is not valid JSON. " + problems.get(0),
-                            Map.of("problems", problems))));
+        .thenCompose(problems ->
+            problems.isEmpty()
+                ? publish(
+                    namespace, item, ItemEdits.patch(patch, document), publication, precondition)
+                : CompletableFuture.completedFuture(
+                    new Rejected(
+                        ErrorCode.INVALID_JSON,
+                        "The patch is not valid JSON. " + problems.get(0),
+                        Map.of("problems", problems))));
   }
 
   /** Sets one property of a properties, YAML or JSON document, preserving the rest of the text. */
@@ -301,11 +295,10 @@ public class DirectChanges {
                 : CheckedPlan.ifQuick(plan(state, changeSet)).map(DirectChanges::toWrite);
     Supplier<PlannedWrite> slow = () -> toWrite(CheckedPlan.forPublication(plan(state, changeSet)));
     return ParseExecutor.run(false, quick)
-        .thenCompose(
-            write ->
-                write
-                    .map(CompletableFuture::completedFuture)
-                    .orElseGet(() -> ParseExecutor.run(true, slow)));
+        .thenCompose(write ->
+            write
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> ParseExecutor.run(true, slow)));
   }
 
   private Plan plan(State state, ChangeSet changeSet) {

@@ -44,12 +44,11 @@ public final class PastStates {
   private Set<String> mixed(Map<String, Set<String>> changedReaders) {
     Map<String, Set<String>> items = PlanReaders.byApplication(changedReaders);
     PlanReaders.byApplication(PlanReaders.of(state, namespace, changedOthers()))
-        .forEach(
-            (application, others) -> {
-              if (items.containsKey(application)) {
-                items.get(application).addAll(others);
-              }
-            });
+        .forEach((application, others) -> {
+          if (items.containsKey(application)) {
+            items.get(application).addAll(others);
+          }
+        });
     items.values().removeIf(own -> lastEnd(own).isPresent());
     return items.keySet();
   }

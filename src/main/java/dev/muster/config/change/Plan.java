@@ -194,11 +194,10 @@ public final class Plan {
     }
     ChangeScope scope = ChangeScope.of(items, PlanReaders.of(this).readers());
     return all.stream()
-        .filter(
-            rollout ->
-                !Collections.disjoint(items, rollout.itemNames())
-                    || scope.stops(
-                        ChangeScope.of(rollout.itemNames(), PlanReaders.byItem(state, rollout))))
+        .filter(rollout ->
+            !Collections.disjoint(items, rollout.itemNames())
+                || scope.stops(
+                    ChangeScope.of(rollout.itemNames(), PlanReaders.byItem(state, rollout))))
         .toList();
   }
 
@@ -257,10 +256,9 @@ public final class Plan {
     boolean endsRollouts = endsRollouts();
     return withSteps(
         steps.stream()
-            .filter(
-                step ->
-                    step.action != Action.UNCHANGED
-                        || (endsRollouts && Rollouts.find(state, namespace(), step.item()) != null))
+            .filter(step ->
+                step.action != Action.UNCHANGED
+                    || (endsRollouts && Rollouts.find(state, namespace(), step.item()) != null))
             .map(Step::pinned)
             .toList());
   }

@@ -126,9 +126,8 @@ public final class PlanReaders {
   /** Inverts a map from items to their readers. */
   public static Map<String, Set<String>> byApplication(Map<String, Set<String>> readers) {
     Map<String, Set<String>> items = new TreeMap<>();
-    readers.forEach(
-        (item, names) ->
-            names.forEach(name -> items.computeIfAbsent(name, first -> new TreeSet<>()).add(item)));
+    readers.forEach((item, names) ->
+        names.forEach(name -> items.computeIfAbsent(name, first -> new TreeSet<>()).add(item)));
     return items;
   }
 

@@ -34,11 +34,10 @@ final class RenameLinks {
         candidates(step)
             .filter(name -> created.contains(name) && !oldNames.containsKey(name))
             .findFirst()
-            .ifPresent(
-                name -> {
-                  newNames.put(step.item(), name);
-                  oldNames.put(name, step.item());
-                });
+            .ifPresent(name -> {
+              newNames.put(step.item(), name);
+              oldNames.put(name, step.item());
+            });
       }
     }
   }

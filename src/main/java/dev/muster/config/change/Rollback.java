@@ -79,23 +79,22 @@ public final class Rollback {
               .formatted(revision));
     }
     List<ItemChange> changes = new ArrayList<>();
-    releases.forEach(
-        (item, release) -> {
-          Lineage lineage = Lineage.of(state, namespace, item);
-          Release later = lineage.changeAfter(release);
-          if (!lineage.includes(release)) {
-            return;
-          }
-          if (later != null) {
-            throw new Rejected(
-                    ErrorCode.BASE_MOVED,
-                    "Item '%s' has changed again in revision %d. Roll that back first, or roll back to revision %d."
-                        .formatted(item, later.revision(), revision - 1),
-                    Map.of("item", item))
-                .toException();
-          }
-          changes.add(before(item, release));
-        });
+    releases.forEach((item, release) -> {
+      Lineage lineage = Lineage.of(state, namespace, item);
+      Release later = lineage.changeAfter(release);
+      if (!lineage.includes(release)) {
+        return;
+      }
+      if (later != null) {
+        throw new Rejected(
+                ErrorCode.BASE_MOVED,
+                "Item '%s' has changed again in revision %d. Roll that back first, or roll back to revision %d."
+                    .formatted(item, later.revision(), revision - 1),
+                Map.of("item", item))
+            .toException();
+      }
+      changes.add(before(item, release));
+    });
     return changes;
   }
 
@@ -143,12 +142,11 @@ public final class Rollback {
               .formatted(point));
     }
     SortedSet<String> lost = new TreeSet<>(LostHistories.after(state, namespace, point));
-    changed.forEach(
-        (item, first) -> {
-          if (!first.isReachable) {
-            lost.add(item);
-          }
-        });
+    changed.forEach((item, first) -> {
+      if (!first.isReachable) {
+        lost.add(item);
+      }
+    });
     changed.keySet().removeAll(lost);
     if (application != null) {
       Map<String, Set<String>> readers = readers(changed, lost);
@@ -171,12 +169,11 @@ public final class Rollback {
               .formatted(lost.first(), point));
     }
     List<ItemChange> changes = new ArrayList<>();
-    changed.forEach(
-        (item, first) -> {
-          if (!isCurrent(item, Releases.find(state, namespace, item, first.release.number() - 1))) {
-            changes.add(before(item, first.release));
-          }
-        });
+    changed.forEach((item, first) -> {
+      if (!isCurrent(item, Releases.find(state, namespace, item, first.release.number() - 1))) {
+        changes.add(before(item, first.release));
+      }
+    });
     // A change to an application's items ends the rollouts of its own files anyway.
     if (application == null || changes.isEmpty()) {
       endRollouts(application, withShared, changes);
@@ -218,15 +215,14 @@ public final class Rollback {
   /** Returns the applications that read each item now, or once all are rolled back. */
   private Map<String, Set<String>> readers(Map<String, FirstChange> changed, Set<String> lost) {
     List<Preview.Edit> edits = new ArrayList<>();
-    changed.forEach(
-        (item, first) -> {
-          Release target = Releases.find(state, namespace, item, first.release.number() - 1);
-          if (target != null && !target.isDeletion()) {
-            edits.add(new Preview.Edit(item, target.itemContent(), target.metadata()));
-          } else if (Configs.find(state, namespace, item) != null) {
-            edits.add(new Preview.Edit(item, null));
-          }
-        });
+    changed.forEach((item, first) -> {
+      Release target = Releases.find(state, namespace, item, first.release.number() - 1);
+      if (target != null && !target.isDeletion()) {
+        edits.add(new Preview.Edit(item, target.itemContent(), target.metadata()));
+      } else if (Configs.find(state, namespace, item) != null) {
+        edits.add(new Preview.Edit(item, null));
+      }
+    });
     lost.forEach(item -> edits.add(PlanReaders.touched(state, namespace, item)));
     return ChangeAnalysis.of(state, namespace, edits).readers();
   }
@@ -242,12 +238,11 @@ public final class Rollback {
     return Releases.newestFirst(state, namespace, item)
         .takeWhile(point::precedes)
         .reduce((newer, older) -> older)
-        .map(
-            first ->
-                new FirstChange(
-                    first,
-                    first.number() == 1
-                        || Releases.find(state, namespace, item, first.number() - 1) != null))
+        .map(first ->
+            new FirstChange(
+                first,
+                first.number() == 1
+                    || Releases.find(state, namespace, item, first.number() - 1) != null))
         .orElse(null);
   }
 

@@ -51,15 +51,14 @@ public final class RollbackHarms {
     Set<String> others = new TreeSet<>();
     PlanReaders.of(plan)
         .readers()
-        .forEach(
-            (item, readers) -> {
-              for (String reader : readers) {
-                if (!reader.equals(application) && !reader.equals(LayerName.DEFAULTS)) {
-                  items.add(item);
-                  others.add(reader);
-                }
-              }
-            });
+        .forEach((item, readers) -> {
+          for (String reader : readers) {
+            if (!reader.equals(application) && !reader.equals(LayerName.DEFAULTS)) {
+              items.add(item);
+              others.add(reader);
+            }
+          }
+        });
     String summary =
         "The rollback would change {items} for {applications} too. To roll back only the"
             + " application's own files, add shared=false (--no-shared).";

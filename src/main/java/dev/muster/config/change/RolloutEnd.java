@@ -137,13 +137,11 @@ public final class RolloutEnd {
     // Before a halt, only a failed start is suspicious enough.
     roster
         .retests()
-        .forEach(
-            (cohort, retest) -> {
-              if (retest.awaitsResult()
-                  && (isHalted || retest.cause() == Retest.Cause.NOT_STARTED)) {
-                applications.add(cohort.application());
-              }
-            });
+        .forEach((cohort, retest) -> {
+          if (retest.awaitsResult() && (isHalted || retest.cause() == Retest.Cause.NOT_STARTED)) {
+            applications.add(cohort.application());
+          }
+        });
     // A halt at the first failure leaves no retest, so look at the canaries that had to start.
 
     Predicate<String> isSuspect =
@@ -154,13 +152,12 @@ public final class RolloutEnd {
                     .has(new RolloutCondition(RolloutCondition.Type.REJECTED_BY, client));
     roster
         .canaries()
-        .forEach(
-            (client, entry) -> {
-              Cohort cohort = entry.startedIn();
-              if (cohort != null && isHalted && isSuspect.test(client)) {
-                applications.add(cohort.application());
-              }
-            });
+        .forEach((client, entry) -> {
+          Cohort cohort = entry.startedIn();
+          if (cohort != null && isHalted && isSuspect.test(client)) {
+            applications.add(cohort.application());
+          }
+        });
     return List.copyOf(applications);
   }
 

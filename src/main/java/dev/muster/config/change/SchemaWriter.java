@@ -105,15 +105,14 @@ public class SchemaWriter {
     Path path = Schemas.path(namespace, target);
     Configs.path(namespace, target); // Rejects an invalid item or folder name.
     return ParseExecutor.run(true, () -> SchemaCheck.compile(json.array()))
-        .thenCompose(
-            check -> {
-              ExistingItems existing =
-                  new ExistingItems(namespace, target, scope, check, allowViolations);
-              return PlanWriter.runOnWorker(
-                  store,
-                  ConfigLimits.EDIT_ATTEMPTS_MAX,
-                  state -> put(state, namespace, path, schema, existing, precondition));
-            })
+        .thenCompose(check -> {
+          ExistingItems existing =
+              new ExistingItems(namespace, target, scope, check, allowViolations);
+          return PlanWriter.runOnWorker(
+              store,
+              ConfigLimits.EDIT_ATTEMPTS_MAX,
+              state -> put(state, namespace, path, schema, existing, precondition));
+        })
         .exceptionally(SchemaWriter::toRejection);
   }
 

@@ -117,11 +117,10 @@ public class SecretPast implements PendingEncryption {
     addReleases(state, namespace, item, Long.MAX_VALUE, copies);
     addRequested(state, namespace, item, Long.MAX_VALUE, copies);
     FormerNames.of(state, namespace, item)
-        .forEach(
-            (name, renamed) -> {
-              addReleases(state, namespace, name, renamed, copies);
-              addRequested(state, namespace, name, renamed, copies);
-            });
+        .forEach((name, renamed) -> {
+          addReleases(state, namespace, name, renamed, copies);
+          addRequested(state, namespace, name, renamed, copies);
+        });
     return copies.stream()
         .filter(copy -> isPlain(copy.node))
         .map(copy -> encrypt(state, namespace, copy));
@@ -136,12 +135,11 @@ public class SecretPast implements PendingEncryption {
     state
         .tree()
         .children(history)
-        .forEach(
-            (release, node) -> {
-              if (node.stat().createdRevision() < beforeRevision) {
-                copies.add(new Copy(name, history.child(release), node));
-              }
-            });
+        .forEach((release, node) -> {
+          if (node.stat().createdRevision() < beforeRevision) {
+            copies.add(new Copy(name, history.child(release), node));
+          }
+        });
   }
 
   private static void addRequested(
@@ -150,21 +148,18 @@ public class SecretPast implements PendingEncryption {
     state
         .tree()
         .children(requests)
-        .forEach(
-            (number, request) -> {
-              // A rename deletes the item, and has its content under the new name.
-              Renaming renaming =
-                  request.child(Segments.encode(item)) == null
-                      ? null
-                      : ChangeRequest.read(number, request).origin().renaming();
-              String name =
-                  renaming != null && renaming.moves(item) ? renaming.newName(item) : item;
-              Node node = request.child(Segments.encode(name));
-              if (node != null && request.stat().createdRevision() < beforeRevision) {
-                copies.add(
-                    new Copy(name, requests.child(number).child(Segments.encode(name)), node));
-              }
-            });
+        .forEach((number, request) -> {
+          // A rename deletes the item, and has its content under the new name.
+          Renaming renaming =
+              request.child(Segments.encode(item)) == null
+                  ? null
+                  : ChangeRequest.read(number, request).origin().renaming();
+          String name = renaming != null && renaming.moves(item) ? renaming.newName(item) : item;
+          Node node = request.child(Segments.encode(name));
+          if (node != null && request.stat().createdRevision() < beforeRevision) {
+            copies.add(new Copy(name, requests.child(number).child(Segments.encode(name)), node));
+          }
+        });
   }
 
   /** A content that fills its node leaves no room for the encryption, and is only hidden. */

@@ -75,14 +75,13 @@ final class Lockouts {
     return edits.stream()
         .filter(Preview.Edit::writesSecret)
         .map(Preview.Edit::item)
-        .anyMatch(
-            item -> {
-              Node node = Configs.find(state, namespace, item);
-              return node != null
-                  && !Content.of(node).isEncrypted()
-                  && now.allowsOnItem(caller, Verb.READ, item)
-                  && !now.allowsOnItem(caller, Verb.REVEAL, item);
-            });
+        .anyMatch(item -> {
+          Node node = Configs.find(state, namespace, item);
+          return node != null
+              && !Content.of(node).isEncrypted()
+              && now.allowsOnItem(caller, Verb.READ, item)
+              && !now.allowsOnItem(caller, Verb.REVEAL, item);
+        });
   }
 
   private HarmFinding finding(String application, String cause) {

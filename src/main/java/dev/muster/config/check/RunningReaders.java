@@ -14,11 +14,10 @@ public final class RunningReaders {
   /** Adds them to each finding that names no application yet. */
   public static List<HarmFinding> addTo(List<HarmFinding> findings, State state, String namespace) {
     return findings.stream()
-        .map(
-            finding ->
-                finding.applications().isEmpty()
-                    ? finding.withReaders(of(state, namespace, finding.items()))
-                    : finding)
+        .map(finding ->
+            finding.applications().isEmpty()
+                ? finding.withReaders(of(state, namespace, finding.items()))
+                : finding)
         .toList();
   }
 

@@ -225,9 +225,8 @@ public final class Deliveries {
     return own.children().isEmpty()
         ? ParsedPage.of(own).records().stream()
         : own.children().entrySet().stream()
-            .flatMap(
-                child ->
-                    onlyIn(child.getValue(), other == null ? null : other.child(child.getKey())));
+            .flatMap(child ->
+                onlyIn(child.getValue(), other == null ? null : other.child(child.getKey())));
   }
 
   /** Returns the records of one revision, sorted by client name. */
@@ -263,9 +262,8 @@ public final class Deliveries {
       State state, String namespace, String item, long revision) {
     List<ParsedPage> pages = pages(state, namespace, item, revision);
     return latestPerClient(pages, revision, ParsedPage::failures).stream()
-        .flatMap(
-            failed ->
-                latestPerClient(pages, revision, page -> page.recordsOf(failed.client)).stream())
+        .flatMap(failed ->
+            latestPerClient(pages, revision, page -> page.recordsOf(failed.client)).stream())
         .filter(record -> record.result == Result.FAILED)
         .toList();
   }
@@ -377,24 +375,21 @@ public final class Deliveries {
       state
           .tree()
           .children(path)
-          .forEach(
-              (node, pages) ->
-                  pages
-                      .children()
-                      .forEach(
-                          (name, page) -> {
-                            if (ParsedPage.mayHave(page, Result.FAILED)) {
-                              List<DeliveryRecord> records = ParsedPage.of(page).records();
-                              List<DeliveryRecord> redacted =
-                                  records.stream().map(DeliveryRecord::redacted).toList();
-                              if (!redacted.equals(records)) {
-                                changes.add(
-                                    new Change.SetData(
-                                        path.child(node).child(name),
-                                        Bytes.utf8(encode(redacted))));
-                              }
-                            }
-                          }));
+          .forEach((node, pages) ->
+              pages
+                  .children()
+                  .forEach((name, page) -> {
+                    if (ParsedPage.mayHave(page, Result.FAILED)) {
+                      List<DeliveryRecord> records = ParsedPage.of(page).records();
+                      List<DeliveryRecord> redacted =
+                          records.stream().map(DeliveryRecord::redacted).toList();
+                      if (!redacted.equals(records)) {
+                        changes.add(
+                            new Change.SetData(
+                                path.child(node).child(name), Bytes.utf8(encode(redacted))));
+                      }
+                    }
+                  }));
     }
     return changes;
   }
@@ -419,17 +414,15 @@ public final class Deliveries {
     Map<String, LinkedHashMap<Long, DeliveryRecord>> byClient = new HashMap<>();
     records.stream()
         .sorted(Comparator.comparingLong(DeliveryRecord::millis))
-        .forEach(
-            record ->
-                add(record, byClient.computeIfAbsent(record.client, any -> new LinkedHashMap<>())));
+        .forEach(record ->
+            add(record, byClient.computeIfAbsent(record.client, any -> new LinkedHashMap<>())));
     List<Recipient> recipients = new ArrayList<>();
-    byClient.forEach(
-        (client, byRevision) -> {
-          List<DeliveryRecord> newest = new ArrayList<>(byRevision.values());
-          Collections.reverse(newest);
-          int retained = Math.min(newest.size(), ConfigLimits.DELIVERIES_PER_CLIENT_MAX);
-          recipients.add(new Recipient(client, List.copyOf(newest.subList(0, retained))));
-        });
+    byClient.forEach((client, byRevision) -> {
+      List<DeliveryRecord> newest = new ArrayList<>(byRevision.values());
+      Collections.reverse(newest);
+      int retained = Math.min(newest.size(), ConfigLimits.DELIVERIES_PER_CLIENT_MAX);
+      recipients.add(new Recipient(client, List.copyOf(newest.subList(0, retained))));
+    });
     recipients.sort(Comparator.comparing(Recipient::client));
     return recipients;
   }

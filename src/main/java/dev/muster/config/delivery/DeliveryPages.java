@@ -190,13 +190,12 @@ final class DeliveryPages {
     Set<DeliveryRecord> evicted =
         select.apply(byPage.values().stream().flatMap(List::stream).toList());
     List<Compaction> compactions = new ArrayList<>();
-    byPage.forEach(
-        (name, all) -> {
-          List<DeliveryRecord> retained = all.stream().filter(not(evicted::contains)).toList();
-          if (retained.size() < all.size()) {
-            compactions.add(new Compaction(name, retained, all.size() - retained.size()));
-          }
-        });
+    byPage.forEach((name, all) -> {
+      List<DeliveryRecord> retained = all.stream().filter(not(evicted::contains)).toList();
+      if (retained.size() < all.size()) {
+        compactions.add(new Compaction(name, retained, all.size() - retained.size()));
+      }
+    });
     compactions.sort(Comparator.comparingInt(Compaction::evictedCount).reversed());
     List<Change> changes = new ArrayList<>();
     long rewritten = 0;

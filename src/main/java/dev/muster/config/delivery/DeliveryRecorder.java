@@ -279,14 +279,13 @@ public final class DeliveryRecorder implements AutoCloseable {
     // The node that served the revision may be ahead of this one.
     return store
         .linearizable()
-        .thenCompose(
-            latest -> {
-              WriteResult rejection =
-                  Deliveries.checkRevision(latest, item.namespace, item.name, revision);
-              return rejection == null
-                  ? enqueueReport(item, report)
-                  : CompletableFuture.completedFuture(rejection);
-            });
+        .thenCompose(latest -> {
+          WriteResult rejection =
+              Deliveries.checkRevision(latest, item.namespace, item.name, revision);
+          return rejection == null
+              ? enqueueReport(item, report)
+              : CompletableFuture.completedFuture(rejection);
+        });
   }
 
   private CompletableFuture<WriteResult> enqueueReport(Item item, DeliveryRecord report) {
@@ -395,10 +394,8 @@ public final class DeliveryRecorder implements AutoCloseable {
     Set<DeliveryRecord> dropped = ConcurrentHashMap.newKeySet();
     var _ =
         CompletableFuture.completedFuture(entries)
-            .thenCompose(
-                batch ->
-                    new RetryLoop(PlanWriter.ATTEMPTS_MAX)
-                        .run(() -> tryWrite(item, batch, dropped)))
+            .thenCompose(batch ->
+                new RetryLoop(PlanWriter.ATTEMPTS_MAX).run(() -> tryWrite(item, batch, dropped)))
             .thenCompose(result -> handleFailures(item, entries).handle((done, ignored) -> result))
             .whenComplete((result, failure) -> onWritten(item, entries, dropped, result, failure));
   }
@@ -407,9 +404,8 @@ public final class DeliveryRecorder implements AutoCloseable {
   private CompletableFuture<Attempt<WriteResult>> tryWrite(
       Item item, List<PendingRecord> batch, Set<DeliveryRecord> dropped) {
     return PlanWriter.run(store, state -> planWrite(state, item, batch, dropped))
-        .thenApply(
-            result ->
-                result instanceof WriteResult.Deleted ? Attempt.retry() : Attempt.done(result));
+        .thenApply(result ->
+            result instanceof WriteResult.Deleted ? Attempt.retry() : Attempt.done(result));
   }
 
   private CompletableFuture<?> handleFailures(Item item, List<PendingRecord> written) {

@@ -32,9 +32,8 @@ final class ParsedPage {
           .executor(Runnable::run)
           .weakKeys()
           .maximumWeight(Heap.DELIVERY_CACHE_BYTES)
-          .weigher(
-              (Node page, ParsedPage parsed) ->
-                  (int) page.subtreeBytes() + parsed.size() * RECORD_BYTES)
+          .weigher((Node page, ParsedPage parsed) ->
+              (int) page.subtreeBytes() + parsed.size() * RECORD_BYTES)
           .build(ParsedPage::new);
 
   private static final NodeCache<Set<Result>> MENTIONED =

@@ -1,6 +1,5 @@
 package dev.muster.config.effective;
 
-import java.util.Objects;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.EffectiveLimits;
@@ -24,6 +23,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -136,23 +136,22 @@ public final class KeySearch {
   /** Returns the keys with a prefix in sorted order, starting after the given key. */
   public Page page(String prefix, String after, int limit) {
     SortedMap<String, List<String>> found = new TreeMap<>();
-    forEachItem(
-        item -> {
-          Set<String> keys = new LinkedHashSet<>();
-          item.parsed.forEach((key, property) -> keys.add(key));
-          for (String key : keys) {
-            if (key.startsWith(prefix) && key.compareTo(after) > 0) {
-              List<String> names = found.computeIfAbsent(key, name -> new ArrayList<>());
-              if (tryReserve(names, item.name.length())) {
-                names.add(item.name);
-              }
-              if (found.size() > limit + 1) {
-                List<String> dropped = Objects.requireNonNull(found.pollLastEntry()).getValue();
-                resultChars -= dropped.stream().mapToLong(String::length).sum();
-              }
-            }
+    forEachItem(item -> {
+      Set<String> keys = new LinkedHashSet<>();
+      item.parsed.forEach((key, property) -> keys.add(key));
+      for (String key : keys) {
+        if (key.startsWith(prefix) && key.compareTo(after) > 0) {
+          List<String> names = found.computeIfAbsent(key, name -> new ArrayList<>());
+          if (tryReserve(names, item.name.length())) {
+            names.add(item.name);
           }
-        });
+          if (found.size() > limit + 1) {
+            List<String> dropped = Objects.requireNonNull(found.pollLastEntry()).getValue();
+            resultChars -= dropped.stream().mapToLong(String::length).sum();
+          }
+        }
+      }
+    });
     List<Key> keys = new ArrayList<>();
     found.forEach((key, names) -> keys.add(new Key(key, List.copyOf(names))));
     boolean more = keys.size() > limit;
@@ -167,24 +166,22 @@ public final class KeySearch {
   public Uses uses(String key, Function<Set<String>, List<ClientSpec>> readers) {
     List<Place> definitions = new ArrayList<>();
     List<User> references = new ArrayList<>();
-    forEachItem(
-        item ->
-            item.parsed.forEach(
-                (defined, property) -> {
-                  long chars = length(property) + item.name.length();
-                  if ((defined.equals(key) || property.key().equals(key))
-                      && tryReserve(definitions, chars)) {
-                    definitions.add(
-                        new Place(
-                            item.name,
-                            property.line(),
-                            property.value(),
-                            item.node.stat().modifiedRevision()));
-                  }
-                  if (keys(property).contains(key) && tryReserve(references, chars)) {
-                    references.add(new User(defined, item.name, property.line(), property.value()));
-                  }
-                }));
+    forEachItem(item ->
+        item.parsed.forEach((defined, property) -> {
+          long chars = length(property) + item.name.length();
+          if ((defined.equals(key) || property.key().equals(key))
+              && tryReserve(definitions, chars)) {
+            definitions.add(
+                new Place(
+                    item.name,
+                    property.line(),
+                    property.value(),
+                    item.node.stat().modifiedRevision()));
+          }
+          if (keys(property).contains(key) && tryReserve(references, chars)) {
+            references.add(new User(defined, item.name, property.line(), property.value()));
+          }
+        }));
     Set<String> items = new HashSet<>();
     definitions.forEach(place -> items.add(place.item));
     references.forEach(user -> items.add(user.item));
@@ -306,12 +303,10 @@ public final class KeySearch {
     Map<String, List<String>> users = new HashMap<>();
     effective
         .properties()
-        .forEach(
-            (user, setting) ->
-                setting
-                    .references()
-                    .forEach(
-                        used -> users.computeIfAbsent(used, name -> new ArrayList<>()).add(user)));
+        .forEach((user, setting) ->
+            setting
+                .references()
+                .forEach(used -> users.computeIfAbsent(used, name -> new ArrayList<>()).add(user)));
     Set<String> found = new LinkedHashSet<>();
     Deque<String> next = new ArrayDeque<>(List.of(key));
     while (!next.isEmpty() && found.size() < EffectiveLimits.KEYS_LOCATIONS_MAX) {

@@ -47,10 +47,9 @@ public enum Harm {
     return Stream.of(values())
         .filter(harm -> harm.text().equalsIgnoreCase(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                MusterException.invalidParameter(
-                    "allow", "must name each harm, from " + join(List.of(values()))));
+        .orElseThrow(() ->
+            MusterException.invalidParameter(
+                "allow", "must name each harm, from " + join(List.of(values()))));
   }
 
   /** Returns the list that {@link #parse} reads. */

@@ -78,12 +78,11 @@ public final class Refusal {
     String summary =
         Pattern.compile("\\{(items|applications)}")
             .matcher(finding.summary())
-            .replaceAll(
-                placeholder ->
-                    Matcher.quoteReplacement(
-                        placeholder.group(1).equals("items")
-                            ? names(finding.items(), any -> true)
-                            : names(finding.applications(), reader::showsApplication)));
+            .replaceAll(placeholder ->
+                Matcher.quoteReplacement(
+                    placeholder.group(1).equals("items")
+                        ? names(finding.items(), any -> true)
+                        : names(finding.applications(), reader::showsApplication)));
     return finding.showsCause().test(reader) ? summary + " " + finding.cause() : summary;
   }
 

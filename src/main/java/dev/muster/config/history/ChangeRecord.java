@@ -136,11 +136,10 @@ public record ChangeRecord(
     }
     Map<String, ItemDiff> kept = diffs == null ? null : new TreeMap<>(diffs);
     if (kept != null) {
-      kept.replaceAll(
-          (item, diff) ->
-              quoted.contains(item) && diff.unified() != null
-                  ? ItemDiff.missing(ItemDiff.Gap.NOT_RETAINED)
-                  : diff);
+      kept.replaceAll((item, diff) ->
+          quoted.contains(item) && diff.unified() != null
+              ? ItemDiff.missing(ItemDiff.Gap.NOT_RETAINED)
+              : diff);
     }
     return new ChangeRecord(
         origin, publication, request, items, canary.withoutQuotes(quoted), kept);

@@ -59,20 +59,18 @@ public final class EvictingStore extends ForwardingStore {
     return space
         .thenCompose(ready -> publish(transaction, ATTEMPTS_MAX))
         .thenApply(this::withAdvice)
-        .whenComplete(
-            (applied, failure) -> {
-              var _ = eviction.run(publishingBytes.addAndGet(-growth), false);
-            });
+        .whenComplete((applied, failure) -> {
+          var _ = eviction.run(publishingBytes.addAndGet(-growth), false);
+        });
   }
 
   private CompletableFuture<Applied> submitAndEvict(Command.Transact transaction) {
     return super.propose(transaction, WhenFull.REJECT)
-        .thenApply(
-            applied -> {
-              boolean full = isOverBudget(applied);
-              var _ = eviction.run(full ? growthBytes(transaction) : 0, full);
-              return applied;
-            });
+        .thenApply(applied -> {
+          boolean full = isOverBudget(applied);
+          var _ = eviction.run(full ? growthBytes(transaction) : 0, full);
+          return applied;
+        });
   }
 
   /**
@@ -81,19 +79,17 @@ public final class EvictingStore extends ForwardingStore {
   private CompletableFuture<Applied> publish(Command.Transact transaction, int attempts) {
     long revision = HistoryEviction.lastHistoryRevision(local());
     return super.propose(transaction, WhenFull.REJECT)
-        .thenCompose(
-            applied -> {
-              if (!isOverBudget(applied) || attempts == 1) {
-                return CompletableFuture.completedFuture(applied);
-              }
-              return eviction
-                  .run(publishingBytes.get(), true)
-                  .thenCompose(
-                      evicted ->
-                          HistoryEviction.lastHistoryRevision(local()) == revision
-                              ? CompletableFuture.completedFuture(applied)
-                              : publish(transaction, attempts - 1));
-            });
+        .thenCompose(applied -> {
+          if (!isOverBudget(applied) || attempts == 1) {
+            return CompletableFuture.completedFuture(applied);
+          }
+          return eviction
+              .run(publishingBytes.get(), true)
+              .thenCompose(evicted ->
+                  HistoryEviction.lastHistoryRevision(local()) == revision
+                      ? CompletableFuture.completedFuture(applied)
+                      : publish(transaction, attempts - 1));
+        });
   }
 
   /** Tells a writer whom the budget has rejected how to free the space of deleted items. */

@@ -31,12 +31,11 @@ public final class FormerNames {
   public static SortedMap<String, Long> of(State state, String namespace, String item) {
     SortedMap<String, Long> names = new TreeMap<>();
     lastReleases(state, namespace, item)
-        .forEach(
-            (name, last) ->
-                Releases.newestFirst(state, namespace, name)
-                    .takeWhile(release -> release.revision() > last)
-                    .reduce((newer, older) -> older)
-                    .ifPresent(rename -> names.put(name, rename.revision())));
+        .forEach((name, last) ->
+            Releases.newestFirst(state, namespace, name)
+                .takeWhile(release -> release.revision() > last)
+                .reduce((newer, older) -> older)
+                .ifPresent(rename -> names.put(name, rename.revision())));
     return names;
   }
 
@@ -62,12 +61,11 @@ public final class FormerNames {
     if (history != null) {
       history
           .attributes()
-          .forEach(
-              (attribute, revision) -> {
-                if (attribute.startsWith(PREFIX)) {
-                  names.put(attribute.substring(PREFIX.length()), Long.valueOf(revision));
-                }
-              });
+          .forEach((attribute, revision) -> {
+            if (attribute.startsWith(PREFIX)) {
+              names.put(attribute.substring(PREFIX.length()), Long.valueOf(revision));
+            }
+          });
     }
     names
         .entrySet()

@@ -98,11 +98,10 @@ final class HistoryEviction {
       round =
           CompletableFuture.supplyAsync(() -> plan(incomingBytes), executor)
               .thenCompose(commands -> submit(commands, 0))
-              .exceptionally(
-                  failure -> {
-                    LOG.warnf("Failed to evict history; the next write retries: %s", failure);
-                    return null;
-                  });
+              .exceptionally(failure -> {
+                LOG.warnf("Failed to evict history; the next write retries: %s", failure);
+                return null;
+              });
     }
     return round;
   }

@@ -238,8 +238,7 @@ public final class HistoryReaper implements LeaderTask {
   private void propose(Path path, Command command) {
     inFlight.add(path);
     LeaderTerm proposedIn = leaderTerm;
-    var _ =
-        store.submit(command).whenComplete((reply, failure) -> onCompleted(proposedIn, path));
+    var _ = store.submit(command).whenComplete((reply, failure) -> onCompleted(proposedIn, path));
   }
 
   private synchronized void onCompleted(LeaderTerm proposedIn, Path path) {

@@ -212,9 +212,8 @@ public final class Releases {
   public static SortedMap<String, Release> createdBy(State state, String namespace, long revision) {
     SortedMap<String, Release> releases = new TreeMap<>();
     changedAfter(state, namespace, revision - 1)
-        .forEach(
-            item ->
-                releases.compute(item, (key, none) -> createdBy(state, namespace, item, revision)));
+        .forEach(item ->
+            releases.compute(item, (key, none) -> createdBy(state, namespace, item, revision)));
     return releases;
   }
 
@@ -251,11 +250,10 @@ public final class Releases {
   /** Returns the items that have had a rollback after a revision. */
   public static Stream<String> rolledBackAfter(State state, String namespace, long revision) {
     return changedAfter(state, namespace, revision)
-        .filter(
-            item ->
-                newestFirst(state, namespace, item)
-                    .takeWhile(release -> release.revision() > revision)
-                    .anyMatch(Release::isRollback));
+        .filter(item ->
+            newestFirst(state, namespace, item)
+                .takeWhile(release -> release.revision() > revision)
+                .anyMatch(Release::isRollback));
   }
 
   /** Returns the retained releases of an item. */

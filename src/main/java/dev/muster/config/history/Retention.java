@@ -1,6 +1,5 @@
 package dev.muster.config.history;
 
-import java.util.Collections;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.NamespaceAttributes;
 import dev.muster.store.core.Limits;
@@ -8,6 +7,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;

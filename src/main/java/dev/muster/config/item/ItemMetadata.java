@@ -124,12 +124,11 @@ public record ItemMetadata(
       return NONE; // Most items have only a content type.
     }
     SortedMap<String, String> labels = new TreeMap<>();
-    attributes.forEach(
-        (name, value) -> {
-          if (name.startsWith(LABEL)) {
-            labels.put(name.substring(LABEL.length()), value);
-          }
-        });
+    attributes.forEach((name, value) -> {
+      if (name.startsWith(LABEL)) {
+        labels.put(name.substring(LABEL.length()), value);
+      }
+    });
     return new ItemMetadata(
         attributes.getOrDefault(OWNER, ""),
         attributes.getOrDefault(DESCRIPTION, ""),

@@ -36,11 +36,10 @@ public final class LabelFeed implements ChangeFeed {
   public CompletableFuture<Changes> changes(long after) {
     CompletableFuture<Changes> next = (isLabel(store.local()) ? label : items).changes(after);
     CompletableFuture<Changes> result =
-        next.thenApply(
-            changes -> {
-              State state = store.local();
-              return isLabel(state) ? new Changes.Compacted(state.revision()) : changes;
-            });
+        next.thenApply(changes -> {
+          State state = store.local();
+          return isLabel(state) ? new Changes.Compacted(state.revision()) : changes;
+        });
     var _ = result.whenComplete((changes, failure) -> next.cancel(false));
     return result;
   }

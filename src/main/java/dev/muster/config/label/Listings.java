@@ -41,11 +41,10 @@ public final class Listings {
       files.forEach((name, id) -> lines.append(id).append(' ').append(name).append('\n'));
     } else {
       Map<Character, SortedMap<String, String>> parts = new TreeMap<>();
-      files.forEach(
-          (name, id) -> {
-            char digit = Sha256.hex(Bytes.utf8(name).array()).charAt(depth);
-            parts.computeIfAbsent(digit, first -> new TreeMap<>()).put(name, id);
-          });
+      files.forEach((name, id) -> {
+        char digit = Sha256.hex(Bytes.utf8(name).array()).charAt(depth);
+        parts.computeIfAbsent(digit, first -> new TreeMap<>()).put(name, id);
+      });
       parts.values().forEach(part -> lines.append(build(part, depth + 1, store)).append('\n'));
     }
     return store.apply(Bytes.utf8(lines.toString()));

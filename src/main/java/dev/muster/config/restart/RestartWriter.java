@@ -65,10 +65,9 @@ public final class RestartWriter {
       changes.add(new Change.Require(restarts.unchanged(restarts.pausePath())));
       restarts
           .records(application)
-          .forEach(
-              each ->
-                  changes.add(
-                      new Change.Require(restarts.unchanged(restarts.recordPath(each.cohort())))));
+          .forEach(each ->
+              changes.add(
+                  new Change.Require(restarts.unchanged(restarts.recordPath(each.cohort())))));
     }
     long nowMillis = store.clock().millis();
     var next = new Consent.Stored(consent, known != null, consent.ready(), nowMillis);
@@ -137,12 +136,9 @@ public final class RestartWriter {
 
   private <T> CompletableFuture<T> run(
       String namespace, boolean isLinearizable, Function<Restarts, Planned<T>> planner) {
-    return LOOP.run(
-        () ->
-            (isLinearizable
-                    ? store.linearizable()
-                    : CompletableFuture.completedFuture(store.local()))
-                .thenCompose(state -> submit(planner.apply(new Restarts(state, namespace)))));
+    return LOOP.run(() ->
+        (isLinearizable ? store.linearizable() : CompletableFuture.completedFuture(store.local()))
+            .thenCompose(state -> submit(planner.apply(new Restarts(state, namespace)))));
   }
 
   private <T> CompletableFuture<Attempt<T>> submit(Planned<T> planned) {
@@ -150,15 +146,12 @@ public final class RestartWriter {
         ? CompletableFuture.completedFuture(Attempt.done(planned.result))
         : store
             .submit(new Command.Transact(List.of(), planned.changes))
-            .thenApply(
-                reply -> {
-                  if (reply instanceof Reply.Rejected rejected
-                      && rejected.reason() == RejectionReason.DATA_BUDGET) {
-                    throw new MusterException(ErrorCode.DATA_BUDGET_EXCEEDED, rejected.detail());
-                  }
-                  return reply instanceof Reply.Done
-                      ? Attempt.done(planned.result)
-                      : Attempt.retry();
-                });
+            .thenApply(reply -> {
+              if (reply instanceof Reply.Rejected rejected
+                  && rejected.reason() == RejectionReason.DATA_BUDGET) {
+                throw new MusterException(ErrorCode.DATA_BUDGET_EXCEEDED, rejected.detail());
+              }
+              return reply instanceof Reply.Done ? Attempt.done(planned.result) : Attempt.retry();
+            });
   }
 }

@@ -173,11 +173,10 @@ public record Restarts(State state, String namespace) {
         .stream()
         .filter(group -> group.size() == 1)
         .map(group -> group.get(0))
-        .filter(
-            only -> {
-              Consent.Stored stored = consent(application, only.client());
-              return stored != null && stored.consent().single();
-            });
+        .filter(only -> {
+          Consent.Stored stored = consent(application, only.client());
+          return stored != null && stored.consent().single();
+        });
   }
 
   private Optional<List<String>> profiles(ClientProcess process) {

@@ -235,14 +235,13 @@ public record ChangeRequest(
     PSortedMap<String, String> attributes = node.attributes();
     SortedMap<String, Long> approvals = new TreeMap<>();
     SortedSet<String> editors = new TreeSet<>();
-    attributes.forEach(
-        (key, value) -> {
-          if (key.startsWith(APPROVAL)) {
-            approvals.put(key.substring(APPROVAL.length()), Long.valueOf(value));
-          } else if (key.startsWith(EDITOR_PREFIX)) {
-            editors.add(key.substring(EDITOR_PREFIX.length()));
-          }
-        });
+    attributes.forEach((key, value) -> {
+      if (key.startsWith(APPROVAL)) {
+        approvals.put(key.substring(APPROVAL.length()), Long.valueOf(value));
+      } else if (key.startsWith(EDITOR_PREFIX)) {
+        editors.add(key.substring(EDITOR_PREFIX.length()));
+      }
+    });
     String stored = attributes.containsKey(REJECTED) ? REJECTED : attributes.get(RESOLUTION);
     return new ChangeRequest(
         Long.parseLong(name.substring(PREFIX.length())),

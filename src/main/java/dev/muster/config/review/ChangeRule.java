@@ -1,6 +1,5 @@
 package dev.muster.config.review;
 
-import java.util.Collections;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.DisplayText;
 import dev.muster.config.RejectedWriteException;
@@ -23,6 +22,7 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.StandbyNodes;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

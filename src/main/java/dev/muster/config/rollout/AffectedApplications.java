@@ -37,12 +37,11 @@ public record AffectedApplications(Map<String, Set<String>> readers, Set<String>
   private Bytes encode(boolean sharesReaders) {
     StringBuilder text = new StringBuilder(String.join(SEPARATOR, registered));
     Map<Set<String>, String> firstItems = new HashMap<>();
-    readers.forEach(
-        (item, names) -> {
-          String earlier = sharesReaders ? firstItems.putIfAbsent(names, item) : null;
-          text.append('\n').append(item).append(SEPARATOR);
-          text.append(earlier == null ? String.join(SEPARATOR, names) : SEPARATOR + earlier);
-        });
+    readers.forEach((item, names) -> {
+      String earlier = sharesReaders ? firstItems.putIfAbsent(names, item) : null;
+      text.append('\n').append(item).append(SEPARATOR);
+      text.append(earlier == null ? String.join(SEPARATOR, names) : SEPARATOR + earlier);
+    });
     return Bytes.utf8(text.toString());
   }
 
@@ -52,13 +51,12 @@ public record AffectedApplications(Map<String, Set<String>> readers, Set<String>
     Map<String, Set<String>> readers = new HashMap<>();
     lines.stream()
         .skip(1)
-        .forEach(
-            line ->
-                readers.put(
-                    line.get(0),
-                    line.size() == 3 && line.get(1).isEmpty()
-                        ? Objects.requireNonNull(readers.get(line.get(2)))
-                        : Set.copyOf(line.subList(1, line.size()))));
+        .forEach(line ->
+            readers.put(
+                line.get(0),
+                line.size() == 3 && line.get(1).isEmpty()
+                    ? Objects.requireNonNull(readers.get(line.get(2)))
+                    : Set.copyOf(line.subList(1, line.size()))));
     Set<String> registered = new HashSet<>(lines.isEmpty() ? List.of() : lines.get(0));
     registered.remove("");
     return new AffectedApplications(readers, registered);

@@ -171,9 +171,8 @@ public record Bake(
     SortedMap<String, Release> releases = Releases.createdBy(state, namespace, revision);
     releases
         .entrySet()
-        .removeIf(
-            own ->
-                Releases.find(state, namespace, own.getKey(), own.getValue().number() + 1) != null);
+        .removeIf(own ->
+            Releases.find(state, namespace, own.getKey(), own.getValue().number() + 1) != null);
     return releases;
   }
 

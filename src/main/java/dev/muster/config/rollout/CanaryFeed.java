@@ -84,11 +84,10 @@ public final class CanaryFeed implements ChangeFeed {
             nextRolloutChanges.<Changes>thenApply(any -> new Changes.Batch(after, List.of())),
             changes -> merge(changes, after));
     var _ =
-        next.whenComplete(
-            (changes, failure) -> {
-              nextItemChanges.cancel(false);
-              nextRolloutChanges.cancel(false);
-            });
+        next.whenComplete((changes, failure) -> {
+          nextItemChanges.cancel(false);
+          nextRolloutChanges.cancel(false);
+        });
     return next;
   }
 

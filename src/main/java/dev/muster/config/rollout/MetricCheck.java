@@ -99,19 +99,18 @@ public record MetricCheck(String url, String query, double max) {
       String namespace, String application, List<Target> canaries, long windowMillis) {
     return PLACEHOLDER
         .matcher(query)
-        .replaceAll(
-            placeholder -> {
-              String value =
-                  switch (placeholder.group(1)) {
-                    case "namespace" -> namespace;
-                    case "application" -> application;
-                    case "instances" -> anyOf(canaries, Target::instancePattern);
-                    case "addresses" -> anyOf(canaries, each -> quote(each.address));
-                    case "ids" -> anyOf(canaries, each -> quote(each.id));
-                    default -> Math.max(1, windowMillis / 1_000) + "s";
-                  };
-              return Matcher.quoteReplacement(escape(value));
-            });
+        .replaceAll(placeholder -> {
+          String value =
+              switch (placeholder.group(1)) {
+                case "namespace" -> namespace;
+                case "application" -> application;
+                case "instances" -> anyOf(canaries, Target::instancePattern);
+                case "addresses" -> anyOf(canaries, each -> quote(each.address));
+                case "ids" -> anyOf(canaries, each -> quote(each.id));
+                default -> Math.max(1, windowMillis / 1_000) + "s";
+              };
+          return Matcher.quoteReplacement(escape(value));
+        });
   }
 
   private static String anyOf(List<Target> canaries, Function<Target, String> pattern) {

@@ -146,16 +146,13 @@ public record Roster(
 
   Bytes encode() {
     StringBuilder lines = new StringBuilder();
-    canaries.forEach(
-        (client, entry) -> {
-          String start = entry.startedIn == null ? "" : " " + entry.startedIn.encode();
-          lines.append("canary " + client + " " + entry.sinceMillis + start + "\n");
-        });
+    canaries.forEach((client, entry) -> {
+      String start = entry.startedIn == null ? "" : " " + entry.startedIn.encode();
+      lines.append("canary " + client + " " + entry.sinceMillis + start + "\n");
+    });
     seats.forEach((cohort, count) -> lines.append("seats " + cohort.encode() + " " + count + "\n"));
-    retests.forEach(
-        (cohort, retest) ->
-            lines.append(
-                "retest " + cohort.encode() + " " + JsonRecords.encode(retest).utf8() + "\n"));
+    retests.forEach((cohort, retest) ->
+        lines.append("retest " + cohort.encode() + " " + JsonRecords.encode(retest).utf8() + "\n"));
     baselines.forEach((key, text) -> lines.append(line(key, text)));
     return Bytes.utf8(lines.toString());
   }

@@ -44,13 +44,12 @@ public final class Withdrawals {
     Map<String, Node> found = new TreeMap<>();
     namespaceRollouts
         .children()
-        .forEach(
-            (name, item) -> {
-              Node withdrawal = item.child(NODE);
-              if (withdrawal != null) {
-                found.put(Segments.decode(name), withdrawal);
-              }
-            });
+        .forEach((name, item) -> {
+          Node withdrawal = item.child(NODE);
+          if (withdrawal != null) {
+            found.put(Segments.decode(name), withdrawal);
+          }
+        });
     return found;
   }
 
@@ -113,23 +112,22 @@ public final class Withdrawals {
     String namespace = bake.namespace();
     List<Change> changes = new ArrayList<>();
     bake.standing(state)
-        .forEach(
-            (item, release) -> {
-              Path path = Rollouts.path(namespace, item).child(NODE);
-              touchHistory(state, namespace, item, changes);
-              changes.add(new Change.Ensure(path.parent(), NodeLifetime.persistent()));
-              changes.add(
-                  new Change.Put(
-                      path,
-                      Bytes.utf8(String.join("\n", clients)),
-                      TreePMap.singleton(REVISION, Long.toString(bake.revision()))));
-              if (state.tree().find(path) == null) {
-                changes.add(
-                    copy(
-                        Releases.find(state, namespace, item, release.number() - 1),
-                        path.child(Rollouts.CONTENT)));
-              }
-            });
+        .forEach((item, release) -> {
+          Path path = Rollouts.path(namespace, item).child(NODE);
+          touchHistory(state, namespace, item, changes);
+          changes.add(new Change.Ensure(path.parent(), NodeLifetime.persistent()));
+          changes.add(
+              new Change.Put(
+                  path,
+                  Bytes.utf8(String.join("\n", clients)),
+                  TreePMap.singleton(REVISION, Long.toString(bake.revision()))));
+          if (state.tree().find(path) == null) {
+            changes.add(
+                copy(
+                    Releases.find(state, namespace, item, release.number() - 1),
+                    path.child(Rollouts.CONTENT)));
+          }
+        });
     return changes;
   }
 

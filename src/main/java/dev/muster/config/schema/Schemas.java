@@ -1,6 +1,5 @@
 package dev.muster.config.schema;
 
-import java.util.Collections;
 import dev.muster.config.ListPage;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.error.ErrorCode;
@@ -10,6 +9,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.Segments;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;

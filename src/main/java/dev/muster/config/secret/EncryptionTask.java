@@ -40,11 +40,10 @@ public final class EncryptionTask implements LeaderTask {
       startMillis = termMillis;
       run =
           CompletableFuture.supplyAsync(encryptor::catchUp, workers)
-              .exceptionally(
-                  bug -> {
-                    LOG.error("Secrets: failed to look for plain text", bug);
-                    return false;
-                  })
+              .exceptionally(bug -> {
+                LOG.error("Secrets: failed to look for plain text", bug);
+                return false;
+              })
               .thenApply(isDone -> isDone ? INTERVAL_MILLIS : RETRY_MILLIS);
     }
   }

@@ -62,9 +62,8 @@ public final class MasterKeyCheck {
     }
     List<MasterKeyUse> uses = new ArrayList<>(listed.values());
     countMissing(dataKeys)
-        .forEach(
-            (id, count) ->
-                uses.add(new MasterKeyUse(id, "", false, count, MasterKeyUse.NEVER_USED)));
+        .forEach((id, count) ->
+            uses.add(new MasterKeyUse(id, "", false, count, MasterKeyUse.NEVER_USED)));
     return uses;
   }
 

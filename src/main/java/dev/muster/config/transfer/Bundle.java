@@ -150,14 +150,9 @@ public record Bundle(
     }
     String prefix = folder + '/';
     Bundle moved =
-        map(
-            item ->
-                new Item(
-                    prefix + item.name,
-                    item.content,
-                    item.change,
-                    item.isTypeInferred,
-                    item.label));
+        map(item ->
+            new Item(
+                prefix + item.name, item.content, item.change, item.isTypeInferred, item.label));
     SortedSet<String> secrets = new TreeSet<>();
     omittedSecrets.forEach(secret -> secrets.add(prefix + secret));
     return new Bundle(moved.items, skipped, warnings, problems, origin, secrets);
@@ -176,14 +171,13 @@ public record Bundle(
    * does. The types stay inferred.
    */
   public Bundle withCharsets(Function<String, Optional<Charset>> charsetOf) {
-    return map(
-        item ->
-            charsetOf
-                .apply(item.name)
-                .filter(charset -> needs(item, charset))
-                .map(charset -> item.content.withCharset(charset.name()))
-                .map(content -> new Item(item.name, content, item.change, item.isTypeInferred))
-                .orElse(item));
+    return map(item ->
+        charsetOf
+            .apply(item.name)
+            .filter(charset -> needs(item, charset))
+            .map(charset -> item.content.withCharset(charset.name()))
+            .map(content -> new Item(item.name, content, item.change, item.isTypeInferred))
+            .orElse(item));
   }
 
   /** Returns whether a text has no charset yet, and no byte order mark rules this one out. */

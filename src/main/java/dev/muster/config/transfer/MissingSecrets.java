@@ -64,13 +64,12 @@ public record MissingSecrets(
 
     Map<Layer, PlainFiles> earlier = layers(before, namespace, absent);
     layers(after, namespace, absent)
-        .forEach(
-            (layer, files) -> {
-              if (files.compareTo(earlier.getOrDefault(layer, PlainFiles.NONE)) > 0) {
-                secrets.add(layer.secret);
-                applications.add(layer.application);
-              }
-            });
+        .forEach((layer, files) -> {
+          if (files.compareTo(earlier.getOrDefault(layer, PlainFiles.NONE)) > 0) {
+            secrets.add(layer.secret);
+            applications.add(layer.application);
+          }
+        });
     return new MissingSecrets(secrets, applications, after.hasCheckedCandidates());
   }
 

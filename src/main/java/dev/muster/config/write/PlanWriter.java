@@ -57,11 +57,10 @@ public final class PlanWriter {
       Function<State, CompletableFuture<PlannedWrite>> planner) {
     return new RetryLoop(attemptsMax)
         .run(() -> RetryLoop.attempt(store, at -> decide(at, planner), write -> send(store, write)))
-        .exceptionallyCompose(
-            failure ->
-                failure.getCause() instanceof ContentionException e
-                    ? CompletableFuture.completedFuture(new Rejected(e.code(), e.detail()))
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            failure.getCause() instanceof ContentionException e
+                ? CompletableFuture.completedFuture(new Rejected(e.code(), e.detail()))
+                : CompletableFuture.failedFuture(failure));
   }
 
   private static CompletableFuture<WriteDecision<WriteResult>> decide(
@@ -70,11 +69,10 @@ public final class PlanWriter {
       return planner
           .apply(state)
           .<WriteDecision<WriteResult>>thenApply(write -> toDecision(state, write))
-          .exceptionallyCompose(
-              failure ->
-                  failure.getCause() instanceof RejectedWriteException e
-                      ? CompletableFuture.completedFuture(new WriteDecision.Return<>(e.rejection()))
-                      : CompletableFuture.failedFuture(failure));
+          .exceptionallyCompose(failure ->
+              failure.getCause() instanceof RejectedWriteException e
+                  ? CompletableFuture.completedFuture(new WriteDecision.Return<>(e.rejection()))
+                  : CompletableFuture.failedFuture(failure));
     } catch (RejectedWriteException e) {
       return CompletableFuture.completedFuture(new WriteDecision.Return<>(e.rejection()));
     }
@@ -93,17 +91,16 @@ public final class PlanWriter {
   private static CompletableFuture<Attempt<WriteResult>> send(
       ReplicatedStore store, WriteDecision.Submit<WriteResult> write) {
     return LargeTransactions.submit(store, write.command(), write.whenFull())
-        .thenApply(
-            reply -> {
-              if (!(reply instanceof Reply.Rejected rejected)) {
-                return Attempt.done(write.toResult().apply((Reply.Done) reply));
-              }
-              return switch (rejected.reason()) {
-                case DATA_BUDGET -> exceeded(ErrorCode.DATA_BUDGET_EXCEEDED, rejected);
-                case SUBTREE_TOO_LARGE -> exceeded(ErrorCode.SUBTREE_TOO_LARGE, rejected);
-                default -> Attempt.retry();
-              };
-            });
+        .thenApply(reply -> {
+          if (!(reply instanceof Reply.Rejected rejected)) {
+            return Attempt.done(write.toResult().apply((Reply.Done) reply));
+          }
+          return switch (rejected.reason()) {
+            case DATA_BUDGET -> exceeded(ErrorCode.DATA_BUDGET_EXCEEDED, rejected);
+            case SUBTREE_TOO_LARGE -> exceeded(ErrorCode.SUBTREE_TOO_LARGE, rejected);
+            default -> Attempt.retry();
+          };
+        });
   }
 
   private static Attempt<WriteResult> exceeded(ErrorCode code, Reply.Rejected reply) {

@@ -92,15 +92,14 @@ public final class Counters {
     return writer
         .store()
         .submit(new Command.Transact(List.of(namespaceExists(key)), changes))
-        .thenApply(
-            reply -> {
-              if (reply instanceof Reply.Rejected rejection) {
-                throw additionError(key, delta, rejection);
-              }
-              Reply.Done done = (Reply.Done) reply;
-              long sum = sum(done, changes.size() - 1);
-              return new Update(sum - delta, counter(sum, done), false, done.revision());
-            });
+        .thenApply(reply -> {
+          if (reply instanceof Reply.Rejected rejection) {
+            throw additionError(key, delta, rejection);
+          }
+          Reply.Done done = (Reply.Done) reply;
+          long sum = sum(done, changes.size() - 1);
+          return new Update(sum - delta, counter(sum, done), false, done.revision());
+        });
   }
 
   private static RuntimeException additionError(

@@ -102,11 +102,10 @@ public final class Queues {
                 ? none
                 : take(key, session)
                     .thenApply(Optional::of)
-                    .exceptionallyCompose(
-                        failure ->
-                            isEmptyError(failure.getCause())
-                                ? none
-                                : CompletableFuture.failedFuture(failure)));
+                    .exceptionallyCompose(failure ->
+                        isEmptyError(failure.getCause())
+                            ? none
+                            : CompletableFuture.failedFuture(failure)));
   }
 
   /** Returns whether {@link #take} failed because no item was free. */

@@ -72,13 +72,12 @@ final class ClaimChecks {
    */
   private static String describe(SyncKey key, Map<String, Integer> permits) {
     List<String> all = new ArrayList<>();
-    permits.forEach(
-        (name, count) -> {
-          SyncKey each = key.sibling(name);
-          boolean isLock = key.kind() == SyncKind.LOCK;
-          String mode = count == Claim.ALL ? " in write mode" : " in read mode";
-          all.add(isLock ? each + mode : count + " permit(s) of " + each);
-        });
+    permits.forEach((name, count) -> {
+      SyncKey each = key.sibling(name);
+      boolean isLock = key.kind() == SyncKind.LOCK;
+      String mode = count == Claim.ALL ? " in write mode" : " in read mode";
+      all.add(isLock ? each + mode : count + " permit(s) of " + each);
+    });
     return String.join(", ", all);
   }
 
@@ -86,13 +85,12 @@ final class ClaimChecks {
   static MusterException partialClaim(SyncPlan plan, Collection<SyncKey> keys, long session) {
     String summary =
         keys.stream()
-            .map(
-                key -> {
-                  Synchronizer sync = plan.read(key);
-                  boolean holds = sync.holder(session) != null;
-                  boolean waits = sync.waiter(session) != null;
-                  return (holds ? "holds " : waits ? "is waiting for " : "has no claim on ") + key;
-                })
+            .map(key -> {
+              Synchronizer sync = plan.read(key);
+              boolean holds = sync.holder(session) != null;
+              boolean waits = sync.waiter(session) != null;
+              return (holds ? "holds " : waits ? "is waiting for " : "has no claim on ") + key;
+            })
             .collect(Collectors.joining(", "));
     return new MusterException(
         ErrorCode.CLAIM_DIFFERS,

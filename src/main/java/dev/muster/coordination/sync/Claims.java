@@ -386,19 +386,18 @@ public final class Claims {
   private <T> CompletableFuture<T> writeWithHandover(
       Collection<SyncKey> keys, BiFunction<State, Boolean, WriteDecision<T>> decide) {
     return write(keys, state -> decide.apply(state, true))
-        .exceptionallyCompose(
-            failure -> {
-              Throwable cause =
-                  failure instanceof CompletionException && failure.getCause() != null
-                      ? failure.getCause()
-                      : failure;
-              boolean full =
-                  cause instanceof RejectedException rejected
-                      && rejected.rejection().reason() == RejectionReason.DATA_BUDGET;
-              return full
-                  ? write(keys, state -> decide.apply(state, false))
-                  : CompletableFuture.failedFuture(cause);
-            });
+        .exceptionallyCompose(failure -> {
+          Throwable cause =
+              failure instanceof CompletionException && failure.getCause() != null
+                  ? failure.getCause()
+                  : failure;
+          boolean full =
+              cause instanceof RejectedException rejected
+                  && rejected.rejection().reason() == RejectionReason.DATA_BUDGET;
+          return full
+              ? write(keys, state -> decide.apply(state, false))
+              : CompletableFuture.failedFuture(cause);
+        });
   }
 
   /** Submits the plan unless it is empty, and computes the result from the resulting state. */
@@ -438,12 +437,11 @@ public final class Claims {
                       ? submit(plan, done -> true)
                       : new WriteDecision.Return<>(false);
                 })
-            .whenComplete(
-                (granted, failure) -> {
-                  if (failure != null) { // The leader's handover task retries.
-                    LOG.debugf(failure, "Failed to grant %s to the next waiters", key);
-                  }
-                });
+            .whenComplete((granted, failure) -> {
+              if (failure != null) { // The leader's handover task retries.
+                LOG.debugf(failure, "Failed to grant %s to the next waiters", key);
+              }
+            });
   }
 
   /** Returns whether a waiter can be granted its permits, or has to be removed from the queue. */

@@ -102,11 +102,10 @@ public final class FencedStore implements ReplicatedStore {
   public CompletableFuture<State> linearizable() {
     return store
         .linearizable()
-        .thenApply(
-            latest -> {
-              var _ = fenceGuards(latest); // Throws if a token is stale.
-              return latest;
-            });
+        .thenApply(latest -> {
+          var _ = fenceGuards(latest); // Throws if a token is stale.
+          return latest;
+        });
   }
 
   @Override

@@ -102,15 +102,10 @@ public final class ServiceSettingsStore {
     List<Guard> guards =
         List.of(new Guard.Exists(NamespaceNodes.path(namespace)), Guard.asRead(path, before));
     return RetryLoop.commit(store, DiscoveryErrors.CONFLICTS, guards, changes)
-        .thenApply(
-            attempt ->
-                attempt.map(
-                    revision ->
-                        new SettingsWritten(
-                            updated,
-                            before == null,
-                            unchanged ? revision(before) : revision,
-                            revision)));
+        .thenApply(attempt ->
+            attempt.map(revision ->
+                new SettingsWritten(
+                    updated, before == null, unchanged ? revision(before) : revision, revision)));
   }
 
   private CompletableFuture<Attempt<Long>> tryReset(
@@ -144,16 +139,15 @@ public final class ServiceSettingsStore {
       Path path, String service, @Nullable Long expectedRevision) {
     return store
         .linearizable()
-        .thenApply(
-            latest -> {
-              Node current = latest.tree().find(path);
-              if (expectedRevision != null && hasOtherRevision(current, expectedRevision)) {
-                throw DiscoveryErrors.conflict(
-                    "the configuration of service '" + service + "'",
-                    expectedRevision,
-                    revision(current));
-              }
-              return Attempt.retry();
-            });
+        .thenApply(latest -> {
+          Node current = latest.tree().find(path);
+          if (expectedRevision != null && hasOtherRevision(current, expectedRevision)) {
+            throw DiscoveryErrors.conflict(
+                "the configuration of service '" + service + "'",
+                expectedRevision,
+                revision(current));
+          }
+          return Attempt.retry();
+        });
   }
 }

@@ -38,10 +38,9 @@ public record TrafficCounts(
     ServiceSettings settings = ServiceSettings.of(service);
     return service != null
         && InstanceKey.instances(service).entrySet().stream()
-            .anyMatch(
-                each ->
-                    Failover.OWN.includes(each.getValue())
-                        && TrafficStatus.of(settings, each.getKey(), each.getValue()).isServing());
+            .anyMatch(each ->
+                Failover.OWN.includes(each.getValue())
+                    && TrafficStatus.of(settings, each.getKey(), each.getValue()).isServing());
   }
 
   private static TrafficCounts count(Node service) {

@@ -129,12 +129,11 @@ public final class CriticalReaper implements LeaderTask {
             .submit(
                 new Command.Transact(
                     List.of(leaderTerm.fence(), unchanged), List.of(new Change.Delete(path))))
-            .thenAccept(
-                reply -> {
-                  if (reply instanceof Reply.Done) {
-                    logRemoval(path, node, component);
-                  }
-                });
+            .thenAccept(reply -> {
+              if (reply instanceof Reply.Done) {
+                logRemoval(path, node, component);
+              }
+            });
   }
 
   private void logRemoval(Path path, Node node, String component) {

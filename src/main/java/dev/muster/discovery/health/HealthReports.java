@@ -73,13 +73,12 @@ public final class HealthReports {
   /** Records a report. A report that changes nothing writes nothing. */
   public CompletableFuture<ReportResult> record(InstanceKey key, HealthReport report) {
     return record(key, report, any -> true)
-        .thenApply(
-            result -> {
-              if (result == null) {
-                throw DiscoveryErrors.unknownInstance(key);
-              }
-              return result;
-            });
+        .thenApply(result -> {
+          if (result == null) {
+            throw DiscoveryErrors.unknownInstance(key);
+          }
+          return result;
+        });
   }
 
   /** Records a report for one registration. Yields null if that has been removed or replaced. */
@@ -98,19 +97,17 @@ public final class HealthReports {
         };
     return attempt
         .get()
-        .thenCompose(
-            outcome ->
-                outcome == InstanceStatusWriter.UpdateOutcome.WRITTEN
-                    ? CompletableFuture.completedFuture(outcome)
-                    // The local state may lack a report that another node just wrote.
-                    : store.linearizable().thenCompose(latest -> attempt.get()))
-        .thenApply(
-            outcome ->
-                switch (outcome) {
-                  case WRITTEN -> new ReportResult(heldBackMillis.get() == 0, heldBackMillis.get());
-                  case UNCHANGED -> new ReportResult(false, heldBackMillis.get());
-                  case GONE -> null;
-                });
+        .thenCompose(outcome ->
+            outcome == InstanceStatusWriter.UpdateOutcome.WRITTEN
+                ? CompletableFuture.completedFuture(outcome)
+                // The local state may lack a report that another node just wrote.
+                : store.linearizable().thenCompose(latest -> attempt.get()))
+        .thenApply(outcome ->
+            switch (outcome) {
+              case WRITTEN -> new ReportResult(heldBackMillis.get() == 0, heldBackMillis.get());
+              case UNCHANGED -> new ReportResult(false, heldBackMillis.get());
+              case GONE -> null;
+            });
   }
 
   /**

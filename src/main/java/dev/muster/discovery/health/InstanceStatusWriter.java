@@ -110,17 +110,16 @@ public final class InstanceStatusWriter {
     guards.addAll(extraGuards);
     return store
         .submit(new Command.Transact(guards, List.of(update.change())))
-        .thenApply(
-            reply -> {
-              if (!(reply instanceof Reply.Rejected rejected)) {
-                return Attempt.done(UpdateOutcome.WRITTEN);
-              }
-              return switch (rejected.reason()) {
-                case NO_NODE, NODE_EXISTS, REVISION_CONFLICT -> Attempt.done(UpdateOutcome.GONE);
-                case VERSION_CONFLICT -> Attempt.retry();
-                default -> throw new RejectedException(rejected);
-              };
-            });
+        .thenApply(reply -> {
+          if (!(reply instanceof Reply.Rejected rejected)) {
+            return Attempt.done(UpdateOutcome.WRITTEN);
+          }
+          return switch (rejected.reason()) {
+            case NO_NODE, NODE_EXISTS, REVISION_CONFLICT -> Attempt.done(UpdateOutcome.GONE);
+            case VERSION_CONFLICT -> Attempt.retry();
+            default -> throw new RejectedException(rejected);
+          };
+        });
   }
 
   /**

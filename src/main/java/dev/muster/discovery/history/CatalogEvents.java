@@ -182,17 +182,16 @@ final class CatalogEvents {
       return;
     }
     InstanceKey.instances(service)
-        .forEach(
-            (id, latest) -> {
-              Path path = servicePath.trustedChild(id);
-              Node node = Objects.requireNonNullElse(find(path), latest);
-              String cause = cause(rules, path, node);
-              if (node.stat().createdRevision() < revision
-                  && !Copies.isRemote(node)
-                  && !cause.equals(cause(old, path, node))) {
-                addStatus(update, event, path, node, cause);
-              }
-            });
+        .forEach((id, latest) -> {
+          Path path = servicePath.trustedChild(id);
+          Node node = Objects.requireNonNullElse(find(path), latest);
+          String cause = cause(rules, path, node);
+          if (node.stat().createdRevision() < revision
+              && !Copies.isRemote(node)
+              && !cause.equals(cause(old, path, node))) {
+            addStatus(update, event, path, node, cause);
+          }
+        });
   }
 
   private void readRemoval(ServiceUpdate update, Event event, ServiceSettings settings) {

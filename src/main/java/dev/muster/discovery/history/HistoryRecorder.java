@@ -139,12 +139,11 @@ public final class HistoryRecorder implements LeaderTask {
       changes.addAll(space.sweep(clock, this::update));
       nextSweepMillis = changes.isEmpty() ? termMillis + SWEEP_INTERVAL_MILLIS : 0;
     }
-    tooFewSince.forEach(
-        (service, since) -> {
-          if (termMillis - since >= DEGRADED_AFTER_MILLIS) {
-            update(service);
-          }
-        });
+    tooFewSince.forEach((service, since) -> {
+      if (termMillis - since >= DEGRADED_AFTER_MILLIS) {
+        update(service);
+      }
+    });
     write(state, space, changes, termMillis);
   }
 
@@ -165,13 +164,12 @@ public final class HistoryRecorder implements LeaderTask {
     if (read == null) {
       // The earlier leader's timers are gone.
       InstanceKey.allServices(state)
-          .forEach(
-              (path, service) -> {
-                if (TrafficCounts.of(service).serving() < InstanceKey.count(service)
-                    && !path.name().equals(AgentOptions.NODES_SERVICE)) {
-                  update(path);
-                }
-              });
+          .forEach((path, service) -> {
+            if (TrafficCounts.of(service).serving() < InstanceKey.count(service)
+                && !path.name().equals(AgentOptions.NODES_SERVICE)) {
+              update(path);
+            }
+          });
     }
     var events =
         new CatalogEvents(

@@ -47,16 +47,13 @@ record HistorySpace(State state, Node root, long capacityBytes) {
   List<Change> sweep(ClusterClock clock, Consumer<Path> review) {
     List<Map.Entry<Path, Node>> records = new ArrayList<>();
     root.children()
-        .forEach(
-            (namespace, folder) ->
-                folder
-                    .children()
-                    .forEach(
-                        (name, node) ->
-                            records.add(
-                                Map.entry(
-                                    InstanceKey.SERVICES.child(namespace).trustedChild(name),
-                                    node))));
+        .forEach((namespace, folder) ->
+            folder
+                .children()
+                .forEach((name, node) ->
+                    records.add(
+                        Map.entry(
+                            InstanceKey.SERVICES.child(namespace).trustedChild(name), node))));
     records.sort(
         Comparator.comparing(this::isOwnedOutage)
             .thenComparingLong(each -> each.getValue().stat().modifiedRevision()));

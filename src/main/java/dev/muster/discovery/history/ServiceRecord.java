@@ -126,12 +126,11 @@ public record ServiceRecord(
     state
         .tree()
         .children(ALL.child(namespace))
-        .forEach(
-            (name, node) -> {
-              if (!node.attributes().isEmpty() && isCurrent(state, namespace, node)) {
-                found.put(name, Condition.of(node));
-              }
-            });
+        .forEach((name, node) -> {
+          if (!node.attributes().isEmpty() && isCurrent(state, namespace, node)) {
+            found.put(name, Condition.of(node));
+          }
+        });
     return found;
   }
 

@@ -49,12 +49,11 @@ public record AgentOptions(
     Map<String, Long> delays = new TreeMap<>();
     instance
         .attributes()
-        .forEach(
-            (name, value) -> {
-              if (name.startsWith(REMOVE_AFTER)) {
-                delays.put(name.substring(REMOVE_AFTER.length()), Long.valueOf(value));
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.startsWith(REMOVE_AFTER)) {
+            delays.put(name.substring(REMOVE_AFTER.length()), Long.valueOf(value));
+          }
+        });
     return delays;
   }
 

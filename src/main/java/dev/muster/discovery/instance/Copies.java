@@ -1,6 +1,5 @@
 package dev.muster.discovery.instance;
 
-import java.util.Collections;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
@@ -11,6 +10,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -147,16 +147,14 @@ public final class Copies {
     String endpoint = OriginMark.endpoint(instance);
     List<Change> changes = new ArrayList<>();
     InstanceKey.instances(service)
-        .forEach(
-            (id, node) -> {
-              if (isCopy(node)
-                  && (id.equals(key.id()) || endpoint.equals(node.attributes().get(ENDPOINT)))) {
-                Path path = key.servicePath().child(id);
-                changes.add(
-                    new Change.Require(new Guard.Created(path, node.stat().createdRevision())));
-                changes.add(new Change.Delete(path));
-              }
-            });
+        .forEach((id, node) -> {
+          if (isCopy(node)
+              && (id.equals(key.id()) || endpoint.equals(node.attributes().get(ENDPOINT)))) {
+            Path path = key.servicePath().child(id);
+            changes.add(new Change.Require(new Guard.Created(path, node.stat().createdRevision())));
+            changes.add(new Change.Delete(path));
+          }
+        });
     return Collections.unmodifiableList(changes);
   }
 

@@ -75,9 +75,8 @@ public record InstanceStatus(
           .executor(Runnable::run)
           .weakKeys()
           .maximumWeight(Heap.STATUS_CACHE_BYTES)
-          .weigher(
-              (Map<String, String> attributes, InstanceStatus status) ->
-                  estimateHeapBytes(attributes))
+          .weigher((Map<String, String> attributes, InstanceStatus status) ->
+              estimateHeapBytes(attributes))
           .build();
 
   public InstanceStatus {
@@ -286,11 +285,10 @@ public record InstanceStatus(
    */
   public InstanceStatus presuming(Health known) {
     SortedMap<String, Component> updated = new TreeMap<>(components);
-    updated.replaceAll(
-        (name, component) ->
-            isUnchecked(name) && component.health().compareTo(known) > 0
-                ? new Component(known, component.sinceMillis(), NOT_CHECKED)
-                : component);
+    updated.replaceAll((name, component) ->
+        isUnchecked(name) && component.health().compareTo(known) > 0
+            ? new Component(known, component.sinceMillis(), NOT_CHECKED)
+            : component);
     return updated.equals(components)
         ? this
         : new InstanceStatus(updated, List.of(), drainingSinceMillis, maintenance, protectedBy);

@@ -32,9 +32,8 @@ public final class NacosMetadata {
   public static double exactWeight(Instance instance) {
     return Optional.ofNullable(instance.metadata().get(WEIGHT))
         .flatMap(NacosMetadata::parseWeight)
-        .filter(
-            exact ->
-                !isEnabled(instance) || !isHealthy(instance) || roundUp(exact) == instance.weight())
+        .filter(exact ->
+            !isEnabled(instance) || !isHealthy(instance) || roundUp(exact) == instance.weight())
         .orElse((double) instance.weight());
   }
 

@@ -30,10 +30,9 @@ public final class TextRules {
    */
   public static String checkPrintable(String field, String text) {
     PlainText.firstInvalidIndex(text)
-        .ifPresent(
-            fault -> {
-              throw new InvalidInstanceException(field, PlainText.describe(text, fault));
-            });
+        .ifPresent(fault -> {
+          throw new InvalidInstanceException(field, PlainText.describe(text, fault));
+        });
     return text;
   }
 
@@ -56,14 +55,13 @@ public final class TextRules {
   /** Validates instance metadata. Values may span lines, and only the total size is limited. */
   static SortedMap<String, String> checkInstanceMetadata(Map<String, String> metadata) {
     checkMetadataSize(metadata, INSTANCE_METADATA_MAX, INSTANCE_METADATA_BYTES_MAX);
-    metadata.forEach(
-        (key, value) -> {
-          Limits.requireBetween(
-              "instance.metadata.key", key.length(), 1, INSTANCE_METADATA_BYTES_MAX, "bytes");
-          checkPrintable("metadata", key);
-          checkPrintable(
-              "metadata." + key, value.replace('\t', ' ').replace('\n', ' ').replace('\r', ' '));
-        });
+    metadata.forEach((key, value) -> {
+      Limits.requireBetween(
+          "instance.metadata.key", key.length(), 1, INSTANCE_METADATA_BYTES_MAX, "bytes");
+      checkPrintable("metadata", key);
+      checkPrintable(
+          "metadata." + key, value.replace('\t', ' ').replace('\n', ' ').replace('\r', ' '));
+    });
     return Collections.unmodifiableSortedMap(new TreeMap<>(metadata));
   }
 

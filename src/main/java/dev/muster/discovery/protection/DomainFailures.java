@@ -92,11 +92,10 @@ final class DomainFailures {
   void forgetReplaced(State state) {
     recent
         .entrySet()
-        .removeIf(
-            each -> {
-              Node node = state.tree().find(each.getKey());
-              return node != null && !InstanceLifetime.belongsTo(node, each.getValue().session);
-            });
+        .removeIf(each -> {
+          Node node = state.tree().find(each.getKey());
+          return node != null && !InstanceLifetime.belongsTo(node, each.getValue().session);
+        });
   }
 
   Set<Path> recent() {

@@ -167,16 +167,14 @@ final class LeaseStatusWriter {
     LeaderTerm term = leaderTerm;
     var _ =
         CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new))
-            .whenComplete(
-                (all, failed) ->
-                    withLock.accept(
-                        () -> {
-                          if (failed == null) {
-                            onWritten(term, sum(writes), Set.of());
-                          } else {
-                            onWritten(term, 0, sessions);
-                          }
-                        }));
+            .whenComplete((all, failed) ->
+                withLock.accept(() -> {
+                  if (failed == null) {
+                    onWritten(term, sum(writes), Set.of());
+                  } else {
+                    onWritten(term, 0, sessions);
+                  }
+                }));
   }
 
   private static int sum(List<CompletableFuture<Integer>> writes) {

@@ -126,9 +126,8 @@ final class MassFailureProtector {
     return instance.wasServing()
         && (instance.previousProtection() == null
             || instance.domains().stream()
-                .anyMatch(
-                    domain ->
-                        domain.scope() == instance.previousProtection() && isProtected(domain)));
+                .anyMatch(domain ->
+                    domain.scope() == instance.previousProtection() && isProtected(domain)));
   }
 
   private boolean isProtected(FailureDomain domain) {

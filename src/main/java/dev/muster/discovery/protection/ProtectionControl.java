@@ -33,11 +33,10 @@ public final class ProtectionControl {
     Path path = Protection.pathOf(InstanceKey.servicePath(namespace, service));
     return store
         .linearizable()
-        .thenCompose(
-            state ->
-                NamespaceNodes.exists(state, namespace)
-                    ? end(state, path)
-                    : CompletableFuture.failedFuture(DiscoveryErrors.unknownNamespace(namespace)));
+        .thenCompose(state ->
+            NamespaceNodes.exists(state, namespace)
+                ? end(state, path)
+                : CompletableFuture.failedFuture(DiscoveryErrors.unknownNamespace(namespace)));
   }
 
   /**

@@ -43,32 +43,30 @@ final class Replacements {
     }
     usedIds.keySet().retainAll(byService.keySet());
     Set<ExpiredLease> changed = new HashSet<>();
-    byService.forEach(
-        (path, kept) -> {
-          Node service = state.tree().find(path);
-          if (service == null) {
-            return;
-          }
-          Set<String> used = usedIds.computeIfAbsent(path, key -> new HashSet<>());
-          kept.forEach(instance -> used.add(instance.path.name()));
-          kept.sort(Comparator.comparingLong(instance -> instance.lease.silentSinceMillis()));
-          ServiceSettings settings = ServiceSettings.of(service);
-          Deque<Kept> waiting = new ArrayDeque<>(kept);
-          InstanceKey.instances(service)
-              .forEach(
-                  (id, node) -> {
-                    Kept first = waiting.peek();
-                    if (first != null
-                        && !Copies.isCopy(node)
-                        && TrafficStatus.of(settings, id, node).isServing()
-                        && clock.ageMillis(node.stat().createdMillis())
-                            < nowMillis - first.lease.silentSinceMillis()
-                        && used.add(id)) {
-                      first.lease.replaced.add(first.path);
-                      changed.add(waiting.remove().lease);
-                    }
-                  });
-        });
+    byService.forEach((path, kept) -> {
+      Node service = state.tree().find(path);
+      if (service == null) {
+        return;
+      }
+      Set<String> used = usedIds.computeIfAbsent(path, key -> new HashSet<>());
+      kept.forEach(instance -> used.add(instance.path.name()));
+      kept.sort(Comparator.comparingLong(instance -> instance.lease.silentSinceMillis()));
+      ServiceSettings settings = ServiceSettings.of(service);
+      Deque<Kept> waiting = new ArrayDeque<>(kept);
+      InstanceKey.instances(service)
+          .forEach((id, node) -> {
+            Kept first = waiting.peek();
+            if (first != null
+                && !Copies.isCopy(node)
+                && TrafficStatus.of(settings, id, node).isServing()
+                && clock.ageMillis(node.stat().createdMillis())
+                    < nowMillis - first.lease.silentSinceMillis()
+                && used.add(id)) {
+              first.lease.replaced.add(first.path);
+              changed.add(waiting.remove().lease);
+            }
+          });
+    });
     return changed;
   }
 }

@@ -36,13 +36,11 @@ public final class Zones {
       protectedZones.children().keySet().forEach(zone -> counts.putIfAbsent(zone, ZoneCounts.NONE));
     }
     List<Zone> zones = new ArrayList<>();
-    counts.forEach(
-        (zone, count) -> {
-          Node node = protectedZones == null ? null : protectedZones.child(zone);
-          Protection protection = node == null ? null : Protection.decode(node.data());
-          zones.add(
-              new Zone(zone, count.all(), count.serving(), count.protectedCount(), protection));
-        });
+    counts.forEach((zone, count) -> {
+      Node node = protectedZones == null ? null : protectedZones.child(zone);
+      Protection protection = node == null ? null : Protection.decode(node.data());
+      zones.add(new Zone(zone, count.all(), count.serving(), count.protectedCount(), protection));
+    });
     return zones;
   }
 }

@@ -134,12 +134,10 @@ public final class HostMaintenance {
             new Change.Put(path, Bytes.utf8(reason), TreePMap.empty()));
     return store
         .submit(new Command.Transact(List.of(), changes))
-        .thenCompose(
-            reply -> {
-              Guard guard =
-                  new Guard.Modified(path, RejectedException.requireDone(reply).revision());
-              return updateInstances(path.name(), reason, guard);
-            });
+        .thenCompose(reply -> {
+          Guard guard = new Guard.Modified(path, RejectedException.requireDone(reply).revision());
+          return updateInstances(path.name(), reason, guard);
+        });
   }
 
   /** Ends a maintenance. Repeating it updates any instances that an interrupted call missed. */
@@ -147,16 +145,14 @@ public final class HostMaintenance {
     Path path = path(address);
     return RetryLoop.commit(
             store, DiscoveryErrors.CONFLICTS, List.of(), List.of(new Change.Delete(path)))
-        .thenCompose(
-            deletion ->
-                updateInstances(path.name(), null, new Guard.Absent(path))
-                    .thenApply(
-                        result -> {
-                          if (deletion.isRetry() && result.instances() == 0) {
-                            throw DiscoveryErrors.unknownHost(address);
-                          }
-                          return result;
-                        }));
+        .thenCompose(deletion ->
+            updateInstances(path.name(), null, new Guard.Absent(path))
+                .thenApply(result -> {
+                  if (deletion.isRetry() && result.instances() == 0) {
+                    throw DiscoveryErrors.unknownHost(address);
+                  }
+                  return result;
+                }));
   }
 
   /**
@@ -169,10 +165,9 @@ public final class HostMaintenance {
       String host, @Nullable String reason, Guard guard) {
     return CompletableFuture.supplyAsync(
             () -> findInstances(host, reason == null, store.local()), workers)
-        .thenCompose(
-            found ->
-                updateInstances(found, 0, reason, guard)
-                    .thenApply(all -> new Updated(host, found.size(), store.local().revision())));
+        .thenCompose(found ->
+            updateInstances(found, 0, reason, guard)
+                .thenApply(all -> new Updated(host, found.size(), store.local().revision())));
   }
 
   private CompletableFuture<Void> updateInstances(
@@ -183,15 +178,13 @@ public final class HostMaintenance {
     int to = Math.min(found.size(), from + BATCH_INSTANCES_MAX);
     return CompletableFuture.allOf(
             found.subList(from, to).stream()
-                .map(
-                    instance ->
-                        statusWriter.update(
-                            instance.key,
-                            instance.createdRevision,
-                            List.of(guard),
-                            status ->
-                                status.withMaintenance(
-                                    reason == null ? instance.otherReason : reason)))
+                .map(instance ->
+                    statusWriter.update(
+                        instance.key,
+                        instance.createdRevision,
+                        List.of(guard),
+                        status ->
+                            status.withMaintenance(reason == null ? instance.otherReason : reason)))
                 .toArray(CompletableFuture[]::new))
         .thenComposeAsync(done -> updateInstances(found, to, reason, guard), workers);
   }

@@ -82,11 +82,10 @@ public final class InstanceDrains {
   private CompletableFuture<Drain> update(
       InstanceKey key, Requester requester, UnaryOperator<InstanceStatus> change) {
     return DiscoveryErrors.retryLoop(key)
-        .run(
-            () ->
-                requester
-                    .read(store, key)
-                    .thenCompose(state -> attempt(key, requester, state, change)));
+        .run(() ->
+            requester
+                .read(store, key)
+                .thenCompose(state -> attempt(key, requester, state, change)));
   }
 
   private CompletableFuture<Attempt<Drain>> attempt(
@@ -96,20 +95,16 @@ public final class InstanceDrains {
     return statusWriter
         .by(requester.actor())
         .update(key, current.createdRevision(), requester.guards(key), change)
-        .thenCompose(
-            outcome -> {
-              if (outcome == InstanceStatusWriter.UpdateOutcome.WRITTEN) {
-                return CompletableFuture.completedFuture(Attempt.done(require(store.local(), key)));
-              }
-              // Nothing was written, possibly because the local state was stale.
-              return store
-                  .linearizable()
-                  .thenApply(
-                      latest ->
-                          require(latest, key).equals(current)
-                              ? Attempt.done(current)
-                              : Attempt.retry());
-            });
+        .thenCompose(outcome -> {
+          if (outcome == InstanceStatusWriter.UpdateOutcome.WRITTEN) {
+            return CompletableFuture.completedFuture(Attempt.done(require(store.local(), key)));
+          }
+          // Nothing was written, possibly because the local state was stale.
+          return store
+              .linearizable()
+              .thenApply(latest ->
+                  require(latest, key).equals(current) ? Attempt.done(current) : Attempt.retry());
+        });
   }
 
   private static Drain require(State state, InstanceKey key) {

@@ -100,15 +100,13 @@ public final class InstanceRegistry {
       InstanceKey key, Registration registration, Requester requester) {
     policy.checkRegistration(registration.instance().address(), registration.checks());
     return DiscoveryErrors.retryLoop(key)
-        .run(
-            () ->
-                registration.presence() instanceof Presence.Bound bound
-                    ? sessions
-                        .keepAlive(bound.session(), bound.secret())
-                        .thenCompose(
-                            session ->
-                                writer.write(key, registration, requester, session, store.local()))
-                    : writer.write(key, registration, requester, null, store.local()));
+        .run(() ->
+            registration.presence() instanceof Presence.Bound bound
+                ? sessions
+                    .keepAlive(bound.session(), bound.secret())
+                    .thenCompose(session ->
+                        writer.write(key, registration, requester, session, store.local()))
+                : writer.write(key, registration, requester, null, store.local()));
   }
 
   /**
@@ -119,16 +117,14 @@ public final class InstanceRegistry {
   public CompletableFuture<Registered> registerWithOverride(
       InstanceKey key, Function<Map<String, String>, Registration> withOverride) {
     return DiscoveryErrors.retryLoop(key)
-        .run(
-            () -> {
-              Map<String, String> override = InstanceOverrides.find(store.local(), key);
-              return register(key, withOverride.apply(override))
-                  .thenApply(
-                      done ->
-                          override.equals(InstanceOverrides.find(store.local(), key))
-                              ? Attempt.done(done)
-                              : Attempt.retry());
-            });
+        .run(() -> {
+          Map<String, String> override = InstanceOverrides.find(store.local(), key);
+          return register(key, withOverride.apply(override))
+              .thenApply(done ->
+                  override.equals(InstanceOverrides.find(store.local(), key))
+                      ? Attempt.done(done)
+                      : Attempt.retry());
+        });
   }
 
   /**
@@ -140,18 +136,17 @@ public final class InstanceRegistry {
   public CompletableFuture<Registered> upsert(
       InstanceKey key, Function<@Nullable Registration, Registration> update) {
     return DiscoveryErrors.retryLoop(key)
-        .run(
-            () -> {
-              State state = store.local();
-              Node node = state.tree().find(key.path());
-              Registration updated =
-                  update.apply(
-                      node == null
-                          ? null
-                          : Registration.readAgentRegistration(
-                              node, InstanceLifetime.sessionOf(node, state)));
-              return tryRegister(key, updated, Requester.ANYONE, state);
-            });
+        .run(() -> {
+          State state = store.local();
+          Node node = state.tree().find(key.path());
+          Registration updated =
+              update.apply(
+                  node == null
+                      ? null
+                      : Registration.readAgentRegistration(
+                          node, InstanceLifetime.sessionOf(node, state)));
+          return tryRegister(key, updated, Requester.ANYONE, state);
+        });
   }
 
   /** Makes one attempt to store a leased or persistent registration derived from a state. */
@@ -174,19 +169,15 @@ public final class InstanceRegistry {
   /** Like {@link #renew(InstanceKey)}, but renews nothing for a displaced process. */
   CompletableFuture<Renewed> renew(InstanceKey key, Requester requester) {
     return DiscoveryErrors.retryLoop(key)
-        .run(
-            () ->
-                requester.read(store, key).thenCompose(state -> renewOnce(key, requester, state)));
+        .run(() ->
+            requester.read(store, key).thenCompose(state -> renewOnce(key, requester, state)));
   }
 
   /** Removes an instance and closes its lease. Fails if the requester may not change it. */
   public CompletableFuture<Deregistered> deregister(InstanceKey key, Requester requester) {
     return DiscoveryErrors.retryLoop(key)
-        .run(
-            () ->
-                requester
-                    .read(store, key)
-                    .thenCompose(state -> deregisterOnce(key, requester, state)));
+        .run(() ->
+            requester.read(store, key).thenCompose(state -> deregisterOnce(key, requester, state)));
   }
 
   /** Reports a missing namespace as such, because registering again would not help the client. */
@@ -219,18 +210,16 @@ public final class InstanceRegistry {
     }
     requester.requireMayChange(key, node);
     return (requester.isRoutine() ? heartbeats.renewRoutinely(session) : heartbeats.renew(session))
-        .thenApply(
-            recorded -> {
-              State now = store.local();
-              Node current = now == state ? node : Copies.findOriginal(now, key);
-              if (current == null) {
-                throw notFound(key, now);
-              }
-              return InstanceLifetime.belongsTo(current, session.id())
-                      && requester.mayChange(current)
-                  ? Attempt.done(new Renewed(key, session, current, false))
-                  : Attempt.retry();
-            });
+        .thenApply(recorded -> {
+          State now = store.local();
+          Node current = now == state ? node : Copies.findOriginal(now, key);
+          if (current == null) {
+            throw notFound(key, now);
+          }
+          return InstanceLifetime.belongsTo(current, session.id()) && requester.mayChange(current)
+              ? Attempt.done(new Renewed(key, session, current, false))
+              : Attempt.retry();
+        });
   }
 
   private CompletableFuture<Attempt<Deregistered>> deregisterOnce(
@@ -247,12 +236,11 @@ public final class InstanceRegistry {
             DiscoveryErrors.CONFLICTS,
             guards,
             List.of(new Change.Delete(key.path())))
-        .thenApply(
-            attempt -> {
-              if (!attempt.isRetry()) {
-                writer.closeOwnSession(node, state);
-              }
-              return attempt.map(revision -> new Deregistered(key, revision));
-            });
+        .thenApply(attempt -> {
+          if (!attempt.isRetry()) {
+            writer.closeOwnSession(node, state);
+          }
+          return attempt.map(revision -> new Deregistered(key, revision));
+        });
   }
 }

@@ -41,11 +41,10 @@ public final class InstanceUpdates {
   public CompletableFuture<Long> apply(
       InstanceKey key, Requester requester, Function<State, Update> decide) {
     return DiscoveryErrors.retryLoop(key)
-        .run(
-            () ->
-                store
-                    .linearizable()
-                    .thenCompose(state -> attempt(key, requester, decide.apply(state), state)));
+        .run(() ->
+            store
+                .linearizable()
+                .thenCompose(state -> attempt(key, requester, decide.apply(state), state)));
   }
 
   private CompletableFuture<Attempt<Long>> attempt(

@@ -57,11 +57,8 @@ public final class Leases {
   public CompletableFuture<Heartbeat> renew(
       InstanceKey key, Requester requester, @Nullable HealthReport health) {
     return DiscoveryErrors.retryLoop(key)
-        .run(
-            () ->
-                registry
-                    .renew(key, requester)
-                    .thenCompose(lease -> report(lease, requester, health)));
+        .run(() ->
+            registry.renew(key, requester).thenCompose(lease -> report(lease, requester, health)));
   }
 
   /** Retries if the instance was replaced or removed between the renewal and the report. */
@@ -77,11 +74,10 @@ public final class Leases {
         ? CompletableFuture.completedFuture(Attempt.done(heartbeat(lease, 0)))
         : reports
             .record(lease.key(), health, revision -> revision == created)
-            .thenApply(
-                result ->
-                    result == null
-                        ? Attempt.retry()
-                        : Attempt.done(heartbeat(lease, result.heldBackMillis())));
+            .thenApply(result ->
+                result == null
+                    ? Attempt.retry()
+                    : Attempt.done(heartbeat(lease, result.heldBackMillis())));
   }
 
   private static Heartbeat heartbeat(Renewed lease, long heldBackMillis) {
@@ -144,14 +140,13 @@ public final class Leases {
       // The read fails on a node that is cut off, which would never learn that the id is free.
       return store
           .linearizable()
-          .thenApply(
-              state -> {
-                Node successor = state.tree().find(opened.key().path());
-                if (successor != null && !hasEnded()) {
-                  displaced.record(opened.key(), successor, requester, ttlMillis());
-                }
-                return true;
-              });
+          .thenApply(state -> {
+            Node successor = state.tree().find(opened.key().path());
+            if (successor != null && !hasEnded()) {
+              displaced.record(opened.key(), successor, requester, ttlMillis());
+            }
+            return true;
+          });
     }
 
     @Override

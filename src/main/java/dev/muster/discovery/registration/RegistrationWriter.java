@@ -206,16 +206,14 @@ final class RegistrationWriter {
             ? new Change.SetData(key.path(), data)
             : new Change.Put(key.path(), data, written));
     return (renewal == null ? CompletableFuture.completedFuture(state) : renewal)
-        .thenCompose(
-            renewed ->
-                RetryLoop.commit(
-                    Actor.attributing(store, requester.actor()),
-                    DiscoveryErrors.CONFLICTS,
-                    guards,
-                    changes))
-        .thenApply(
-            attempt ->
-                attempt.map(revision -> Registered.of(key, false, session, revision, revision)));
+        .thenCompose(renewed ->
+            RetryLoop.commit(
+                Actor.attributing(store, requester.actor()),
+                DiscoveryErrors.CONFLICTS,
+                guards,
+                changes))
+        .thenApply(attempt ->
+            attempt.map(revision -> Registered.of(key, false, session, revision, revision)));
   }
 
   /**
@@ -267,14 +265,13 @@ final class RegistrationWriter {
         bound == null ? InstanceLifetime.persistent() : InstanceLifetime.boundTo(bound.id());
     return RetryLoop.commit(
             store, DiscoveryErrors.CONFLICTS, creation.guards(), creation.changes(lifetime))
-        .thenApply(
-            attempt -> {
-              if (!attempt.isRetry()) {
-                closeOwnSession(creation.before, creation.state);
-              }
-              return attempt.map(
-                  at -> Registered.of(creation.key, creation.before == null, bound, at, at));
-            });
+        .thenApply(attempt -> {
+          if (!attempt.isRetry()) {
+            closeOwnSession(creation.before, creation.state);
+          }
+          return attempt.map(
+              at -> Registered.of(creation.key, creation.before == null, bound, at, at));
+        });
   }
 
   /** Ends the lease of an instance that was replaced or removed. */

@@ -36,10 +36,8 @@ public record MovedEntries(Set<String> before, Set<String> after) {
       String prefix, Map<String, String> old, Map<String, String> current, int depthLeft) {
     var currentLists = lists(current);
     lists(old)
-        .forEach(
-            (name, entries) ->
-                align(
-                    prefix + name, entries, currentLists.getOrDefault(name, List.of()), depthLeft));
+        .forEach((name, entries) ->
+            align(prefix + name, entries, currentLists.getOrDefault(name, List.of()), depthLeft));
   }
 
   /**
@@ -83,16 +81,15 @@ public record MovedEntries(Set<String> before, Set<String> after) {
   /** Returns the outermost lists by name. An entry's keys are what follows its index. */
   private static Map<String, List<Map<String, String>>> lists(Map<String, String> properties) {
     Map<String, SortedMap<Integer, Map<String, String>>> indexed = new HashMap<>();
-    properties.forEach(
-        (key, value) -> {
-          Matcher index = INDEX.matcher(key);
-          if (index.find()) {
-            indexed
-                .computeIfAbsent(key.substring(0, index.start()), first -> new TreeMap<>())
-                .computeIfAbsent(Integer.valueOf(index.group(1)), first -> new HashMap<>())
-                .put(key.substring(index.end()), value);
-          }
-        });
+    properties.forEach((key, value) -> {
+      Matcher index = INDEX.matcher(key);
+      if (index.find()) {
+        indexed
+            .computeIfAbsent(key.substring(0, index.start()), first -> new TreeMap<>())
+            .computeIfAbsent(Integer.valueOf(index.group(1)), first -> new HashMap<>())
+            .put(key.substring(index.end()), value);
+      }
+    });
     // Numbers with gaps, as in pages[404], are the keys of a map.
     return indexed.entrySet().stream()
         .filter(each -> each.getValue().lastKey() == each.getValue().size() - 1)

@@ -62,25 +62,22 @@ public final class SemanticDiff {
       removeMoved(oldProperties, newProperties);
     }
     List<KeyChange> changes = new ArrayList<>();
-    oldProperties.forEach(
-        (key, old) -> {
-          Property current = newProperties.get(key);
-          if (current == null) {
-            changes.add(
-                new KeyChange(document.apply(key), key.name(), KeyChangeKind.REMOVED, old, null));
-          } else if (typed ? !old.hasSameValue(current) : !old.value().equals(current.value())) {
-            changes.add(
-                new KeyChange(
-                    document.apply(key), key.name(), KeyChangeKind.CHANGED, old, current));
-          }
-        });
-    newProperties.forEach(
-        (key, current) -> {
-          if (!oldProperties.containsKey(key)) {
-            changes.add(
-                new KeyChange(document.apply(key), key.name(), KeyChangeKind.ADDED, null, current));
-          }
-        });
+    oldProperties.forEach((key, old) -> {
+      Property current = newProperties.get(key);
+      if (current == null) {
+        changes.add(
+            new KeyChange(document.apply(key), key.name(), KeyChangeKind.REMOVED, old, null));
+      } else if (typed ? !old.hasSameValue(current) : !old.value().equals(current.value())) {
+        changes.add(
+            new KeyChange(document.apply(key), key.name(), KeyChangeKind.CHANGED, old, current));
+      }
+    });
+    newProperties.forEach((key, current) -> {
+      if (!oldProperties.containsKey(key)) {
+        changes.add(
+            new KeyChange(document.apply(key), key.name(), KeyChangeKind.ADDED, null, current));
+      }
+    });
     return List.copyOf(changes);
   }
 
@@ -90,12 +87,10 @@ public final class SemanticDiff {
     Map<DocumentKey, Property> all = new LinkedHashMap<>();
     documents
         .byCondition(byCondition)
-        .forEach(
-            (condition, document) ->
-                document
-                    .properties()
-                    .forEach(
-                        (key, property) -> all.put(new DocumentKey(condition, key), property)));
+        .forEach((condition, document) ->
+            document
+                .properties()
+                .forEach((key, property) -> all.put(new DocumentKey(condition, key), property)));
     return all;
   }
 
@@ -103,12 +98,11 @@ public final class SemanticDiff {
       Map<DocumentKey, Property> before, Map<DocumentKey, Property> after) {
     var newValues = values(after);
     values(before)
-        .forEach(
-            (condition, old) -> {
-              var moved = MovedEntries.between(old, newValues.getOrDefault(condition, Map.of()));
-              moved.before().forEach(name -> before.remove(new DocumentKey(condition, name)));
-              moved.after().forEach(name -> after.remove(new DocumentKey(condition, name)));
-            });
+        .forEach((condition, old) -> {
+          var moved = MovedEntries.between(old, newValues.getOrDefault(condition, Map.of()));
+          moved.before().forEach(name -> before.remove(new DocumentKey(condition, name)));
+          moved.after().forEach(name -> after.remove(new DocumentKey(condition, name)));
+        });
   }
 
   private static Map<Documents.Condition, Map<String, String>> values(

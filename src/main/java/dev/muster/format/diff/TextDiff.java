@@ -1,12 +1,12 @@
 package dev.muster.format.diff;
 
-import java.util.Collections;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.algorithm.myers.MyersDiffWithLinearSpace;
 import com.github.difflib.patch.AbstractDelta;
 import dev.muster.format.FormatLimits;
 import dev.muster.format.TextEncoding;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -66,15 +66,11 @@ public final class TextDiff {
     record Edit(int start, int end, List<String> lines) {}
     List<Edit> edits =
         Stream.of(between(base, second), between(base, first))
-            .flatMap(
-                diff ->
-                    diff.blocks.stream()
-                        .map(
-                            at ->
-                                new Edit(
-                                    at.oldStart,
-                                    at.oldEnd,
-                                    diff.newLines.subList(at.newStart, at.newEnd))))
+            .flatMap(diff ->
+                diff.blocks.stream()
+                    .map(at ->
+                        new Edit(
+                            at.oldStart, at.oldEnd, diff.newLines.subList(at.newStart, at.newEnd))))
             .distinct()
             .sorted(Comparator.comparingInt(Edit::start).thenComparingInt(Edit::end))
             .toList();

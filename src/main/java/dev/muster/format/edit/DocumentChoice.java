@@ -118,11 +118,9 @@ public record DocumentChoice(@Nullable String name, @Nullable Integer line) {
   private static String describe(List<Flattened> documents) {
     return documents.stream()
         .limit(LISTED_MAX)
-        .map(
-            each ->
-                "'%s' (line %s)"
-                    .formatted(
-                        ParseStrings.shorten(each.name()), each.document().root().span().line()))
+        .map(each ->
+            "'%s' (line %s)"
+                .formatted(ParseStrings.shorten(each.name()), each.document().root().span().line()))
         .collect(Collectors.joining(", ", "", documents.size() > LISTED_MAX ? " and more" : ""));
   }
 }

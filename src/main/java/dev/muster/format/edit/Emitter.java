@@ -48,11 +48,10 @@ final class Emitter {
     String inner = terminator + indent + unit;
     if (value instanceof Mapping mapping && !mapping.members().isEmpty()) {
       return mapping.members().entrySet().stream()
-          .map(
-              member ->
-                  quoted(member.getKey())
-                      + ": "
-                      + json(member.getValue().value(), indent + unit, unit, terminator))
+          .map(member ->
+              quoted(member.getKey())
+                  + ": "
+                  + json(member.getValue().value(), indent + unit, unit, terminator))
           .collect(Collectors.joining("," + inner, "{" + inner, terminator + indent + "}"));
     }
     if (value instanceof Sequence sequence && !sequence.items().isEmpty()) {

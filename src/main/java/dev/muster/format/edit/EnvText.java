@@ -102,27 +102,25 @@ public final class EnvText {
     requirePrefix(prefix, rule -> MusterException.invalidParameter("envPrefix", rule));
     Map<String, String> keysByVariable = new HashMap<>();
     Map<String, String> values = new LinkedHashMap<>();
-    properties.forEach(
-        (key, property) -> {
-          String variable = prefix + variable(key);
-          if (NON_ASCII.matcher(key).find()) {
-            throw error.apply(
-                "'%s' has characters that a variable's name cannot have".formatted(key));
-          }
-          if (isReserved(variable) && !isAllowed.test(variable)) {
-            throw error.apply(
-                "'%s' would set the reserved variable %s. Rename the key, or set a prefix with envPrefix (--env-prefix)"
-                    .formatted(key, variable));
-          }
-          String other = keysByVariable.put(variable, key);
-          if (other != null) {
-            throw error.apply("'%s' and '%s' would both be %s".formatted(other, key, variable));
-          }
-          if (property.value().indexOf(0) >= 0) {
-            throw error.apply("'%s' contains a NUL character".formatted(key));
-          }
-          values.put(variable, property.value());
-        });
+    properties.forEach((key, property) -> {
+      String variable = prefix + variable(key);
+      if (NON_ASCII.matcher(key).find()) {
+        throw error.apply("'%s' has characters that a variable's name cannot have".formatted(key));
+      }
+      if (isReserved(variable) && !isAllowed.test(variable)) {
+        throw error.apply(
+            "'%s' would set the reserved variable %s. Rename the key, or set a prefix with envPrefix (--env-prefix)"
+                .formatted(key, variable));
+      }
+      String other = keysByVariable.put(variable, key);
+      if (other != null) {
+        throw error.apply("'%s' and '%s' would both be %s".formatted(other, key, variable));
+      }
+      if (property.value().indexOf(0) >= 0) {
+        throw error.apply("'%s' contains a NUL character".formatted(key));
+      }
+      values.put(variable, property.value());
+    });
     return values;
   }
 

@@ -70,9 +70,8 @@ final class KeyRoutes {
     }
     KeyRoutes found = new KeyRoutes(source, target);
     found.addEverywhere(everywhere);
-    byDocument.forEach(
-        (name, named) ->
-            found.add(name, found.expand(Set.of(name), named, " in the document " + quote(name))));
+    byDocument.forEach((name, named) ->
+        found.add(name, found.expand(Set.of(name), named, " in the document " + quote(name))));
     return found.routes;
   }
 

@@ -43,13 +43,12 @@ public final class PropertyText {
   /** Writes a properties file. Non-ASCII chars are escaped, so that it loads in any charset. */
   public static byte[] properties(SortedMap<String, Property> properties) {
     StringBuilder out = new StringBuilder();
-    properties.forEach(
-        (key, property) -> {
-          escape(out, key, true);
-          out.append('=');
-          escape(out, property.value(), false);
-          out.append('\n');
-        });
+    properties.forEach((key, property) -> {
+      escape(out, key, true);
+      out.append('=');
+      escape(out, property.value(), false);
+      out.append('\n');
+    });
     return out.toString().getBytes(StandardCharsets.US_ASCII);
   }
 
@@ -72,12 +71,11 @@ public final class PropertyText {
   /** Writes a flat JSON object with string values. */
   public static byte[] json(SortedMap<String, Property> properties) {
     StringBuilder out = new StringBuilder("{");
-    properties.forEach(
-        (key, property) ->
-            out.append(out.length() == 1 ? "\n  " : ",\n  ")
-                .append(Emitter.quoted(key))
-                .append(": ")
-                .append(Emitter.quoted(property.value())));
+    properties.forEach((key, property) ->
+        out.append(out.length() == 1 ? "\n  " : ",\n  ")
+            .append(Emitter.quoted(key))
+            .append(": ")
+            .append(Emitter.quoted(property.value())));
     return out.append(properties.isEmpty() ? "}\n" : "\n}\n")
         .toString()
         .getBytes(StandardCharsets.UTF_8);
@@ -133,15 +131,14 @@ public final class PropertyText {
 
   private static Mapping nest(SortedMap<String, Property> properties, boolean usesPaths) {
     Branch root = new Branch();
-    properties.forEach(
-        (key, property) -> {
-          Branch branch = root;
-          List<String> path = usesPaths ? property.path() : null;
-          for (String segment : splitKey(key, path)) {
-            branch = branch.children.computeIfAbsent(segment, name -> new Branch());
-          }
-          branch.value = property;
-        });
+    properties.forEach((key, property) -> {
+      Branch branch = root;
+      List<String> path = usesPaths ? property.path() : null;
+      for (String segment : splitKey(key, path)) {
+        branch = branch.children.computeIfAbsent(segment, name -> new Branch());
+      }
+      branch.value = property;
+    });
     return root.mapping();
   }
 

@@ -119,19 +119,17 @@ final class TreeEditor {
     Set<String> retained = new LinkedHashSet<>();
     mapping
         .members()
-        .forEach(
-            (name, member) -> {
-              boolean removed = changes.containsKey(name) && changes.get(name).isEmpty();
-              if (!removed && member.name().isWithin(mapping.span())) {
-                retained.add(name);
-              }
-            });
+        .forEach((name, member) -> {
+          boolean removed = changes.containsKey(name) && changes.get(name).isEmpty();
+          if (!removed && member.name().isWithin(mapping.span())) {
+            retained.add(name);
+          }
+        });
     Map<String, Member> added = new LinkedHashMap<>();
-    changes.forEach(
-        (name, value) ->
-            value
-                .filter(set -> !mapping.members().containsKey(name))
-                .ifPresent(set -> added.put(name, new Member(mapping.span(), set))));
+    changes.forEach((name, value) ->
+        value
+            .filter(set -> !mapping.members().containsKey(name))
+            .ifPresent(set -> added.put(name, new Member(mapping.span(), set))));
     if (isFlow(mapping)) {
       new FlowEdits(mapping, retained).change(added);
     } else {
@@ -332,14 +330,13 @@ final class TreeEditor {
       boolean isEmptyRoot = names.isEmpty() && span.start() == document.root().span().start();
       boolean block = document.format() == Format.JSON && (multiline || isEmptyRoot);
       List<String> rendered = new ArrayList<>();
-      added.forEach(
-          (name, member) ->
-              rendered.add(
-                  Emitter.quoted(name)
-                      + ": "
-                      + (block
-                          ? Emitter.json(member.value(), inner, indentUnit(), terminator)
-                          : Emitter.json(member.value()))));
+      added.forEach((name, member) ->
+          rendered.add(
+              Emitter.quoted(name)
+                  + ": "
+                  + (block
+                      ? Emitter.json(member.value(), inner, indentUnit(), terminator)
+                      : Emitter.json(member.value()))));
       String separator = multiline || isEmptyRoot ? "," + terminator + inner : ", ";
       String additions = String.join(separator, rendered);
       if (retained.isEmpty() && !(names.isEmpty() && added.isEmpty())) {

@@ -101,12 +101,11 @@ final class HoconLeaves {
     String redirect(String path, String other) {
       return TOKEN
           .matcher(text)
-          .replaceAll(
-              token ->
-                  Matcher.quoteReplacement(
-                      token.group(2) != null && canonicalPath(token.group(2)).equals(path)
-                          ? "${" + token.group(1) + other + "}"
-                          : token.group()));
+          .replaceAll(token ->
+              Matcher.quoteReplacement(
+                  token.group(2) != null && canonicalPath(token.group(2)).equals(path)
+                      ? "${" + token.group(1) + other + "}"
+                      : token.group()));
     }
   }
 
@@ -148,23 +147,22 @@ final class HoconLeaves {
   }
 
   private void collect(ConfigObject object, String prefix, int depth) {
-    object.forEach(
-        (name, value) -> {
-          int line = Math.max(0, value.origin().lineNumber());
-          if (depth > FormatLimits.DEPTH_MAX) {
-            throw SizeCounter.tooDeep(Span.ofLine(line, 0));
-          }
-          try {
-            if (value instanceof ConfigObject inner) {
-              collect(inner, prefix + name + SEPARATOR, depth + 1);
-              return;
-            }
-          } catch (ConfigException.NotResolved e) {
-            // An object that is merged with a substitution is treated as a leaf.
-          }
-          String text = value.render(ConfigRenderOptions.concise());
-          leaves.put(prefix + name, Leaf.of(text, line));
-        });
+    object.forEach((name, value) -> {
+      int line = Math.max(0, value.origin().lineNumber());
+      if (depth > FormatLimits.DEPTH_MAX) {
+        throw SizeCounter.tooDeep(Span.ofLine(line, 0));
+      }
+      try {
+        if (value instanceof ConfigObject inner) {
+          collect(inner, prefix + name + SEPARATOR, depth + 1);
+          return;
+        }
+      } catch (ConfigException.NotResolved e) {
+        // An object that is merged with a substitution is treated as a leaf.
+      }
+      String text = value.render(ConfigRenderOptions.concise());
+      leaves.put(prefix + name, Leaf.of(text, line));
+    });
   }
 
   /** Returns a path in the library's canonical form, or unchanged if it is invalid. */

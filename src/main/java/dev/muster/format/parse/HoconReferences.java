@@ -120,11 +120,9 @@ final class HoconReferences {
   private static boolean mayBeAbsent(Definition definition, ConfigObject withoutOptional) {
     return definition.plain()
         && definition.references().stream()
-            .allMatch(
-                reference ->
-                    reference.optional()
-                        && valueAt(withoutOptional, ConfigUtil.splitPath(reference.path()))
-                            == null);
+            .allMatch(reference ->
+                reference.optional()
+                    && valueAt(withoutOptional, ConfigUtil.splitPath(reference.path())) == null);
   }
 
   /**
@@ -311,10 +309,9 @@ final class HoconReferences {
       throw error(line, "A backslash before a substitution would escape it.");
     }
     return MARK.matcher(text)
-        .replaceAll(
-            mark ->
-                Matcher.quoteReplacement(
-                    expand(markers.get(Integer.parseInt(mark.group(1))), "", line, depth)));
+        .replaceAll(mark ->
+            Matcher.quoteReplacement(
+                expand(markers.get(Integer.parseInt(mark.group(1))), "", line, depth)));
   }
 
   private String expand(Marker marker, String fallback, int line, int depth) {

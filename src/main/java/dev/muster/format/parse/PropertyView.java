@@ -93,14 +93,13 @@ public final class PropertyView {
     if (value instanceof Mapping mapping && !mapping.members().isEmpty()) {
       mapping
           .members()
-          .forEach(
-              (name, member) ->
-                  add(
-                      PropertyKey.join(key, name),
-                      join(effective, name, member.name()),
-                      memberPath(effective, path, name, member.name()),
-                      member.value(),
-                      member.name()));
+          .forEach((name, member) ->
+              add(
+                  PropertyKey.join(key, name),
+                  join(effective, name, member.name()),
+                  memberPath(effective, path, name, member.name()),
+                  member.value(),
+                  member.name()));
     } else if (value instanceof Sequence sequence && !sequence.items().isEmpty()) {
       for (int i = 0; i < sequence.items().size(); i++) {
         Value item = sequence.items().get(i);

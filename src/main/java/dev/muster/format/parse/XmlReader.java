@@ -58,10 +58,9 @@ final class XmlReader {
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     factory.setProperty(XMLInputFactory.IS_COALESCING, true);
-    factory.setXMLResolver(
-        (publicId, systemId, baseUri, namespace) -> {
-          throw new XMLStreamException("External entities are not read.");
-        });
+    factory.setXMLResolver((publicId, systemId, baseUri, namespace) -> {
+      throw new XMLStreamException("External entities are not read.");
+    });
     try {
       XMLStreamReader reader = factory.createXMLStreamReader(new StringReader(source.text()));
       return new XmlReader(source, reader).document();
@@ -151,16 +150,18 @@ final class XmlReader {
     int event = reader.next();
     while (event != XMLStreamConstants.END_ELEMENT) {
       switch (event) {
-case XMLStreamConstants.START_ELEMENT  -> {
-        String name = name(reader.getPrefix(), reader.getLocalName());
-        Span childSpan = currentTagSpan();
-        add(parts, name, new Member(childSpan, element(childSpan, depth + 1)));
+        case XMLStreamConstants.START_ELEMENT -> {
+          String name = name(reader.getPrefix(), reader.getLocalName());
+          Span childSpan = currentTagSpan();
+          add(parts, name, new Member(childSpan, element(childSpan, depth + 1)));
+        }
+        case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA ->
+            text.append(reader.getText());
+        case XMLStreamConstants.ENTITY_REFERENCE ->
+            throw new FormatException(
+                currentTagSpan(), "The entity &" + reader.getLocalName() + "; is not defined.");
+        default -> {}
       }
-case XMLStreamConstants.CHARACTERS,XMLStreamConstants.CDATA  -> text.append(reader.getText());
-case XMLStreamConstants.ENTITY_REFERENCE  -> throw new FormatException(
-            currentTagSpan(), "The entity &" + reader.getLocalName() + "; is not defined.");
-default -> {}
-}
       event = reader.next();
     }
     Scalar ownText = new Scalar(ScalarType.STRING, text.toString().strip(), span);
@@ -194,15 +195,14 @@ default -> {}
 
   private static Mapping toMapping(Map<String, List<Member>> parts, Span span) {
     Map<String, Member> members = new LinkedHashMap<>();
-    parts.forEach(
-        (name, all) -> {
-          Member first = all.get(0);
-          Value value =
-              all.size() == 1
-                  ? first.value()
-                  : new Sequence(all.stream().map(Member::value).toList(), false, first.name());
-          members.put(name, new Member(first.name(), value));
-        });
+    parts.forEach((name, all) -> {
+      Member first = all.get(0);
+      Value value =
+          all.size() == 1
+              ? first.value()
+              : new Sequence(all.stream().map(Member::value).toList(), false, first.name());
+      members.put(name, new Member(first.name(), value));
+    });
     return new Mapping(members, false, span);
   }
 

@@ -122,11 +122,10 @@ final class YamlReader {
     Span start = span(event);
     count.add(1, depth, start);
     Optional<Anchor> anchor = ((NodeEvent) event).getAnchor();
-    anchor.ifPresent(
-        name -> {
-          anchors.remove(name);
-          openAnchors.add(name);
-        });
+    anchor.ifPresent(name -> {
+      anchors.remove(name);
+      openAnchors.add(name);
+    });
     SizedValue result;
     if (event instanceof ScalarEvent scalar) {
       Scalar read = YamlScalars.read(scalar, start);
@@ -137,11 +136,10 @@ final class YamlReader {
     } else {
       result = mapping((MappingStartEvent) event, start, depth);
     }
-    anchor.ifPresent(
-        name -> {
-          openAnchors.remove(name);
-          anchors.put(name, result);
-        });
+    anchor.ifPresent(name -> {
+      openAnchors.remove(name);
+      anchors.put(name, result);
+    });
     return result;
   }
 

@@ -45,14 +45,10 @@ final class JsonTrees {
       ObjectNode object = NODES.objectNode();
       mapping
           .members()
-          .forEach(
-              (name, member) ->
-                  object.set(
-                      name,
-                      node(
-                          member.value(),
-                          childPointer(pointer, name, replacements),
-                          replacements)));
+          .forEach((name, member) ->
+              object.set(
+                  name,
+                  node(member.value(), childPointer(pointer, name, replacements), replacements)));
       return object;
     }
     if (value instanceof Sequence sequence) {

@@ -36,19 +36,17 @@ record NestedProperties(Value root, List<Violation> conflicts) {
     Branch root = new Branch(flat.span());
     ((Mapping) flat)
         .members()
-        .forEach(
-            (key, member) -> {
-              Branch branch = root;
-              List<String> segments = PropertyKey.split(key);
-              if (segments.size() > FormatLimits.DEPTH_MAX) {
-                throw SizeCounter.tooDeep(member.name());
-              }
-              for (String segment : segments) {
-                branch =
-                    branch.children.computeIfAbsent(segment, name -> new Branch(member.name()));
-              }
-              branch.value = member.value();
-            });
+        .forEach((key, member) -> {
+          Branch branch = root;
+          List<String> segments = PropertyKey.split(key);
+          if (segments.size() > FormatLimits.DEPTH_MAX) {
+            throw SizeCounter.tooDeep(member.name());
+          }
+          for (String segment : segments) {
+            branch = branch.children.computeIfAbsent(segment, name -> new Branch(member.name()));
+          }
+          branch.value = member.value();
+        });
     return new NestedProperties(build(root, "", conflicts), List.copyOf(conflicts));
   }
 
@@ -64,13 +62,11 @@ record NestedProperties(Value root, List<Violation> conflicts) {
     long indexes = branch.children.keySet().stream().filter(PropertyKey::isIndex).count();
     if (indexes == 0) {
       Map<String, Member> members = new LinkedHashMap<>();
-      branch.children.forEach(
-          (name, child) ->
-              members.put(
-                  name,
-                  new Member(
-                      child.name,
-                      build(child, pointer + "/" + JsonTrees.escape(name), conflicts))));
+      branch.children.forEach((name, child) ->
+          members.put(
+              name,
+              new Member(
+                  child.name, build(child, pointer + "/" + JsonTrees.escape(name), conflicts))));
       return new Mapping(members, false, branch.name);
     }
     List<Value> items = new ArrayList<>();

@@ -1,6 +1,5 @@
 package dev.muster.format.schema;
 
-import java.util.Collections;
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
 import dev.muster.format.Value;
@@ -10,6 +9,7 @@ import dev.muster.format.Values;
 import dev.muster.format.parse.Document;
 import dev.muster.format.parse.Documents;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,13 +54,12 @@ final class ProfileOverlays {
     Map<String, Member> members = new LinkedHashMap<>(defaults.members());
     overrides
         .members()
-        .forEach(
-            (name, member) ->
-                members.merge(
-                    name,
-                    member,
-                    (old, override) ->
-                        new Member(override.name(), merge(old.value(), override.value()))));
+        .forEach((name, member) ->
+            members.merge(
+                name,
+                member,
+                (old, override) ->
+                    new Member(override.name(), merge(old.value(), override.value()))));
     return new Mapping(members, false, overrides.span());
   }
 

@@ -134,12 +134,11 @@ public final class SchemaCheck {
   private static List<Violation> violations(Set<ValidationMessage> messages, Value root) {
     return messages.stream()
         .limit(FormatLimits.PROBLEMS_MAX)
-        .map(
-            message ->
-                new Violation(
-                    message.getInstanceLocation().toString(),
-                    JsonTrees.line(root, message.getInstanceLocation(), message.getProperty()),
-                    ParserMessages.of(message.getError())))
+        .map(message ->
+            new Violation(
+                message.getInstanceLocation().toString(),
+                JsonTrees.line(root, message.getInstanceLocation(), message.getProperty()),
+                ParserMessages.of(message.getError())))
         .toList();
   }
 

@@ -162,12 +162,11 @@ final class CheckoutReader {
     paths.removeIf(DirectoryArchive::isMetadataFile);
     files
         .keySet()
-        .removeIf(
-            path -> {
-              String prefix = path.substring(0, path.lastIndexOf('/') + 1);
-              String next = paths.ceiling(prefix);
-              return exclusions.contains(path) && (next == null || !next.startsWith(prefix));
-            });
+        .removeIf(path -> {
+          String prefix = path.substring(0, path.lastIndexOf('/') + 1);
+          String next = paths.ceiling(prefix);
+          return exclusions.contains(path) && (next == null || !next.startsWith(prefix));
+        });
     links.keySet().retainAll(files.keySet());
   }
 

@@ -1,6 +1,5 @@
 package dev.muster.gitsource.git;
 
-import java.util.Collections;
 import dev.muster.error.MusterException;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.store.memory.FetchMemory;
@@ -11,6 +10,7 @@ import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
@@ -266,9 +266,8 @@ public final class GitClient {
       connection.getRefs().stream()
           .filter(ref -> ref.getObjectId() != null && ref.getName().matches("refs/(heads|tags)/.+"))
           .sorted(Comparator.comparing(Ref::getName))
-          .forEach(
-              ref ->
-                  tips.putIfAbsent(Repository.shortenRefName(ref.getName()), target(ref).name()));
+          .forEach(ref ->
+              tips.putIfAbsent(Repository.shortenRefName(ref.getName()), target(ref).name()));
       return new Refs(
           tips,
           find(connection, followed)

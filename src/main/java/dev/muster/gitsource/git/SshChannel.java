@@ -59,11 +59,10 @@ final class SshChannel implements Channel {
     client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
     client.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
     client.setUserAuthFactories(List.of(UserAuthPublicKeyFactory.INSTANCE));
-    client.setServerKeyVerifier(
-        (session, address, key) -> {
-          unknownHostKey = KeyUtils.findMatchingKey(key, hostKeys) == null ? key : null;
-          return unknownHostKey == null;
-        });
+    client.setServerKeyVerifier((session, address, key) -> {
+      unknownHostKey = KeyUtils.findMatchingKey(key, hostKeys) == null ? key : null;
+      return unknownHostKey == null;
+    });
     // A server has several keys, and presents the one whose type the client lists first.
     List<String> types = hostKeys.stream().map(KeyUtils::getKeyType).toList();
     client.setSignatureFactories(

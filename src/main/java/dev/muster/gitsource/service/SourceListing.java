@@ -40,10 +40,8 @@ public class SourceListing {
   public Uni<Versioned<SourcePage>> list(
       Call call, boolean onlyFailed, Cursor cursor, ReadOptions options) {
     return call.list(Addresses.NAMESPACES)
-        .run(
-            () ->
-                queries.readOnWorker(
-                    call, options, state -> page(call, state, onlyFailed, cursor)));
+        .run(() ->
+            queries.readOnWorker(call, options, state -> page(call, state, onlyFailed, cursor)));
   }
 
   private static SourcePage page(Call call, State state, boolean onlyFailed, Cursor cursor) {

@@ -91,9 +91,8 @@ public class SourceService {
     return (isPublisher
             ? call.list(configs(namespace))
             : call.perform(Action.READ, configs(namespace)))
-        .run(
-            () ->
-                queries.readOnWorker(call, options, state -> view(call, state, namespace, commit)));
+        .run(() ->
+            queries.readOnWorker(call, options, state -> view(call, state, namespace, commit)));
   }
 
   /**
@@ -105,17 +104,14 @@ public class SourceService {
     if (createsNamespaces(namespace, settings)) {
       operation.requiring(Verb.ADMIN, Addresses.NAMESPACES);
     }
-    return operation.run(
-        () ->
-            admit(namespace, settings, update, call.allowedHarms())
-                .chain(
-                    allowance ->
-                        Uni.createFrom()
-                            .completionStage(sources.put(namespace, settings, update, allowance)))
-                .invoke(() -> audit(call, Action.SOURCE_PUT, namespace, settings))
-                .flatMap(
-                    written ->
-                        current(call, namespace).map(view -> view.createdIf(written.created()))));
+    return operation.run(() ->
+        admit(namespace, settings, update, call.allowedHarms())
+            .chain(allowance ->
+                Uni.createFrom()
+                    .completionStage(sources.put(namespace, settings, update, allowance)))
+            .invoke(() -> audit(call, Action.SOURCE_PUT, namespace, settings))
+            .flatMap(written ->
+                current(call, namespace).map(view -> view.createdIf(written.created()))));
   }
 
   private Uni<Allowance> admit(
@@ -124,13 +120,11 @@ public class SourceService {
       SourceWriter.CredentialUpdate update,
       Set<Harm> allowed) {
     return Workers.resumeOnEventLoop(Uni.createFrom().completionStage(store::linearizable))
-        .chain(
-            state ->
-                SourceDryRun.needsAdmission(state, namespace, settings, allowed)
-                    ? inDryRun(
-                        namespace,
-                        latest -> dryRun.admit(latest, namespace, settings, update, allowed))
-                    : Uni.createFrom().item(Allowance.NONE));
+        .chain(state ->
+            SourceDryRun.needsAdmission(state, namespace, settings, allowed)
+                ? inDryRun(
+                    namespace, latest -> dryRun.admit(latest, namespace, settings, update, allowed))
+                : Uni.createFrom().item(Allowance.NONE));
   }
 
   /** Returns whether settings allow label namespaces that the stored ones do not. */
@@ -152,10 +146,9 @@ public class SourceService {
                     dryRun.run(state, namespace, settings, update, call.allowedHarms()))
                 .largeIf(true);
     return connect(call, Action.SOURCE_PREVIEW, namespace)
-        .run(
-            () ->
-                inDryRun(namespace, plan)
-                    .invoke(() -> audit(call, Action.SOURCE_PREVIEW, namespace, settings)));
+        .run(() ->
+            inDryRun(namespace, plan)
+                .invoke(() -> audit(call, Action.SOURCE_PREVIEW, namespace, settings)));
   }
 
   /** Runs work that fetches a repository, with the latest state. */
@@ -168,11 +161,10 @@ public class SourceService {
     return Workers.resumeOnEventLoop(
             Uni.createFrom().completionStage(store.linearizable().thenApplyAsync(checked, dryRuns)))
         .onFailure(RejectedExecutionException.class)
-        .transform(
-            full ->
-                new MusterException(
-                    ErrorCode.TOO_MANY_TRANSFERS,
-                    "This node is busy with other dry runs. Retry in a moment."));
+        .transform(full ->
+            new MusterException(
+                ErrorCode.TOO_MANY_TRANSFERS,
+                "This node is busy with other dry runs. Retry in a moment."));
   }
 
   /**
@@ -213,13 +205,12 @@ public class SourceService {
         reapply
             ? call.perform(Action.SOURCE_SYNC, configs(namespace))
             : call.perform(Action.SOURCE_SYNC).requiringWithin(Verb.PUBLISH, configs(namespace));
-    return operation.run(
-        () ->
-            (call.allowedHarms().isEmpty()
-                    ? trigger(namespace, reapply)
-                    : triggerAllowing(call, namespace, reapply, commit))
-                .call(revision -> awaitSync(namespace, revision))
-                .chain(() -> syncResult(call, namespace, commit)));
+    return operation.run(() ->
+        (call.allowedHarms().isEmpty()
+                ? trigger(namespace, reapply)
+                : triggerAllowing(call, namespace, reapply, commit))
+            .call(revision -> awaitSync(namespace, revision))
+            .chain(() -> syncResult(call, namespace, commit)));
   }
 
   /**
@@ -245,11 +236,10 @@ public class SourceService {
     List<PendingChange> waiting = Allowance.waiting(progress, commit);
     List<PendingChange> own =
         waiting.stream()
-            .filter(
-                change ->
-                    concerned(change)
-                        .allMatch(
-                            item -> call.isAllowed(Verb.PUBLISH, Addresses.item(namespace, item))))
+            .filter(change ->
+                concerned(change)
+                    .allMatch(
+                        item -> call.isAllowed(Verb.PUBLISH, Addresses.item(namespace, item))))
             .toList();
     if (own.isEmpty()) {
       waiting.stream().flatMap(SourceService::concerned).forEach(call.publishAuthorizer(namespace));
@@ -285,12 +275,10 @@ public class SourceService {
   public Uni<Versioned<SyncTriggered>> notifyPush(
       Call call, String namespace, PushSignature signature, PushBody body) {
     return notification(call, namespace, signature)
-        .run(
-            () ->
-                verify(namespace, signature, body)
-                    .chain(() -> trigger(namespace, false))
-                    .map(
-                        at -> Versioned.at(at, new SyncTriggered(namespace, at)).acceptedIf(true)));
+        .run(() ->
+            verify(namespace, signature, body)
+                .chain(() -> trigger(namespace, false))
+                .map(at -> Versioned.at(at, new SyncTriggered(namespace, at)).acceptedIf(true)));
   }
 
   /**
@@ -301,12 +289,9 @@ public class SourceService {
   public Uni<Versioned<Boolean>> monitor(
       Call call, String namespace, PushSignature signature, PushBody body) {
     return notification(call, namespace, signature)
-        .run(
-            () ->
-                (signature.isPresent()
-                        ? verify(namespace, signature, body)
-                        : body.read(ignored -> {}))
-                    .chain(() -> syncRepository(namespace)));
+        .run(() ->
+            (signature.isPresent() ? verify(namespace, signature, body) : body.read(ignored -> {}))
+                .chain(() -> syncRepository(namespace)));
   }
 
   /** Returns the commit that this node serves for a namespace, or null if it has no source. */
@@ -324,33 +309,28 @@ public class SourceService {
 
   private Uni<Versioned<Boolean>> syncRepository(String namespace) {
     return trigger(namespace, false)
-        .flatMap(
-            revision -> {
-              List<Source> all = Source.list(store.local());
-              String url = Source.require(store.local(), namespace).settings().url();
-              List<Uni<Void>> syncs =
-                  all.stream()
-                      .filter(
-                          source ->
-                              source.namespace().equals(namespace)
-                                  || source.definition().owner().isEmpty())
-                      .filter(
-                          source ->
-                              source.settings().allRepositories().stream()
-                                  .anyMatch(at -> at.url().equals(url)))
-                      .map(Source::namespace)
-                      .map(
-                          name ->
-                              name.equals(namespace)
-                                  ? awaitSync(name, revision)
-                                  : trigger(name, false).flatMap(at -> awaitSync(name, at)))
-                      .toList();
-              return Uni.combine()
-                  .all()
-                  .unis(syncs)
-                  .discardItems()
-                  .replaceWith(Versioned.at(revision, true));
-            });
+        .flatMap(revision -> {
+          List<Source> all = Source.list(store.local());
+          String url = Source.require(store.local(), namespace).settings().url();
+          List<Uni<Void>> syncs =
+              all.stream()
+                  .filter(source ->
+                      source.namespace().equals(namespace) || source.definition().owner().isEmpty())
+                  .filter(source ->
+                      source.settings().allRepositories().stream()
+                          .anyMatch(at -> at.url().equals(url)))
+                  .map(Source::namespace)
+                  .map(name ->
+                      name.equals(namespace)
+                          ? awaitSync(name, revision)
+                          : trigger(name, false).flatMap(at -> awaitSync(name, at)))
+                  .toList();
+          return Uni.combine()
+              .all()
+              .unis(syncs)
+              .discardItems()
+              .replaceWith(Versioned.at(revision, true));
+        });
   }
 
   private static ServiceOperation administer(Call call, Action action, String namespace) {
@@ -379,14 +359,13 @@ public class SourceService {
     return Workers.resumeOnEventLoop(secret)
         .map(text -> new PushVerifier(signature, text))
         .call(verifier -> body.read(verifier::update))
-        .invoke(
-            verifier -> {
-              if (!verifier.finish()) {
-                throw new MusterException(
-                    ErrorCode.INVALID_SIGNATURE,
-                    "The request is not signed with the 'webhookSecret' of a Git source.");
-              }
-            })
+        .invoke(verifier -> {
+          if (!verifier.finish()) {
+            throw new MusterException(
+                ErrorCode.INVALID_SIGNATURE,
+                "The request is not signed with the 'webhookSecret' of a Git source.");
+          }
+        })
         .replaceWithVoid();
   }
 

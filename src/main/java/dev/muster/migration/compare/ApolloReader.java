@@ -104,13 +104,11 @@ public final class ApolloReader {
     return Stream.of(accessKeys.split("\\s+", -1))
         .filter(key -> key.startsWith(prefix) && !key.equals(prefix))
         .findFirst()
-        .map(
-            key -> {
-              String now = Long.toString(System.currentTimeMillis());
-              String signature =
-                  hmac(key.substring(prefix.length()), now + "\n" + url.getRawPath());
-              return Map.of("Timestamp", now, "Authorization", "Apollo " + prefix + signature);
-            })
+        .map(key -> {
+          String now = Long.toString(System.currentTimeMillis());
+          String signature = hmac(key.substring(prefix.length()), now + "\n" + url.getRawPath());
+          return Map.of("Timestamp", now, "Authorization", "Apollo " + prefix + signature);
+        })
         .orElse(Map.of());
   }
 

@@ -124,12 +124,11 @@ final class BridgeCopies {
       Map<String, Map<String, ComparedValue>> copies,
       Map<String, Map<String, ComparedValue>> originals) {
     Map<String, String> byEndpoint = new HashMap<>();
-    originals.forEach(
-        (subject, fields) -> {
-          if (fields.containsKey(ENDPOINT) && !isCopy(fields)) {
-            byEndpoint.putIfAbsent(text(fields, ENDPOINT), subject);
-          }
-        });
+    originals.forEach((subject, fields) -> {
+      if (fields.containsKey(ENDPOINT) && !isCopy(fields)) {
+        byEndpoint.putIfAbsent(text(fields, ENDPOINT), subject);
+      }
+    });
     List<Pair> pairs = new ArrayList<>();
     for (var copy : new TreeMap<>(copies).entrySet()) {
       Map<String, ComparedValue> fields = copy.getValue();

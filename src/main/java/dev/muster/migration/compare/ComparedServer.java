@@ -146,22 +146,20 @@ public record ComparedServer(
     var exchange =
         http.sendAsync(
             request.build(),
-            HttpResponse.BodyHandlers.ofByteArrayConsumer(
-                chunk -> {
-                  byte[] bytes = chunk.orElse(new byte[0]);
-                  if (body.size() + bytes.length <= RESPONSE_BYTES_MAX) {
-                    body.writeBytes(bytes);
-                  } else {
-                    result.completeExceptionally(
-                        failure(name, url, "more than " + (RESPONSE_BYTES_MAX >> 20) + " MiB"));
-                  }
-                }));
+            HttpResponse.BodyHandlers.ofByteArrayConsumer(chunk -> {
+              byte[] bytes = chunk.orElse(new byte[0]);
+              if (body.size() + bytes.length <= RESPONSE_BYTES_MAX) {
+                body.writeBytes(bytes);
+              } else {
+                result.completeExceptionally(
+                    failure(name, url, "more than " + (RESPONSE_BYTES_MAX >> 20) + " MiB"));
+              }
+            }));
     var _ =
-        exchange.handle(
-            (response, failure) ->
-                failure != null
-                    ? result.completeExceptionally(failure)
-                    : result.complete(new Response(name, response, body.toByteArray())));
+        exchange.handle((response, failure) ->
+            failure != null
+                ? result.completeExceptionally(failure)
+                : result.complete(new Response(name, response, body.toByteArray())));
     try {
       return result.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } finally {

@@ -33,14 +33,13 @@ record ComparedValue(String text, BooleanSupplier secret) {
   /** Flattens an object to dotted keys. Nulls and empty containers count as absent. */
   static Map<String, ComparedValue> fields(JsonNode object, boolean secret) {
     Map<String, ComparedValue> fields = new TreeMap<>();
-    object.forEachEntry(
-        (name, value) -> {
-          if (value.isObject()) {
-            fields(value, secret).forEach((key, inner) -> fields.put(name + "." + key, inner));
-          } else if (value.isArray() ? !value.isEmpty() : !value.isNull()) {
-            fields.put(name, of(value.isArray() ? value.toString() : value.asText(), secret));
-          }
-        });
+    object.forEachEntry((name, value) -> {
+      if (value.isObject()) {
+        fields(value, secret).forEach((key, inner) -> fields.put(name + "." + key, inner));
+      } else if (value.isArray() ? !value.isEmpty() : !value.isNull()) {
+        fields.put(name, of(value.isArray() ? value.toString() : value.asText(), secret));
+      }
+    });
     return fields;
   }
 }

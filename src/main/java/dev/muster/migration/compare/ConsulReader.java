@@ -60,9 +60,8 @@ public final class ConsulReader {
       boolean secret = secrets.contains(key) || SecretDetector.isSensitiveName(key);
       queries.add(Query.of("key " + key, server -> entry(server, key, secret, skipsLocks)));
     }
-    services.forEach(
-        name ->
-            queries.add(new Query("service " + name, server -> instances(server, name, copies))));
+    services.forEach(name ->
+        queries.add(new Query("service " + name, server -> instances(server, name, copies))));
     return new ComparisonPlan(
         old,
         adapter,
@@ -108,9 +107,8 @@ public final class ConsulReader {
       // Newer versions add fields, which have their zero value unless the feature is in use.
       fields
           .entrySet()
-          .removeIf(
-              field ->
-                  !field.getKey().startsWith("Meta.") && field.getValue().text().matches("|false"));
+          .removeIf(field ->
+              !field.getKey().startsWith("Meta.") && field.getValue().text().matches("|false"));
       fields.keySet().removeAll(Set.of("CreateIndex", "ModifyIndex", "Address"));
       List<String> statuses = entry.path("Checks").findValuesAsText("Status");
       String health =
@@ -141,11 +139,10 @@ public final class ConsulReader {
   /** Reverses the escaping of segments that an item's name cannot have. */
   private static String key(Item item) {
     return item.segments().stream()
-        .map(
-            segment ->
-                segment.matches("~([^%]|%\\p{XDigit}{2})*+")
-                    ? URLDecoder.decode(segment.substring(1), UTF_8)
-                    : segment)
+        .map(segment ->
+            segment.matches("~([^%]|%\\p{XDigit}{2})*+")
+                ? URLDecoder.decode(segment.substring(1), UTF_8)
+                : segment)
         .collect(Collectors.joining("/"));
   }
 }

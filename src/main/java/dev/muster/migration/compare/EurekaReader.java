@@ -41,12 +41,11 @@ public final class EurekaReader {
             .flatMap(registry -> registry.keySet().stream())
             .distinct()
             .sorted()
-            .map(
-                name ->
-                    Query.of(
-                        name,
-                        server ->
-                            Optional.ofNullable(registries.get(server)).map(all -> all.get(name))))
+            .map(name ->
+                Query.of(
+                    name,
+                    server ->
+                        Optional.ofNullable(registries.get(server)).map(all -> all.get(name))))
             .toList(),
         List.of("Every instance of both registries, without timestamps and replication state."));
   }

@@ -1,6 +1,5 @@
 package dev.muster.migration.compare;
 
-import java.util.Collections;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.muster.migration.compare.ComparedServer.Response;
@@ -8,6 +7,7 @@ import dev.muster.migration.compare.ComparisonPlan.Query;
 import dev.muster.migration.compare.MusterNamespace.Item;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -83,15 +83,14 @@ final class SpringApplications {
         .filter(item -> item.name().equals(LAYOUT))
         .flatMap(item -> item.content().lines())
         .map(line -> List.of(line.split(" ", -1)))
-        .forEach(
-            words ->
-                clients.put(
-                    words.get(0),
-                    words.stream()
-                        .skip(1)
-                        .map(pattern -> pattern.contains("/") ? pattern : pattern + "/default")
-                        .map(pattern -> pattern.replace("*", "x"))
-                        .toList()));
+        .forEach(words ->
+            clients.put(
+                words.get(0),
+                words.stream()
+                    .skip(1)
+                    .map(pattern -> pattern.contains("/") ? pattern : pattern + "/default")
+                    .map(pattern -> pattern.replace("*", "x"))
+                    .toList()));
     return clients;
   }
 
@@ -123,14 +122,13 @@ final class SpringApplications {
         .matcher(file.content())
         .results()
         .flatMap(match -> Stream.of(match.group(1).split("[,\\n]", -1)))
-        .forEach(
-            expression -> {
-              names(expression).forEach(profiles::add);
-              if (expression.contains("&")) {
-                String required = expression.replaceAll("!\\s*(\\([^)]*\\)|[^\\s&|)]+)", "");
-                profiles.add(names(required).collect(Collectors.joining(",")));
-              }
-            });
+        .forEach(expression -> {
+          names(expression).forEach(profiles::add);
+          if (expression.contains("&")) {
+            String required = expression.replaceAll("!\\s*(\\([^)]*\\)|[^\\s&|)]+)", "");
+            profiles.add(names(required).collect(Collectors.joining(",")));
+          }
+        });
     profiles.remove("");
     return profiles;
   }

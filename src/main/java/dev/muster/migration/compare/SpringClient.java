@@ -88,10 +88,9 @@ record SpringClient(String requested, String platform) {
     Map<String, Property> properties = new TreeMap<>();
     Set<String> bound = new HashSet<>();
     for (Source source : byName.values()) {
-      source.values.forEach(
-          (key, value) ->
-              properties.putIfAbsent(
-                  key, new Property(value, source.name, bound.contains(bindingName(key)))));
+      source.values.forEach((key, value) ->
+          properties.putIfAbsent(
+              key, new Property(value, source.name, bound.contains(bindingName(key)))));
       source.values.keySet().forEach(key -> bound.add(bindingName(key)));
     }
     properties.keySet().removeIf(key -> key.startsWith(ACTIVATE));

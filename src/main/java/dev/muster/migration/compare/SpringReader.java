@@ -102,17 +102,16 @@ public final class SpringReader {
     Set<String> allProfiles = new TreeSet<>();
     for (String platform : SpringApplications.platforms(items)) {
       String suffix = platform.equals(SpringClient.NO_PLATFORM) ? "" : " on " + platform;
-      apps.forEach(
-          (app, profiles) -> {
-            allProfiles.addAll(profiles);
-            for (String profile : profiles) {
-              var client = new SpringClient(profile, platform);
-              queries.add(
-                  Query.of(
-                      app + "/" + profile + suffix,
-                      server -> Optional.of(properties(server, app, client))));
-            }
-          });
+      apps.forEach((app, profiles) -> {
+        allProfiles.addAll(profiles);
+        for (String profile : profiles) {
+          var client = new SpringClient(profile, platform);
+          queries.add(
+              Query.of(
+                  app + "/" + profile + suffix,
+                  server -> Optional.of(properties(server, app, client))));
+        }
+      });
     }
     items.stream()
         .filter(item -> !SpringApplications.isPropertySource(item))
@@ -147,13 +146,12 @@ public final class SpringReader {
     Map<String, ComparedValue> values = new TreeMap<>();
     client
         .load(profiles -> fetch(server, app, profiles))
-        .forEach(
-            (key, property) ->
-                values.put(
-                    key,
-                    new ComparedValue(
-                        text(property.value()) + (property.shadowed() ? " (overridden)" : ""),
-                        () -> isSecret(key, property))));
+        .forEach((key, property) ->
+            values.put(
+                key,
+                new ComparedValue(
+                    text(property.value()) + (property.shadowed() ? " (overridden)" : ""),
+                    () -> isSecret(key, property))));
     return values;
   }
 
@@ -183,13 +181,9 @@ public final class SpringReader {
   private boolean isSecret(String key, Property property) {
     return encryptedKeys.contains(key.substring(key.lastIndexOf('.') + 1))
         || items.stream()
-            .anyMatch(
-                item ->
-                    item.secret()
-                        && property
-                            .source()
-                            .replace('~', '-')
-                            .contains(item.name().replace('~', '-')))
+            .anyMatch(item ->
+                item.secret()
+                    && property.source().replace('~', '-').contains(item.name().replace('~', '-')))
         || !(property.value().isNumber()
             || property.value().isBoolean()
             || isPlaintext(text(property.value())));

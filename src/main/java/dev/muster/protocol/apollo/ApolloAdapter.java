@@ -145,17 +145,15 @@ public class ApolloAdapter extends HttpAdapter {
             scope.locate(namespace),
             ReadOptions.LOCAL.atLeast(minRevision),
             !exchange.isHead())
-        .flatMap(
-            result -> {
-              if (result.get().isEmpty()) {
-                throw new ItemKey(
-                        exchange.namespace(), scope.app() + "/" + ApolloNames.file(namespace))
-                    .notFound();
-              }
-              return Workers.run(
-                  result.large(),
-                  () -> encoder.apply(new ApolloRelease(result.get(), result.version())));
-            });
+        .flatMap(result -> {
+          if (result.get().isEmpty()) {
+            throw new ItemKey(exchange.namespace(), scope.app() + "/" + ApolloNames.file(namespace))
+                .notFound();
+          }
+          return Workers.run(
+              result.large(),
+              () -> encoder.apply(new ApolloRelease(result.get(), result.version())));
+        });
   }
 
   private Uni<HttpResult> notificationsV2(Exchange exchange) {
@@ -187,26 +185,17 @@ public class ApolloAdapter extends HttpAdapter {
     Stream<String> urls =
         config
             .advertisedUrls()
-            .map(
-                nodes ->
-                    nodes.stream()
-                        .map(
-                            node ->
-                                node.toString().replaceFirst("/$", "") + context.request().path()))
+            .map(nodes ->
+                nodes.stream()
+                    .map(node -> node.toString().replaceFirst("/$", "") + context.request().path()))
             .orElseGet(
                 () -> Stream.of(HttpCalls.origin(context) + HttpCalls.originalPath(context)));
     return exchange.constant(
         json(
             urls.map(url -> url.substring(0, url.lastIndexOf(META_SERVICE_PATH)))
-                .map(
-                    url ->
-                        Map.of(
-                            "appName",
-                            "APOLLO-CONFIGSERVICE",
-                            "instanceId",
-                            url,
-                            "homepageUrl",
-                            url))
+                .map(url ->
+                    Map.of(
+                        "appName", "APOLLO-CONFIGSERVICE", "instanceId", url, "homepageUrl", url))
                 .toList()));
   }
 

@@ -1,6 +1,5 @@
 package dev.muster.protocol.apollo;
 
-import java.util.Collections;
 import dev.muster.config.transfer.archive.ApolloNames;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -12,6 +11,7 @@ import dev.muster.format.parse.PropertyView;
 import dev.muster.protocol.http.Numbers;
 import dev.muster.service.config.fallback.FallbackService.SelectedItem;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,9 +84,8 @@ record ApolloRelease(List<SelectedItem> items, long version) {
   private UUID fingerprint() {
     String revisions =
         items.stream()
-            .map(
-                item ->
-                    item.revision() + " " + item.content().data().hashCode() + " " + item.name())
+            .map(item ->
+                item.revision() + " " + item.content().data().hashCode() + " " + item.name())
             .collect(Collectors.joining("\n"));
     return UUID.nameUUIDFromBytes(revisions.getBytes(StandardCharsets.UTF_8));
   }

@@ -53,14 +53,12 @@ record AppScope(String app, List<String> clusters) {
   /** Returns the cluster that an item belongs to, unless it is another application's. */
   Optional<String> clusterOf(String item, String namespace) {
     return clusters.stream()
-        .filter(
-            cluster ->
-                item.equalsIgnoreCase(
-                    app + "/" + ApolloNames.inCluster(cluster, ApolloNames.file(namespace))))
+        .filter(cluster ->
+            item.equalsIgnoreCase(
+                app + "/" + ApolloNames.inCluster(cluster, ApolloNames.file(namespace))))
         .findFirst()
-        .map(
-            cluster ->
-                cluster.equals(ApolloNames.DEFAULT_CLUSTER) ? cluster : item.split("/", 3)[1]);
+        .map(cluster ->
+            cluster.equals(ApolloNames.DEFAULT_CLUSTER) ? cluster : item.split("/", 3)[1]);
   }
 
   private static String segment(String parameter, String value) {

@@ -39,15 +39,14 @@ final class Notifications {
 
   static List<Map<String, Object>> encode(Map<String, Long> ids) {
     return ids.entrySet().stream()
-        .map(
-            id ->
-                Map.<String, Object>of(
-                    "namespaceName",
-                    id.getKey(),
-                    "notificationId",
-                    id.getValue(),
-                    "messages",
-                    Map.of("details", Map.of(REVISION_DETAIL, id.getValue()))))
+        .map(id ->
+            Map.<String, Object>of(
+                "namespaceName",
+                id.getKey(),
+                "notificationId",
+                id.getValue(),
+                "messages",
+                Map.of("details", Map.of(REVISION_DETAIL, id.getValue()))))
         .toList();
   }
 

@@ -20,10 +20,8 @@ public final class ConsulJson {
   public static <T> Uni<T> read(Exchange exchange, Class<T> type, int bytesMax) {
     return exchange
         .body(bytesMax)
-        .flatMap(
-            json ->
-                Workers.run(
-                    json.length > Workers.INLINE_BYTES_MAX, () -> GoJson.decode(json, type)));
+        .flatMap(json ->
+            Workers.run(json.length > Workers.INLINE_BYTES_MAX, () -> GoJson.decode(json, type)));
   }
 
   public static HttpResult ok(Object value) {

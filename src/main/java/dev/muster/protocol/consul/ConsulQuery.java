@@ -93,11 +93,10 @@ public record ConsulQuery(
       Function<ReadOptions, Uni<Versioned<T>>> read, Function<T, HttpResult> encode) {
     // Consul's default mode reads from the leader, so clients expect to see every completed write.
     Uni<Versioned<T>> result = index == 0 ? read.apply(immediate(!stale)) : block(read);
-    return result.flatMap(
-        found ->
-            Workers.run(
-                found.large(),
-                () -> withIndex(encode.apply(found.get()), found.version(), leaderContact())));
+    return result.flatMap(found ->
+        Workers.run(
+            found.large(),
+            () -> withIndex(encode.apply(found.get()), found.version(), leaderContact())));
   }
 
   /**
@@ -115,11 +114,8 @@ public record ConsulQuery(
 
   private <T> Uni<Versioned<T>> block(Function<ReadOptions, Uni<Versioned<T>>> read) {
     return await(read, index == 1 ? List.of(Versioned.ABSENT, index) : List.of(index))
-        .flatMap(
-            found ->
-                Math.max(1, found.version()) < index
-                    ? catchUp(read)
-                    : Uni.createFrom().item(found));
+        .flatMap(found ->
+            Math.max(1, found.version()) < index ? catchUp(read) : Uni.createFrom().item(found));
   }
 
   /**
@@ -130,23 +126,17 @@ public record ConsulQuery(
    */
   private <T> Uni<Versioned<T>> catchUp(Function<ReadOptions, Uni<Versioned<T>>> read) {
     return (stale ? replica.readLatest(read) : read.apply(immediate(true)))
-        .flatMap(
-            found ->
-                found.version() > index
-                        || found.revision() < index
-                        || replica.wasRestoredAfter(index)
-                    ? Uni.createFrom().item(found)
-                    : await(read, List.of(found.version())));
+        .flatMap(found ->
+            found.version() > index || found.revision() < index || replica.wasRestoredAfter(index)
+                ? Uni.createFrom().item(found)
+                : await(read, List.of(found.version())));
   }
 
   private <T> Uni<Versioned<T>> await(
       Function<ReadOptions, Uni<Versioned<T>>> read, List<Long> knownVersions) {
     return read.apply(new ReadOptions(consistent, 0, knownVersions, timeout))
-        .flatMap(
-            found ->
-                found.isUnchanged()
-                    ? read.apply(immediate(consistent))
-                    : Uni.createFrom().item(found));
+        .flatMap(found ->
+            found.isUnchanged() ? read.apply(immediate(consistent)) : Uni.createFrom().item(found));
   }
 
   private static ReadOptions immediate(boolean linearizable) {

@@ -221,15 +221,14 @@ final class ConsulZone implements AuthoritativeZone {
 
   private List<Target> decodeTargets(ServiceView service) {
     return ServiceEntry.all(service)
-        .map(
-            entry ->
-                entry.derived(
-                    targetFormat,
-                    () ->
-                        Optional.of(entry)
-                            .filter(each -> each.health() != Health.CRITICAL)
-                            .map(this::target),
-                    target -> EndpointCache.ENDPOINT_BYTES))
+        .map(entry ->
+            entry.derived(
+                targetFormat,
+                () ->
+                    Optional.of(entry)
+                        .filter(each -> each.health() != Health.CRITICAL)
+                        .map(this::target),
+                target -> EndpointCache.ENDPOINT_BYTES))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -285,11 +284,9 @@ final class ConsulZone implements AuthoritativeZone {
     ServiceView records = snapshot.service(consul.namespace(), AgentOptions.NODES_SERVICE);
     Stream<ServiceEntry> registered =
         snapshot.services(consul.namespace()).stream()
-            .map(
-                service ->
-                    ServiceEntry.registeredOn(
-                            snapshot.service(consul.namespace(), service), node, null)
-                        .findFirst())
+            .map(service ->
+                ServiceEntry.registeredOn(snapshot.service(consul.namespace(), service), node, null)
+                    .findFirst())
             .flatMap(Optional::stream);
     return records.idsIgnoringCase(InstanceIds.of(node, NodeRecords.NODE_ID)).stream()
         .findFirst()

@@ -65,24 +65,20 @@ public final class DnsServer implements AutoCloseable {
 
   private Future<Integer> listen(int attempts) {
     return udp.listen(settings.port(), settings.address())
-        .compose(
-            bound -> {
-              int port = bound.localAddress().port();
-              return tcp.listen(port, settings.address())
-                  .map(port)
-                  .recover(
-                      failure -> {
-                        if (settings.port() != 0
-                            || attempts == 1
-                            || !(failure instanceof BindException)) {
-                          return Future.failedFuture(failure);
-                        }
-                        DatagramSocket previousUdp = udp;
-                        udp = createUdpSocket();
-                        tcp = createTcpServer();
-                        return previousUdp.close().compose(closed -> listen(attempts - 1));
-                      });
-            });
+        .compose(bound -> {
+          int port = bound.localAddress().port();
+          return tcp.listen(port, settings.address())
+              .map(port)
+              .recover(failure -> {
+                if (settings.port() != 0 || attempts == 1 || !(failure instanceof BindException)) {
+                  return Future.failedFuture(failure);
+                }
+                DatagramSocket previousUdp = udp;
+                udp = createUdpSocket();
+                tcp = createTcpServer();
+                return previousUdp.close().compose(closed -> listen(attempts - 1));
+              });
+        });
   }
 
   private DatagramSocket createUdpSocket() {

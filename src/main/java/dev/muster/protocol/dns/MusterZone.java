@@ -359,15 +359,11 @@ final class MusterZone implements AuthoritativeZone {
       }
     }
     Map<SrvEntry, Integer> entries = new LinkedHashMap<>();
-    weights.forEach(
-        (target, weight) ->
-            entries.put(
-                new SrvEntry(
-                    target.name,
-                    target.port,
-                    Math.min(weight, WEIGHT_MAX),
-                    addresses.get(target.name)),
-                weight));
+    weights.forEach((target, weight) ->
+        entries.put(
+            new SrvEntry(
+                target.name, target.port, Math.min(weight, WEIGHT_MAX), addresses.get(target.name)),
+            weight));
     var sample = new WeightedSample<>(entries);
     return (name, max) -> srvSample(name, sample, max);
   }

@@ -41,14 +41,13 @@ final class QueryHandler {
     var _ =
         catalog
             .catchUp()
-            .whenComplete(
-                (done, error) -> {
-                  if (error == null) {
-                    caughtUp = true;
-                  } else if (!closed) {
-                    vertx.setTimer(RETRY_MILLIS, fired -> catchUp());
-                  }
-                });
+            .whenComplete((done, error) -> {
+              if (error == null) {
+                caughtUp = true;
+              } else if (!closed) {
+                vertx.setTimer(RETRY_MILLIS, fired -> catchUp());
+              }
+            });
   }
 
   void close() {

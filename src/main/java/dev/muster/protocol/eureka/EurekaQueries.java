@@ -89,10 +89,8 @@ class EurekaQueries {
               () -> {
                 List<ListedInstance> found =
                     snapshot.instances().values().stream()
-                        .filter(
-                            instance ->
-                                Arrays.asList(addresses.apply(instance).split(",", -1))
-                                    .contains(vip))
+                        .filter(instance ->
+                            Arrays.asList(addresses.apply(instance).split(",", -1)).contains(vip))
                         .toList();
                 return EurekaDocuments.applications(snapshot.version(), found, found);
               });
@@ -126,12 +124,11 @@ class EurekaQueries {
         services ->
             servicesOfApp(services, app)
                 .filter(service -> service.ids().contains(id))
-                .flatMap(
-                    service ->
-                        service
-                            .select(Selection.ALL)
-                            .filter(view -> view.id().equals(id))
-                            .map(view -> ListedInstance.of(service.name(), view)))
+                .flatMap(service ->
+                    service
+                        .select(Selection.ALL)
+                        .filter(view -> view.id().equals(id))
+                        .map(view -> ListedInstance.of(service.name(), view)))
                 .findFirst()
                 .map(EurekaDocuments::instance)
                 .map(EurekaEncoding.accepted(exchange)::fromJson)
@@ -175,9 +172,8 @@ class EurekaQueries {
   private static Stream<ServiceView> servicesOfApp(ServiceSet services, @Nullable String app) {
     String name = app == null ? null : InstanceMapping.service(app);
     return services.services().stream()
-        .filter(
-            service ->
-                (name == null || service.name().equalsIgnoreCase(name)) && service.size() > 0);
+        .filter(service ->
+            (name == null || service.name().equalsIgnoreCase(name)) && service.size() > 0);
   }
 
   private byte[] cached(Exchange exchange, Object source, Supplier<byte[]> json) {
@@ -219,16 +215,14 @@ class EurekaQueries {
                 Observation.of(services.version(), () -> body.apply(services))
                     .slowIf(true)
                     .cachedAs(exchange.context().request().path()))
-        .map(
-            result -> {
-              String service = app == null ? null : InstanceMapping.service(app);
-              readers.serviceRead(
-                  exchange.call(), exchange.namespace(), service, result.revision());
-              Long version = result.get().version();
-              if (version != null) {
-                readers.instancesSent(exchange.call(), exchange.namespace(), service, version);
-              }
-              return HttpResult.of(200).withContent(type, Bytes.wrap(result.get().bytes()));
-            });
+        .map(result -> {
+          String service = app == null ? null : InstanceMapping.service(app);
+          readers.serviceRead(exchange.call(), exchange.namespace(), service, result.revision());
+          Long version = result.get().version();
+          if (version != null) {
+            readers.instancesSent(exchange.call(), exchange.namespace(), service, version);
+          }
+          return HttpResult.of(200).withContent(type, Bytes.wrap(result.get().bytes()));
+        });
   }
 }

@@ -68,17 +68,16 @@ class EurekaRegistrations {
   Uni<HttpResult> register(Exchange exchange) {
     return exchange
         .body(BODY_BYTES_MAX)
-        .chain(
-            body -> {
-              InstanceInfo sent =
-                  InstanceInfo.parse(exchange.path("app"), EurekaEncoding.decode(exchange, body));
-              InstanceKey key = key(exchange, sent.text(EurekaField.INSTANCE_ID));
-              return updates.update(
-                  exchange.call(),
-                  Action.INSTANCE_PUT,
-                  key,
-                  current -> register(key, sent, current).by(exchange.call().registrant()));
-            })
+        .chain(body -> {
+          InstanceInfo sent =
+              InstanceInfo.parse(exchange.path("app"), EurekaEncoding.decode(exchange, body));
+          InstanceKey key = key(exchange, sent.text(EurekaField.INSTANCE_ID));
+          return updates.update(
+              exchange.call(),
+              Action.INSTANCE_PUT,
+              key,
+              current -> register(key, sent, current).by(exchange.call().registrant()));
+        })
         .replaceWith(HttpResult.of(204));
   }
 
@@ -100,14 +99,13 @@ class EurekaRegistrations {
     long dirtyMillis = exchange.number("lastDirtyTimestamp", 0);
     return updates
         .renew(exchange.call(), key)
-        .map(
-            renewed -> {
-              InstanceInfo stored = InstanceMapping.toEureka(key.service(), renewed.get());
-              return stored.isOlderThan(dirtyMillis)
-                      || rules(renewed.get(), stored).effectiveStatus() == EurekaStatus.UNKNOWN
-                  ? HttpResult.of(404)
-                  : OK;
-            });
+        .map(renewed -> {
+          InstanceInfo stored = InstanceMapping.toEureka(key.service(), renewed.get());
+          return stored.isOlderThan(dirtyMillis)
+                  || rules(renewed.get(), stored).effectiveStatus() == EurekaStatus.UNKNOWN
+              ? HttpResult.of(404)
+              : OK;
+        });
   }
 
   Uni<HttpResult> cancel(Exchange exchange) {
@@ -284,10 +282,9 @@ class EurekaRegistrations {
 
   private static EurekaStatus status(String value) {
     return EurekaStatus.find(value)
-        .orElseThrow(
-            () ->
-                MusterException.invalidParameter(
-                    "value", "must be one of " + List.of(EurekaStatus.values())));
+        .orElseThrow(() ->
+            MusterException.invalidParameter(
+                "value", "must be one of " + List.of(EurekaStatus.values())));
   }
 
   private static InstanceKey key(Exchange exchange) {

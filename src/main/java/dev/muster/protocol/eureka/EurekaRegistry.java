@@ -122,13 +122,12 @@ final class EurekaRegistry {
         }
       }
     }
-    snapshot.instances.forEach(
-        (key, instance) -> {
-          if (!current.containsKey(key)) {
-            updates.remove(key);
-            removals.put(key, new Change(instance.deleted(), now));
-          }
-        });
+    snapshot.instances.forEach((key, instance) -> {
+      if (!current.containsKey(key)) {
+        updates.remove(key);
+        removals.put(key, new Change(instance.deleted(), now));
+      }
+    });
     // An instance may have come and gone since the last refresh, while another node listed it.
     for (ServiceSet.RemovedInstance removed :
         services.removedAfter(snapshot.version, now - RETENTION_MILLIS)) {

@@ -127,30 +127,28 @@ final class EurekaXml {
   private static String escape(String key) {
     return UNSAFE_IN_NAME
         .matcher(key)
-        .replaceAll(
-            match ->
-                switch (match.group()) {
-                  case "_" -> "__";
-                  case "$" -> "_-";
-                  default ->
-                      match
-                          .group()
-                          .chars()
-                          .mapToObj(unit -> "_." + HexFormat.of().toHexDigits((char) unit))
-                          .collect(Collectors.joining());
-                });
+        .replaceAll(match ->
+            switch (match.group()) {
+              case "_" -> "__";
+              case "$" -> "_-";
+              default ->
+                  match
+                      .group()
+                      .chars()
+                      .mapToObj(unit -> "_." + HexFormat.of().toHexDigits((char) unit))
+                      .collect(Collectors.joining());
+            });
   }
 
   private static String unescape(String name) {
     return ESCAPE
         .matcher(name)
-        .replaceAll(
-            match ->
-                Matcher.quoteReplacement(
-                    switch (match.group()) {
-                      case "__" -> "_";
-                      case "_-" -> "$";
-                      default -> Character.toString(HexFormat.fromHexDigits(match.group(1)));
-                    }));
+        .replaceAll(match ->
+            Matcher.quoteReplacement(
+                switch (match.group()) {
+                  case "__" -> "_";
+                  case "_-" -> "$";
+                  default -> Character.toString(HexFormat.fromHexDigits(match.group(1)));
+                }));
   }
 }

@@ -240,11 +240,10 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
       try {
         listener
             .executor()
-            .execute(
-                () -> {
-                  change.run();
-                  fillSlots(listener);
-                });
+            .execute(() -> {
+              change.run();
+              fillSlots(listener);
+            });
       } catch (RejectedExecutionException stopped) {
         // The listener's thread has ended, so nothing waits for a slot.
       }

@@ -43,26 +43,25 @@ public final class Bodies {
     checkUncompressed(request);
     checkDeclaredLength(request, bytesMax);
     return Uni.createFrom()
-        .emitter(
-            emitter -> {
-              Buffer body = Buffer.buffer();
-              BodyBudget budget = new BodyBudget();
-              Predicate<Buffer> keep =
-                  part -> {
-                    boolean fits = budget.reserve(context, body.length() + (long) part.length());
-                    if (fits) {
-                      body.appendBuffer(part);
-                    }
-                    return fits;
-                  };
-              read(
-                  context,
-                  bytesMax,
-                  timeoutMillis,
-                  keep,
-                  () -> emitter.complete(body.getBytes()),
-                  emitter::fail);
-            });
+        .emitter(emitter -> {
+          Buffer body = Buffer.buffer();
+          BodyBudget budget = new BodyBudget();
+          Predicate<Buffer> keep =
+              part -> {
+                boolean fits = budget.reserve(context, body.length() + (long) part.length());
+                if (fits) {
+                  body.appendBuffer(part);
+                }
+                return fits;
+              };
+          read(
+              context,
+              bytesMax,
+              timeoutMillis,
+              keep,
+              () -> emitter.complete(body.getBytes()),
+              emitter::fail);
+        });
   }
 
   /**
@@ -78,24 +77,22 @@ public final class Bodies {
           return true;
         };
     return Uni.createFrom()
-        .emitter(
-            emitter ->
-                read(
-                    context,
-                    bytesMax,
-                    RequestLimits.BODY_TIMEOUT_MILLIS,
-                    pass,
-                    () -> emitter.complete(null),
-                    emitter::fail));
+        .emitter(emitter ->
+            read(
+                context,
+                bytesMax,
+                RequestLimits.BODY_TIMEOUT_MILLIS,
+                pass,
+                () -> emitter.complete(null),
+                emitter::fail));
   }
 
   /** Reads a JSON body strictly, as {@link Json} describes. A worker decodes a large one. */
   public static <T> Uni<T> json(RoutingContext context, Class<T> type, int bytesMax) {
     requireJson(context);
     return bytes(context, bytesMax)
-        .flatMap(
-            json ->
-                Workers.run(json.length > Workers.INLINE_BYTES_MAX, () -> Json.decode(json, type)));
+        .flatMap(json ->
+            Workers.run(json.length > Workers.INLINE_BYTES_MAX, () -> Json.decode(json, type)));
   }
 
   /** Like {@link #json}, but yields null if the request has no body. */
@@ -182,38 +179,35 @@ public final class Bodies {
         loop.nettyEventLoop()
             .schedule(
                 () -> loop.emit(ignored -> timeOut.run()), timeoutMillis, TimeUnit.MILLISECONDS);
-    request.exceptionHandler(
-        failure -> {
-          timer.cancel(false);
-          LOG.debugf(failure, "Request body ended early");
-          MusterException problem =
-              new MusterException(
-                  ErrorCode.MALFORMED_BODY,
-                  "The request body is truncated or its chunked encoding is malformed.");
-          // Flush now: the connection closes as soon as this handler returns.
-          HttpResultWriter.writeAndFlush(context, ProblemDetails.result(problem));
-          onFailure.accept(problem);
-        });
-    request.handler(
-        part -> {
-          if (receivedBytes.addAndGet(part.length()) > bytesMax) {
-            timer.cancel(false);
-            request.handler(ignored -> {});
-            request.pause();
-            onFailure.accept(tooLarge(receivedBytes.get(), bytesMax));
-          } else if (!accept.test(part)) {
-            timer.cancel(false);
-            request.handler(null).endHandler(null).exceptionHandler(null);
-            onFailure.accept(BodyBudget.exhausted());
-          }
-        });
-    request.endHandler(
-        end -> {
-          timer.cancel(false);
-          // Release the buffer: a long poll keeps the request alive for up to a minute.
-          request.handler(null).endHandler(null).exceptionHandler(null);
-          onEnd.run();
-        });
+    request.exceptionHandler(failure -> {
+      timer.cancel(false);
+      LOG.debugf(failure, "Request body ended early");
+      MusterException problem =
+          new MusterException(
+              ErrorCode.MALFORMED_BODY,
+              "The request body is truncated or its chunked encoding is malformed.");
+      // Flush now: the connection closes as soon as this handler returns.
+      HttpResultWriter.writeAndFlush(context, ProblemDetails.result(problem));
+      onFailure.accept(problem);
+    });
+    request.handler(part -> {
+      if (receivedBytes.addAndGet(part.length()) > bytesMax) {
+        timer.cancel(false);
+        request.handler(ignored -> {});
+        request.pause();
+        onFailure.accept(tooLarge(receivedBytes.get(), bytesMax));
+      } else if (!accept.test(part)) {
+        timer.cancel(false);
+        request.handler(null).endHandler(null).exceptionHandler(null);
+        onFailure.accept(BodyBudget.exhausted());
+      }
+    });
+    request.endHandler(end -> {
+      timer.cancel(false);
+      // Release the buffer: a long poll keeps the request alive for up to a minute.
+      request.handler(null).endHandler(null).exceptionHandler(null);
+      onEnd.run();
+    });
     if ("100-continue".equalsIgnoreCase(request.getHeader(HttpHeaderNames.EXPECT))) {
       request.response().writeContinue();
     }

@@ -169,12 +169,11 @@ public final class EventStream {
         return;
       }
       if (response.writeQueueFull()) {
-        response.drainHandler(
-            drained -> {
-              lastWritableMillis = System.nanoTime() / 1_000_000;
-              response.drainHandler(null);
-              send();
-            });
+        response.drainHandler(drained -> {
+          lastWritableMillis = System.nanoTime() / 1_000_000;
+          response.drainHandler(null);
+          send();
+        });
         return;
       }
       List<Event> events = nextRevision();
@@ -208,21 +207,19 @@ public final class EventStream {
     encoding = true;
     vertx
         .executeBlocking(() -> encode(events), false)
-        .onComplete(
-            done ->
-                loop.runOnContext(
-                    ignored -> {
-                      encoding = false;
-                      if (closed) {
-                        return;
-                      }
-                      if (done.failed()) {
-                        fail(done.cause());
-                        return;
-                      }
-                      write(done.result());
-                      send();
-                    }));
+        .onComplete(done ->
+            loop.runOnContext(ignored -> {
+              encoding = false;
+              if (closed) {
+                return;
+              }
+              if (done.failed()) {
+                fail(done.cause());
+                return;
+              }
+              write(done.result());
+              send();
+            }));
   }
 
   /** Encodes the events of one revision that this client receives; empty if there are none. */

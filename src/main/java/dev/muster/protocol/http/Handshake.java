@@ -65,13 +65,11 @@ final class Handshake extends ChannelInboundHandlerAdapter {
       return;
     }
     if (!hasSlot && !hello.isReadable()) {
-      slots.acquire(
-          () ->
-              afterReads(
-                  () -> {
-                    hasSlot = true;
-                    useSlot(context);
-                  }));
+      slots.acquire(() ->
+          afterReads(() -> {
+            hasSlot = true;
+            useSlot(context);
+          }));
     }
     hello.writeBytes((ByteBuf) message);
     ReferenceCountUtil.release(message);
@@ -93,11 +91,10 @@ final class Handshake extends ChannelInboundHandlerAdapter {
             .schedule(() -> afterReads(this::release), PEER_MILLIS_MAX, TimeUnit.MILLISECONDS);
     var _ =
         tls.handshakeFuture()
-            .addListener(
-                ended -> {
-                  timeout.cancel(false);
-                  release();
-                });
+            .addListener(ended -> {
+              timeout.cancel(false);
+              release();
+            });
   }
 
   private void passOnHello(ChannelHandlerContext context) {
@@ -118,9 +115,8 @@ final class Handshake extends ChannelInboundHandlerAdapter {
    */
   private void afterReads(Runnable action) {
     EventLoop loop = connection.eventLoop();
-    loop.execute(
-        () -> {
-          var _ = loop.schedule(action, 0, TimeUnit.NANOSECONDS);
-        });
+    loop.execute(() -> {
+      var _ = loop.schedule(action, 0, TimeUnit.NANOSECONDS);
+    });
   }
 }

@@ -75,9 +75,8 @@ public record HttpResult(
   public static HttpResult events(Versioned<ChangeStream> stream) {
     return of(200)
         .withRevision(stream.revision())
-        .withEvents(
-            context ->
-                new EventStream(context, stream.get(), EventStream.Timeouts.DEFAULT).begin());
+        .withEvents(context ->
+            new EventStream(context, stream.get(), EventStream.Timeouts.DEFAULT).begin());
   }
 
   /** Hands the response to a writer of server-sent events, with proxy buffering switched off. */

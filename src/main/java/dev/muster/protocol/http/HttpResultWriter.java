@@ -195,12 +195,11 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
     if (context.response().ended()) {
       return;
     }
-    context.addEndHandler(
-        ended -> {
-          if (ended.failed()) {
-            running.cancel();
-          }
-        });
+    context.addEndHandler(ended -> {
+      if (ended.failed()) {
+        running.cancel();
+      }
+    });
     HttpServerRequest request = context.request();
     if (!HttpCalls.call(context).waited().isZero() && !Bodies.isChunked(request)) {
       request.resume(); // Ends a waiting request now, instead of when thousands wake at once.
@@ -296,16 +295,15 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
               : GzipCache.BODIES.compress(shared, gzip, executor);
     }
     Future.fromCompletionStage(compressed, context.vertx().getOrCreateContext())
-        .onComplete(
-            done -> {
-              if (context.response().closed()) {
-                return;
-              }
-              if (done.succeeded()) {
-                setGzipHeaders(context, result);
-              }
-              end(context, done.succeeded() ? HttpResult.wrap(done.result()) : body);
-            });
+        .onComplete(done -> {
+          if (context.response().closed()) {
+            return;
+          }
+          if (done.succeeded()) {
+            setGzipHeaders(context, result);
+          }
+          end(context, done.succeeded() ? HttpResult.wrap(done.result()) : body);
+        });
   }
 
   private static void setGzipHeaders(RoutingContext context, HttpResult result) {

@@ -147,11 +147,10 @@ public class RequestGate {
   private void admit(RoutingContext context, HttpProtocol protocol) {
     if (protocol.hasClusterHeaders()) {
       // These describe the moment of the response, which a long poll writes much later.
-      context.addHeadersEndHandler(
-          writing -> {
-            ClusterHeaders.addToResponse(context, replica);
-            CacheHeaders.addTo(context.response().headers());
-          });
+      context.addHeadersEndHandler(writing -> {
+        ClusterHeaders.addToResponse(context, replica);
+        CacheHeaders.addTo(context.response().headers());
+      });
     }
     Forwarding forwarding =
         proxies.resolve(HttpCalls.peerAddress(context), context.request().headers());

@@ -127,10 +127,9 @@ public record RequestPath(List<String> segments) {
         .codePoints()
         .filter(RequestPath::isInvisible)
         .findFirst()
-        .ifPresent(
-            point -> {
-              throw invalidCharacter(point);
-            });
+        .ifPresent(point -> {
+          throw invalidCharacter(point);
+        });
     return segment;
   }
 

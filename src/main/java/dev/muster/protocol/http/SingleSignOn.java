@@ -92,20 +92,17 @@ public class SingleSignOn {
         .failWith(SingleSignOn::expired)
         .onFailure()
         .transform(SingleSignOn::error)
-        .map(
-            identity -> {
-              ProviderClaims.Account account = claims.account(identity);
-              long expiresSeconds =
-                  identity.getPrincipal() instanceof JsonWebToken token
-                      ? token.getExpirationTime()
-                      : 0;
-              return () -> {
-                if (expiresSeconds <= clock.millis() / 1_000 - clockToleranceSeconds) {
-                  throw expired();
-                }
-                return account;
-              };
-            });
+        .map(identity -> {
+          ProviderClaims.Account account = claims.account(identity);
+          long expiresSeconds =
+              identity.getPrincipal() instanceof JsonWebToken token ? token.getExpirationTime() : 0;
+          return () -> {
+            if (expiresSeconds <= clock.millis() / 1_000 - clockToleranceSeconds) {
+              throw expired();
+            }
+            return account;
+          };
+        });
   }
 
   /** Redirects a browser to the provider or, when it returns from there, to the dashboard. */
@@ -118,12 +115,10 @@ public class SingleSignOn {
     return authenticate(context)
         .onFailure(AuthenticationFailedException.class)
         .recoverWithNull() // An earlier session has expired.
-        .flatMap(
-            identity ->
-                identity == null
-                    ? oidc.getChallenge(Forwarding.clientView(context))
-                        .map(SingleSignOn::toProvider)
-                    : complete(context, identity))
+        .flatMap(identity ->
+            identity == null
+                ? oidc.getChallenge(Forwarding.clientView(context)).map(SingleSignOn::toProvider)
+                : complete(context, identity))
         .onFailure()
         .transform(SingleSignOn::error);
   }

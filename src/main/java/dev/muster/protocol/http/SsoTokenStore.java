@@ -67,13 +67,10 @@ public class SsoTokenStore extends DefaultTokenStateManager {
   /** Deletes the session that the request refers to, if any. */
   Uni<Void> delete(RoutingContext context) {
     return load(context)
-        .chain(
-            () -> {
-              Session session = context.get(KEY);
-              return session == null
-                  ? Uni.createFrom().voidItem()
-                  : sessions.delete(session.secret);
-            });
+        .chain(() -> {
+          Session session = context.get(KEY);
+          return session == null ? Uni.createFrom().voidItem() : sessions.delete(session.secret);
+        });
   }
 
   @Override
@@ -84,11 +81,10 @@ public class SsoTokenStore extends DefaultTokenStateManager {
       OidcRequestContext<String> request) {
     return super.createTokenState(context, config, tokens, request)
         .flatMap(
-            Unchecked.function(
-                value ->
-                    value.length() <= COOKIE_CHARS_MAX
-                        ? Uni.createFrom().item(value)
-                        : store(context, tokens, value)));
+            Unchecked.function(value ->
+                value.length() <= COOKIE_CHARS_MAX
+                    ? Uni.createFrom().item(value)
+                    : store(context, tokens, value)));
   }
 
   @Override
@@ -100,12 +96,10 @@ public class SsoTokenStore extends DefaultTokenStateManager {
     Session session = context.get(KEY);
     return Uni.createFrom()
         .item(
-            Unchecked.supplier(
-                () ->
-                    session == null
-                        ? cookie
-                        : OidcUtils.decryptString(
-                            session.encrypted, encryptionKey(session.secret))))
+            Unchecked.supplier(() ->
+                session == null
+                    ? cookie
+                    : OidcUtils.decryptString(session.encrypted, encryptionKey(session.secret))))
         .flatMap(value -> super.getTokens(context, config, value, request));
   }
 

@@ -28,24 +28,22 @@ final class BoundedRequest extends HttpServerRequestWrapper {
         vertx.setTimer(RequestLimits.BODY_TIMEOUT_MILLIS, fired -> abort(GrpcError.CANCELLED));
     request
         .response()
-        .closeHandler(
-            ended -> {
-              closed = true;
-              vertx.cancelTimer(timer);
-              totalReservedBytes.addAndGet(-reservedBytes);
-            });
+        .closeHandler(ended -> {
+          closed = true;
+          vertx.cancelTimer(timer);
+          totalReservedBytes.addAndGet(-reservedBytes);
+        });
   }
 
   @Override
   public HttpServerRequest handler(Handler<Buffer> handler) {
-    return super.handler(
-        chunk -> {
-          if (!closed && reserve(chunk.length())) {
-            handler.handle(chunk);
-          } else {
-            abort(GrpcError.RESOURCE_EXHAUSTED);
-          }
-        });
+    return super.handler(chunk -> {
+      if (!closed && reserve(chunk.length())) {
+        handler.handle(chunk);
+      } else {
+        abort(GrpcError.RESOURCE_EXHAUSTED);
+      }
+    });
   }
 
   private boolean reserve(int bytes) {

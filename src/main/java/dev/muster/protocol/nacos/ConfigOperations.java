@@ -83,11 +83,10 @@ class ConfigOperations {
         .get(call, key, ReadOptions.LOCAL, new Tracking("", true))
         .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_NAMESPACE))
         .transform(unknown -> key.notFound())
-        .flatMap(
-            result -> {
-              boolean large = result.get().content().data().length() > Workers.INLINE_BYTES_MAX;
-              return Workers.run(large, () -> result.map(view -> text(key, view)).largeIf(large));
-            });
+        .flatMap(result -> {
+          boolean large = result.get().content().data().length() > Workers.INLINE_BYTES_MAX;
+          return Workers.run(large, () -> result.map(view -> text(key, view)).largeIf(large));
+        });
   }
 
   Uni<Versioned<ConfigService.Metadata>> metadata(Call call, ConfigId id) {
@@ -126,21 +125,17 @@ class ConfigOperations {
     return namespaces
         .ensureIfPermitted(call, key.namespace())
         .chain(() -> precondition(call, key, casMd5))
-        .flatMap(
-            condition ->
-                Workers.run(
-                        content.length > Workers.INLINE_BYTES_MAX,
-                        () -> contentType(call, key, declared, content))
-                    .chain(
-                        type ->
-                            publisher.publish(
-                                call, key, type, Bytes.wrap(content), metadata, condition)))
+        .flatMap(condition ->
+            Workers.run(
+                    content.length > Workers.INLINE_BYTES_MAX,
+                    () -> contentType(call, key, declared, content))
+                .chain(type ->
+                    publisher.publish(call, key, type, Bytes.wrap(content), metadata, condition)))
         .onFailure(NacosErrors.is(ErrorCode.ALREADY_EXISTS))
-        .transform(
-            exists ->
-                new MusterException(
-                    ErrorCode.REVISION_CONFLICT,
-                    "casMd5 does not match the current content. Read it again and retry."));
+        .transform(exists ->
+            new MusterException(
+                ErrorCode.REVISION_CONFLICT,
+                "casMd5 does not match the current content. Read it again and retry."));
   }
 
   /** Removes a configuration. Succeeds if it does not exist. */
@@ -161,23 +156,21 @@ class ConfigOperations {
     entries.forEach(entry -> known.put(ConfigId.of(entry), entry.text("md5")));
     return hashes
         .hash(call, known.keySet().stream().map(ConfigId::key).toList(), ReadOptions.LOCAL)
-        .map(
-            current -> {
-              var result = new HashComparison(new ArrayList<>(), new HashMap<>());
-              known.forEach(
-                  (id, md5) -> {
-                    ContentHash hash = current.get().get(id.key());
-                    if (hash != null) {
-                      result.revisions.put(id, hash.revision());
-                      // A binary item has no hash. Reporting it as changed would make the client
-                      // refetch forever.
-                      if (hash.md5() != null && !md5.equals(hash.md5())) {
-                        result.changed.add(id);
-                      }
-                    }
-                  });
-              return result;
-            });
+        .map(current -> {
+          var result = new HashComparison(new ArrayList<>(), new HashMap<>());
+          known.forEach((id, md5) -> {
+            ContentHash hash = current.get().get(id.key());
+            if (hash != null) {
+              result.revisions.put(id, hash.revision());
+              // A binary item has no hash. Reporting it as changed would make the client
+              // refetch forever.
+              if (hash.md5() != null && !md5.equals(hash.md5())) {
+                result.changed.add(id);
+              }
+            }
+          });
+          return result;
+        });
   }
 
   /**
@@ -195,15 +188,14 @@ class ConfigOperations {
             false,
             ReadOptions.LOCAL.waitingFor(List.of(), timeout),
             (key, item) -> item.get())
-        .map(
-            batch -> {
-              Map<ConfigId, Long> changed = new LinkedHashMap<>();
-              for (ChangedItem item : batch.get().changed()) {
-                ids.getOrDefault(new ItemKey(item.namespace(), item.name()), List.of())
-                    .forEach(id -> changed.put(id, item.revision()));
-              }
-              return changed;
-            });
+        .map(batch -> {
+          Map<ConfigId, Long> changed = new LinkedHashMap<>();
+          for (ChangedItem item : batch.get().changed()) {
+            ids.getOrDefault(new ItemKey(item.namespace(), item.name()), List.of())
+                .forEach(id -> changed.put(id, item.revision()));
+          }
+          return changed;
+        });
   }
 
   /** Rejects a gray release. Ignoring its targeting would publish it to all clients. */
@@ -240,13 +232,12 @@ class ConfigOperations {
     }
     return hashes
         .hash(call, List.of(key), ReadOptions.LINEARIZABLE)
-        .map(
-            current -> {
-              ContentHash hash = Objects.requireNonNull(current.get().get(key));
-              return md5.equals(hash.md5())
-                  ? new Precondition.Modified(hash.revision())
-                  : new Precondition.Absent();
-            });
+        .map(current -> {
+          ContentHash hash = Objects.requireNonNull(current.get().get(key));
+          return md5.equals(hash.md5())
+              ? new Precondition.Modified(hash.revision())
+              : new Precondition.Absent();
+        });
   }
 
   private static ConfigText text(ItemKey key, ConfigView view) {

@@ -82,22 +82,21 @@ class ConfigRoutes {
     return configs
         .metadata(exchange.call(), id)
         .map(Versioned::get)
-        .chain(
-            metadata ->
-                get(
-                    exchange,
-                    text -> {
-                      Map<String, Object> json = new HashMap<>(id.toJson());
-                      json.put("id", Long.toString(metadata.revision()));
-                      json.put("namespaceId", fields.tenantOrPublic());
-                      json.put("groupName", id.group());
-                      json.put("appName", metadata.owner());
-                      json.put("desc", metadata.description());
-                      json.put("content", text.content());
-                      json.put("md5", text.md5());
-                      json.put("type", text.type());
-                      return json;
-                    }));
+        .chain(metadata ->
+            get(
+                exchange,
+                text -> {
+                  Map<String, Object> json = new HashMap<>(id.toJson());
+                  json.put("id", Long.toString(metadata.revision()));
+                  json.put("namespaceId", fields.tenantOrPublic());
+                  json.put("groupName", id.group());
+                  json.put("appName", metadata.owner());
+                  json.put("desc", metadata.description());
+                  json.put("content", text.content());
+                  json.put("md5", text.md5());
+                  json.put("type", text.type());
+                  return json;
+                }));
   }
 
   private Uni<HttpResult> get(Exchange exchange, Function<ConfigText, Object> body) {
@@ -109,15 +108,14 @@ class ConfigRoutes {
     }
     return configs
         .get(exchange.call(), NacosHttp.fields(exchange))
-        .flatMap(
-            result ->
-                Workers.run(
-                    result.large(),
-                    () ->
-                        NacosHttp.ok(exchange, body.apply(result.get()))
-                            .withHeader("Config-Type", result.get().type())
-                            .withHeader("Content-MD5", result.get().md5())
-                            .withHeader("Cache-Control", "no-store")));
+        .flatMap(result ->
+            Workers.run(
+                result.large(),
+                () ->
+                    NacosHttp.ok(exchange, body.apply(result.get()))
+                        .withHeader("Config-Type", result.get().type())
+                        .withHeader("Content-MD5", result.get().md5())
+                        .withHeader("Cache-Control", "no-store")));
   }
 
   private Uni<HttpResult> publish(Exchange exchange, NacosFields fields) {
@@ -135,22 +133,18 @@ class ConfigRoutes {
     Duration timeout = timeout(exchange);
     return configs
         .compare(exchange.call(), decodeEntries(fields))
-        .flatMap(
-            result ->
-                !result.changed().isEmpty() || timeout.isZero()
-                    ? Uni.createFrom().item(result.changed())
-                    : configs
-                        .awaitChange(exchange.call(), result.revisions(), timeout)
-                        .map(changed -> List.copyOf(changed.keySet())))
-        .map(
-            changed ->
-                NacosHttp.ok(
-                    exchange,
-                    URLEncoder.encode(
-                        changed.stream()
-                            .map(ConfigRoutes::encodeEntry)
-                            .collect(Collectors.joining()),
-                        UTF_8)));
+        .flatMap(result ->
+            !result.changed().isEmpty() || timeout.isZero()
+                ? Uni.createFrom().item(result.changed())
+                : configs
+                    .awaitChange(exchange.call(), result.revisions(), timeout)
+                    .map(changed -> List.copyOf(changed.keySet())))
+        .map(changed ->
+            NacosHttp.ok(
+                exchange,
+                URLEncoder.encode(
+                    changed.stream().map(ConfigRoutes::encodeEntry).collect(Collectors.joining()),
+                    UTF_8)));
   }
 
   private static Duration timeout(Exchange exchange) {

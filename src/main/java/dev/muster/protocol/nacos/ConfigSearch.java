@@ -73,12 +73,10 @@ class ConfigSearch {
         .filter(matches)
         .collect()
         .asList()
-        .chain(
-            found ->
-                withContent(call, namespace, page.slice(found))
-                    .chain(
-                        items ->
-                            Workers.run(true, () -> encode(page, found.size(), items, request))));
+        .chain(found ->
+            withContent(call, namespace, page.slice(found))
+                .chain(
+                    items -> Workers.run(true, () -> encode(page, found.size(), items, request))));
   }
 
   private static Versioned<Map<String, Object>> encode(

@@ -82,11 +82,10 @@ class ConsoleRoutes {
             new Cursor("nacos", null, "", Integer.MAX_VALUE),
             true,
             ReadOptions.LOCAL)
-        .map(
-            page ->
-                page.get().namespaces().stream()
-                    .map(each -> encode(each, exchange.namespace()))
-                    .toList());
+        .map(page ->
+            page.get().namespaces().stream()
+                .map(each -> encode(each, exchange.namespace()))
+                .toList());
   }
 
   private static Map<String, Object> encode(Namespace namespace, String defaultNamespace) {

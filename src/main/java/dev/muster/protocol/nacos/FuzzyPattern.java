@@ -65,14 +65,12 @@ record FuzzyPattern(Kind kind, String tenant, String namespace, String group, St
   Set<String> configKeys(List<String> items) {
     return limited(
         items.stream()
-            .filter(
-                item ->
-                    matches(group, ConfigId.group(item)) && matches(name, ConfigId.dataId(item)))
-            .map(
-                item ->
-                    Stream.of(ConfigId.dataId(item), ConfigId.group(item), tenant)
-                        .map(part -> part.replace("%", "%25").replace("+", "%2B"))
-                        .collect(Collectors.joining("+"))));
+            .filter(item ->
+                matches(group, ConfigId.group(item)) && matches(name, ConfigId.dataId(item)))
+            .map(item ->
+                Stream.of(ConfigId.dataId(item), ConfigId.group(item), tenant)
+                    .map(part -> part.replace("%", "%25").replace("+", "%2B"))
+                    .collect(Collectors.joining("+"))));
   }
 
   /** Returns the keys of the matching services. Fails if there are too many. */

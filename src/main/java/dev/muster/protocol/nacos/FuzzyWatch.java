@@ -86,11 +86,9 @@ final class FuzzyWatch extends PushLoop {
     removed.forEach(key -> pushes.add(() -> pushChange(key, false)));
     if (initializing) {
       pushes.add(() -> pushInitialKeys(added));
-      pushes.add(
-          () ->
-              ifAccepted(
-                  pushSync("FINISH_FUZZY_WATCH_INIT_NOTIFY", List.of()),
-                  () -> initializing = false));
+      pushes.add(() ->
+          ifAccepted(
+              pushSync("FINISH_FUZZY_WATCH_INIT_NOTIFY", List.of()), () -> initializing = false));
     } else {
       added.forEach(key -> pushes.add(() -> pushChange(key, true)));
     }
@@ -144,12 +142,11 @@ final class FuzzyWatch extends PushLoop {
   }
 
   private static Uni<Boolean> ifAccepted(Uni<Boolean> push, Runnable action) {
-    return push.invoke(
-        accepted -> {
-          if (accepted) {
-            action.run();
-          }
-        });
+    return push.invoke(accepted -> {
+      if (accepted) {
+        action.run();
+      }
+    });
   }
 
   private void reserveFor(Stream<String> keys) {

@@ -111,14 +111,12 @@ class GrpcRequests {
     connection.markActive();
     return Workers.run(
             message.length() > Workers.INLINE_BYTES_MAX, () -> NacosPayload.decode(message))
-        .flatMap(
-            payload -> {
-              Route route = routes.get(payload.type());
-              return route != null && connection.isEstablished()
-                  ? run(route, connection, http, payload)
-                  : Uni.createFrom()
-                      .item(handleControlMessage(connection, payload, acceptsClients));
-            })
+        .flatMap(payload -> {
+          Route route = routes.get(payload.type());
+          return route != null && connection.isEstablished()
+              ? run(route, connection, http, payload)
+              : Uni.createFrom().item(handleControlMessage(connection, payload, acceptsClients));
+        })
         .onFailure()
         .recoverWithItem(cause -> failure(ERROR, "", Errors.of(cause)));
   }
@@ -162,15 +160,14 @@ class GrpcRequests {
         .flatMap(
             done -> Workers.run(done.large(), () -> success(route.responseType, id, done.get())))
         .onFailure()
-        .recoverWithUni(
-            cause -> {
-              MusterException error = Errors.of(cause);
-              // Clients retry only after an ErrorResponse. A registration is safe to retry.
-              boolean retry = route.action == Action.INSTANCE_PUT && error.status() == UNAVAILABLE;
-              return call.withAuditSubject(Address.of("nacos"))
-                  .reject(route.action, error)
-                  .replaceWith(failure(retry ? ERROR : route.responseType, id, error));
-            });
+        .recoverWithUni(cause -> {
+          MusterException error = Errors.of(cause);
+          // Clients retry only after an ErrorResponse. A registration is safe to retry.
+          boolean retry = route.action == Action.INSTANCE_PUT && error.status() == UNAVAILABLE;
+          return call.withAuditSubject(Address.of("nacos"))
+              .reject(route.action, error)
+              .replaceWith(failure(retry ? ERROR : route.responseType, id, error));
+        });
   }
 
   /**
@@ -207,10 +204,9 @@ class GrpcRequests {
     }
     return watches
         .listen(request.call, entries)
-        .map(
-            changed ->
-                Versioned.of(
-                    Map.of("changedConfigs", changed.stream().map(ConfigId::toJson).toList())));
+        .map(changed ->
+            Versioned.of(
+                Map.of("changedConfigs", changed.stream().map(ConfigId::toJson).toList())));
   }
 
   private Uni<Versioned<Map<String, Object>>> fuzzyWatch(FuzzyPattern.Kind kind, Request request) {
@@ -222,10 +218,8 @@ class GrpcRequests {
         Set<String> received = fields.strings("receivedGroupKeys", FuzzyPattern.KEYS_MAX);
         yield namespaces
             .ensureIfPermitted(request.call, pattern.namespace())
-            .chain(
-                () ->
-                    watches.watch(
-                        request.call, pattern, received, fields.flag("initializing", false)))
+            .chain(() ->
+                watches.watch(request.call, pattern, received, fields.flag("initializing", false)))
             .replaceWith(EMPTY);
       }
       case "CANCEL_WATCH" -> {
@@ -253,10 +247,9 @@ class GrpcRequests {
       Request request, List<NacosFields> entries) {
     ServiceId service = ServiceId.of(request.fields);
     Map<InstanceKey, Overridable> instances = new LinkedHashMap<>();
-    entries.forEach(
-        entry ->
-            instances.put(
-                NacosInstances.key(service, entry), NacosInstances.decode(entry, safeguards)));
+    entries.forEach(entry ->
+        instances.put(
+            NacosInstances.key(service, entry), NacosInstances.decode(entry, safeguards)));
     return echoType(
         request,
         namespaces

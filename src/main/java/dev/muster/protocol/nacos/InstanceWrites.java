@@ -71,27 +71,24 @@ class InstanceWrites {
     return updates
         .renew(call, NacosInstances.key(service, instance))
         .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_INSTANCE))
-        .recoverWithUni(
-            unknown ->
-                inOtherClusters(call, service, instance)
-                    .chain(
-                        keys ->
-                            keys.isEmpty()
-                                ? Uni.createFrom().failure(unknown)
-                                : updates.renew(call, keys.get(0))))
+        .recoverWithUni(unknown ->
+            inOtherClusters(call, service, instance)
+                .chain(keys ->
+                    keys.isEmpty()
+                        ? Uni.createFrom().failure(unknown)
+                        : updates.renew(call, keys.get(0))))
         .map(Versioned::get)
-        .chain(
-            view -> {
-              Instance renewed = view.instance();
-              return view.session() == null || NacosMetadata.isHealthy(renewed)
-                  ? Uni.createFrom().item(renewed)
-                  : registrations
-                      .edit(
-                          call,
-                          service.instance(view.id()),
-                          current -> NacosInstances.withHealthy(current, true))
-                      .replaceWith(renewed);
-            });
+        .chain(view -> {
+          Instance renewed = view.instance();
+          return view.session() == null || NacosMetadata.isHealthy(renewed)
+              ? Uni.createFrom().item(renewed)
+              : registrations
+                  .edit(
+                      call,
+                      service.instance(view.id()),
+                      current -> NacosInstances.withHealthy(current, true))
+                  .replaceWith(renewed);
+        });
   }
 
   /** Removes an instance. Succeeds if it does not exist. */
@@ -121,14 +118,13 @@ class InstanceWrites {
     String id = NacosInstances.key(service, request).id();
     return updates
         .find(call, Action.INSTANCE_PUT, service.key(), "")
-        .chain(
-            found -> {
-              if (found.get().stream().anyMatch(view -> view.id().equals(id) && failsCheck(view))) {
-                throw MusterException.invalidParameter(
-                    "healthy", "cannot be true while the instance fails its health check");
-              }
-              return override(call, request, edit);
-            });
+        .chain(found -> {
+          if (found.get().stream().anyMatch(view -> view.id().equals(id) && failsCheck(view))) {
+            throw MusterException.invalidParameter(
+                "healthy", "cannot be true while the instance fails its health check");
+          }
+          return override(call, request, edit);
+        });
   }
 
   private static boolean failsCheck(InstanceView view) {
@@ -146,23 +142,20 @@ class InstanceWrites {
                 .collect(Collectors.toSet());
     return updates
         .find(call, Action.INSTANCE_PUT, service.key(), "")
-        .map(
-            all ->
-                all.get().stream()
-                    .filter(view -> listed.isEmpty() || listed.contains(view.id()))
-                    .toList())
-        .invoke(
-            found ->
-                Limits.requireAtMost(
-                    "nacos.instances", found.size(), DiscoveryLimits.BULK_MAX, "instances"))
-        .call(
-            found ->
-                overrides.edit(
-                    call,
-                    service.key(),
-                    found.stream().map(view -> service.instance(view.id())).toList(),
-                    edit,
-                    edit.auditFacts()));
+        .map(all ->
+            all.get().stream()
+                .filter(view -> listed.isEmpty() || listed.contains(view.id()))
+                .toList())
+        .invoke(found ->
+            Limits.requireAtMost(
+                "nacos.instances", found.size(), DiscoveryLimits.BULK_MAX, "instances"))
+        .call(found ->
+            overrides.edit(
+                call,
+                service.key(),
+                found.stream().map(view -> service.instance(view.id())).toList(),
+                edit,
+                edit.auditFacts()));
   }
 
   private Uni<?> removeFromOtherClusters(Call call, ServiceId service, NacosFields instance) {
@@ -181,13 +174,12 @@ class InstanceWrites {
     String host = endpoint.substring(0, endpoint.lastIndexOf(':'));
     return updates
         .find(call, Action.INSTANCE_PUT, service.key(), host + ":")
-        .map(
-            found ->
-                found.get().stream()
-                    .map(InstanceView::id)
-                    .filter(other -> !other.equals(id) && (other + "@").startsWith(endpoint + "@"))
-                    .map(service::instance)
-                    .toList());
+        .map(found ->
+            found.get().stream()
+                .map(InstanceView::id)
+                .filter(other -> !other.equals(id) && (other + "@").startsWith(endpoint + "@"))
+                .map(service::instance)
+                .toList());
   }
 
   private Uni<?> remove(Call call, InstanceKey key) {

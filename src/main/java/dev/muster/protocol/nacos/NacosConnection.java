@@ -161,12 +161,11 @@ final class NacosConnection {
     NacosFields reported = fields.object("labels");
     reported
         .toMap()
-        .forEach(
-            (name, value) -> {
-              if (name.startsWith(APP_LABEL_PREFIX)) {
-                labels.put(name.substring(APP_LABEL_PREFIX.length()), value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.startsWith(APP_LABEL_PREFIX)) {
+            labels.put(name.substring(APP_LABEL_PREFIX.length()), value);
+          }
+        });
     String host = setup.clientIp().isEmpty() ? address : setup.clientIp();
     application = NacosClients.application(reported.text("AppName", ""));
     String name = labels.getOrDefault(CLIENT_ID_LABEL, NacosClients.name(application, host));
@@ -244,23 +243,20 @@ final class NacosConnection {
     body.put("requestId", requestId);
     return Workers.run(large, () -> NacosPayload.encode(type, body))
         .call(message -> PushPacer.ofCurrentLoop().turn(message.length()))
-        .flatMap(
-            message ->
-                Uni.createFrom()
-                    .<Boolean>emitter(
-                        ack -> {
-                          long timer =
-                              eventLoop
-                                  .owner()
-                                  .setTimer(ACK_TIMEOUT.toMillis(), fired -> ack.complete(false));
-                          unacknowledged.put(requestId, ack);
-                          ack.onTermination(
-                              () -> {
-                                unacknowledged.remove(requestId);
-                                eventLoop.owner().cancelTimer(timer);
-                              });
-                          write(message);
-                        }));
+        .flatMap(message ->
+            Uni.createFrom()
+                .<Boolean>emitter(ack -> {
+                  long timer =
+                      eventLoop
+                          .owner()
+                          .setTimer(ACK_TIMEOUT.toMillis(), fired -> ack.complete(false));
+                  unacknowledged.put(requestId, ack);
+                  ack.onTermination(() -> {
+                    unacknowledged.remove(requestId);
+                    eventLoop.owner().cancelTimer(timer);
+                  });
+                  write(message);
+                }));
   }
 
   /** Returns whether the client has stopped reading pushes. */

@@ -145,12 +145,11 @@ public class NacosServer {
           .connectionHandler(this::accept)
           .requestHandler(this::route)
           .listen()
-          .onSuccess(
-              server -> {
-                servers.add(server);
-                listeners.add(this);
-                getVertx().setPeriodic(NacosConnection.TICK_MILLIS, fired -> tick());
-              })
+          .onSuccess(server -> {
+            servers.add(server);
+            listeners.add(this);
+            getVertx().setPeriodic(NacosConnection.TICK_MILLIS, fired -> tick());
+          })
           .<Void>mapEmpty()
           .onComplete(started);
     }
@@ -181,14 +180,13 @@ public class NacosServer {
       var connection = new NacosConnection(dependencies, transport, context, memory);
       connections.put(transport, connection);
       connectionCount.incrementAndGet();
-      transport.closeHandler(
-          closed -> {
-            connections.remove(transport);
-            connectionCount.decrementAndGet();
-            SocketBudget.INSTANCE.release();
-            connection.onClientGone();
-            connection.releaseMemory();
-          });
+      transport.closeHandler(closed -> {
+        connections.remove(transport);
+        connectionCount.decrementAndGet();
+        SocketBudget.INSTANCE.release();
+        connection.onClientGone();
+        connection.releaseMemory();
+      });
     }
 
     private void route(HttpServerRequest http) {
@@ -222,19 +220,17 @@ public class NacosServer {
         NacosConnection connection,
         HttpServerRequest http,
         GrpcServerRequest<Buffer, Buffer> call) {
-      call.handler(
-          message -> {
-            call.handler(null);
-            Workers.resumeOnEventLoop(
-                    requests.handle(connection, http, message, NacosServer.this::acceptsClients))
-                .subscribe()
-                .with(
-                    response -> {
-                      if (!http.response().closed() && !http.response().ended()) {
-                        call.response().end(response);
-                      }
-                    });
-          });
+      call.handler(message -> {
+        call.handler(null);
+        Workers.resumeOnEventLoop(
+                requests.handle(connection, http, message, NacosServer.this::acceptsClients))
+            .subscribe()
+            .with(response -> {
+              if (!http.response().closed() && !http.response().ended()) {
+                call.response().end(response);
+              }
+            });
+      });
     }
   }
 
@@ -257,13 +253,12 @@ public class NacosServer {
     call.endHandler(ended -> connection.onClientGone());
     call.errorHandler(error -> connection.onClientGone());
     call.invalidMessageHandler(invalid -> connection.reset());
-    call.handler(
-        message -> {
-          try {
-            connection.receive(NacosPayload.decode(message));
-          } catch (MusterException | LimitExceededException malformed) {
-            connection.reset();
-          }
-        });
+    call.handler(message -> {
+      try {
+        connection.receive(NacosPayload.decode(message));
+      } catch (MusterException | LimitExceededException malformed) {
+        connection.reset();
+      }
+    });
   }
 }

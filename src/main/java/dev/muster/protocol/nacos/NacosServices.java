@@ -44,10 +44,9 @@ final class NacosServices {
     metadata.put(
         THRESHOLD_KEY,
         parseThreshold(request.text("protectThreshold", "0"))
-            .orElseThrow(
-                () ->
-                    MusterException.invalidParameter(
-                        "protectThreshold", "must be a number from 0 to 1"))
+            .orElseThrow(() ->
+                MusterException.invalidParameter(
+                    "protectThreshold", "must be a number from 0 to 1"))
             .toString());
     return new ServiceSettings(
         current.owner(),
@@ -84,9 +83,8 @@ final class NacosServices {
     List<String> selected = List.of(clusters.split(","));
     return service
         .select(Selection.ALL)
-        .filter(
-            view ->
-                clusters.isEmpty() || selected.contains(NacosInstances.cluster(view.instance())));
+        .filter(view ->
+            clusters.isEmpty() || selected.contains(NacosInstances.cluster(view.instance())));
   }
 
   /** Encodes a definition for a version of the API. */

@@ -76,16 +76,15 @@ final class NacosWatches {
   Uni<List<ConfigId>> listen(Call call, List<NacosFields> entries) {
     return configs
         .compare(call, entries)
-        .map(
-            result -> {
-              Set<ConfigId> all = new HashSet<>(revisions.keySet());
-              all.addAll(result.revisions().keySet());
-              Limits.requireAtMost("nacos.listeners", all.size(), Watchlist.ITEMS_MAX, "items");
-              reserve(memoryBytes(all) - memoryBytes(revisions.keySet()));
-              revisions.putAll(result.revisions());
-              configWatch.restart(1);
-              return result.changed();
-            });
+        .map(result -> {
+          Set<ConfigId> all = new HashSet<>(revisions.keySet());
+          all.addAll(result.revisions().keySet());
+          Limits.requireAtMost("nacos.listeners", all.size(), Watchlist.ITEMS_MAX, "items");
+          reserve(memoryBytes(all) - memoryBytes(revisions.keySet()));
+          revisions.putAll(result.revisions());
+          configWatch.restart(1);
+          return result.changed();
+        });
   }
 
   void unlisten(List<NacosFields> entries) {
@@ -116,20 +115,19 @@ final class NacosWatches {
     var watch = new ServiceWatch(query);
     return naming
         .hosts(call, query, ReadOptions.LOCAL, watch.name())
-        .invoke(
-            hosts -> {
-              PushLoop previous = services.get(query);
-              if (previous == null) {
-                Limits.requireAtMost(
-                    "nacos.subscriptions", services.size() + 1L, SUBSCRIPTIONS_MAX, "services");
-                reserve(POLL_BYTES);
-              } else {
-                previous.stop();
-              }
-              services.put(query, watch);
-              watch.version = hosts.version();
-              watch.restart(FIRST_PUSH_DELAY_MILLIS);
-            });
+        .invoke(hosts -> {
+          PushLoop previous = services.get(query);
+          if (previous == null) {
+            Limits.requireAtMost(
+                "nacos.subscriptions", services.size() + 1L, SUBSCRIPTIONS_MAX, "services");
+            reserve(POLL_BYTES);
+          } else {
+            previous.stop();
+          }
+          services.put(query, watch);
+          watch.version = hosts.version();
+          watch.restart(FIRST_PUSH_DELAY_MILLIS);
+        });
   }
 
   void unsubscribe(InstanceQuery query) {
@@ -152,16 +150,14 @@ final class NacosWatches {
         };
     return reader
         .read(call, pattern, ReadOptions.LOCAL)
-        .invoke(
-            () -> {
-              unwatch(pattern);
-              Limits.requireAtMost(
-                  FuzzyPattern.PATTERNS_LIMIT, patterns.size() + 1L, PATTERNS_MAX, "patterns");
-              var watch =
-                  new FuzzyWatch(connection, vertx, pattern, reader, clientKeys, initializing);
-              watch.start();
-              patterns.put(pattern, watch);
-            });
+        .invoke(() -> {
+          unwatch(pattern);
+          Limits.requireAtMost(
+              FuzzyPattern.PATTERNS_LIMIT, patterns.size() + 1L, PATTERNS_MAX, "patterns");
+          var watch = new FuzzyWatch(connection, vertx, pattern, reader, clientKeys, initializing);
+          watch.start();
+          patterns.put(pattern, watch);
+        });
   }
 
   void unwatch(FuzzyPattern pattern) {
@@ -201,12 +197,11 @@ final class NacosWatches {
     private Uni<Boolean> push(ConfigId id, long revision) {
       return connection
           .push("ConfigChangeNotifyRequest", id.toJson(), false)
-          .invoke(
-              accepted -> {
-                if (accepted) {
-                  revisions.replace(id, revision);
-                }
-              });
+          .invoke(accepted -> {
+            if (accepted) {
+              revisions.replace(id, revision);
+            }
+          });
     }
   }
 
@@ -241,12 +236,11 @@ final class NacosWatches {
     private Uni<Boolean> push(Versioned<byte[]> hosts) {
       return connection
           .push("NotifySubscriberRequest", query.grpcFields(hosts.get()), false)
-          .invoke(
-              accepted -> {
-                if (accepted) {
-                  version = hosts.version();
-                }
-              });
+          .invoke(accepted -> {
+            if (accepted) {
+              version = hosts.version();
+            }
+          });
     }
   }
 }

@@ -167,12 +167,10 @@ class NamingOperations {
     ServiceId service = ServiceId.of(request);
     return catalog
         .instance(call, NacosInstances.key(service, request), ReadOptions.LOCAL)
-        .map(
-            result ->
-                result.map(
-                    found ->
-                        NacosInstances.encode(service, found.view())
-                            .put("service", service.groupedName())));
+        .map(result ->
+            result.map(found ->
+                NacosInstances.encode(service, found.view())
+                    .put("service", service.groupedName())));
   }
 
   /** Returns the number of services in a group, and a page of their names as {@code listField}. */
@@ -210,13 +208,12 @@ class NamingOperations {
     ServiceId id = ServiceId.of(view);
     List<Host> hosts =
         NacosServices.inClusters(view, query.clusters)
-            .map(
-                each ->
-                    InstanceParts.get(
-                        each,
-                        "nacos",
-                        () -> Host.of(NacosInstances.encode(id, each)),
-                        host -> 2 * host.json.length()))
+            .map(each ->
+                InstanceParts.get(
+                    each,
+                    "nacos",
+                    () -> Host.of(NacosInstances.encode(id, each)),
+                    host -> 2 * host.json.length()))
             .filter(Host::isEnabled)
             .toList();
     long healthy = hosts.stream().filter(Host::isHealthy).count();

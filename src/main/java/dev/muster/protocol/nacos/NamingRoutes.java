@@ -96,20 +96,18 @@ class NamingRoutes {
   }
 
   private Routes.Handler update(Function<NacosFields, OverrideEdit> edit) {
-    return NacosHttp.form(
-        (exchange, fields) ->
-            writes
-                .override(exchange.call(), fields, edit.apply(fields))
-                .replaceWith(NacosHttp.ok(exchange, "ok")));
+    return NacosHttp.form((exchange, fields) ->
+        writes
+            .override(exchange.call(), fields, edit.apply(fields))
+            .replaceWith(NacosHttp.ok(exchange, "ok")));
   }
 
   private Routes.Handler updateAll(Function<NacosFields, OverrideEdit> edit) {
-    return NacosHttp.form(
-        (exchange, fields) ->
-            writes
-                .overrideAll(exchange.call(), fields, edit.apply(fields))
-                .map(views -> views.stream().map(NamingRoutes::describe).toList())
-                .map(updated -> NacosHttp.ok(exchange, Map.of("updated", updated))));
+    return NacosHttp.form((exchange, fields) ->
+        writes
+            .overrideAll(exchange.call(), fields, edit.apply(fields))
+            .map(views -> views.stream().map(NamingRoutes::describe).toList())
+            .map(updated -> NacosHttp.ok(exchange, Map.of("updated", updated))));
   }
 
   private static String describe(InstanceView view) {
@@ -145,14 +143,12 @@ class NamingRoutes {
         .renew(exchange.call(), service, beat)
         .map(renewed -> beatResponse(exchange, BEAT_OK, renewed.metadata()))
         .onFailure(NacosErrors.isAbsent(ErrorCode.UNKNOWN_INSTANCE))
-        .recoverWithUni(
-            () ->
-                isLightBeat
-                    ? Uni.createFrom().item(beatResponse(exchange, BEAT_UNKNOWN, Map.of()))
-                    : writes
-                        .register(exchange.call(), service, beat, presence(beat))
-                        .replaceWith(
-                            beatResponse(exchange, BEAT_OK, NacosInstances.metadata(beat))));
+        .recoverWithUni(() ->
+            isLightBeat
+                ? Uni.createFrom().item(beatResponse(exchange, BEAT_UNKNOWN, Map.of()))
+                : writes
+                    .register(exchange.call(), service, beat, presence(beat))
+                    .replaceWith(beatResponse(exchange, BEAT_OK, NacosInstances.metadata(beat))));
   }
 
   private static HttpResult beatResponse(

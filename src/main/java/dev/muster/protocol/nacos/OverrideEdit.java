@@ -78,14 +78,13 @@ record OverrideEdit(
   /** Returns the changed fields for the audit log, without metadata values. */
   Map<String, String> auditFacts() {
     Map<String, String> facts = new TreeMap<>();
-    addedValues.forEach(
-        (key, value) -> {
-          switch (key) {
-            case NacosInstances.WEIGHT -> facts.put("weight", value);
-            case NacosInstances.ENABLED -> facts.put("enabled", value);
-            default -> facts.merge("metadata", key, (keys, next) -> keys + "," + next);
-          }
-        });
+    addedValues.forEach((key, value) -> {
+      switch (key) {
+        case NacosInstances.WEIGHT -> facts.put("weight", value);
+        case NacosInstances.ENABLED -> facts.put("enabled", value);
+        default -> facts.merge("metadata", key, (keys, next) -> keys + "," + next);
+      }
+    });
     if (healthy != null) {
       facts.put("healthy", healthy.toString());
     }

@@ -23,11 +23,9 @@ final class PushPacer {
   private static final long PAUSE_MILLIS = 1;
 
   private static final ThreadLocal<PushPacer> OF_LOOP =
-      ThreadLocal.withInitial(
-          () ->
-              new PushPacer(
-                  task ->
-                      Vertx.currentContext().owner().setTimer(PAUSE_MILLIS, fired -> task.run())));
+      ThreadLocal.withInitial(() ->
+          new PushPacer(
+              task -> Vertx.currentContext().owner().setTimer(PAUSE_MILLIS, fired -> task.run())));
 
   private record Turn(int bytes, UniEmitter<? super Void> push) {}
 
@@ -52,11 +50,10 @@ final class PushPacer {
       return Uni.createFrom().voidItem();
     }
     return Uni.createFrom()
-        .emitter(
-            push -> {
-              waiting.add(new Turn(bytes, push));
-              release();
-            });
+        .emitter(push -> {
+          waiting.add(new Turn(bytes, push));
+          release();
+        });
   }
 
   private void release() {

@@ -76,9 +76,8 @@ class ServiceRoutes {
         .ensureIfPermitted(exchange.call(), key.namespace())
         .chain(() -> settings.put(exchange.call(), key, none -> defined, Versioned.ABSENT))
         .onFailure(NacosErrors.is(ErrorCode.REVISION_CONFLICT))
-        .transform(
-            exists ->
-                MusterException.invalidParameter("serviceName", "names a service that exists"))
+        .transform(exists ->
+            MusterException.invalidParameter("serviceName", "names a service that exists"))
         .replaceWith(NacosHttp.ok(exchange, "ok"));
   }
 
@@ -86,13 +85,12 @@ class ServiceRoutes {
     ServiceKey key = ServiceId.of(fields).key();
     return settings
         .get(exchange.call(), key, ReadOptions.LINEARIZABLE)
-        .chain(
-            current ->
-                settings.put(
-                    exchange.call(),
-                    key,
-                    stored -> NacosServices.applyDefinition(stored, fields),
-                    current.version()))
+        .chain(current ->
+            settings.put(
+                exchange.call(),
+                key,
+                stored -> NacosServices.applyDefinition(stored, fields),
+                current.version()))
         .replaceWith(NacosHttp.ok(exchange, "ok"));
   }
 
@@ -100,14 +98,13 @@ class ServiceRoutes {
     ServiceId service = ServiceId.of(fields);
     return naming
         .service(exchange.call(), service, ServiceView::size)
-        .chain(
-            size -> {
-              if (size.get() > 0) {
-                throw MusterException.invalidParameter(
-                    "serviceName", "names a service that has instances");
-              }
-              return settings.reset(exchange.call(), service.key(), null);
-            })
+        .chain(size -> {
+          if (size.get() > 0) {
+            throw MusterException.invalidParameter(
+                "serviceName", "names a service that has instances");
+          }
+          return settings.reset(exchange.call(), service.key(), null);
+        })
         .replaceWith(NacosHttp.ok(exchange, "ok"));
   }
 

@@ -67,13 +67,12 @@ class CipherEndpoints {
   private static Uni<String> body(Exchange exchange) {
     return exchange
         .body(BODY_BYTES_MAX)
-        .map(
-            bytes -> {
-              if (bytes.length == 0) {
-                throw new MusterException(ErrorCode.INVALID_PARAMETER, "The body is empty.");
-              }
-              return new String(bytes, UTF_8);
-            });
+        .map(bytes -> {
+          if (bytes.length == 0) {
+            throw new MusterException(ErrorCode.INVALID_PARAMETER, "The body is empty.");
+          }
+          return new String(bytes, UTF_8);
+        });
   }
 
   private static boolean isForm(Exchange exchange) {

@@ -60,10 +60,8 @@ class MonitorEndpoint {
     }
     return exchange
         .body(RequestLimits.BODY_BYTES_MAX)
-        .call(
-            body ->
-                sync(
-                    exchange, parts -> Uni.createFrom().item(body).invoke(parts).replaceWithVoid()))
+        .call(body ->
+            sync(exchange, parts -> Uni.createFrom().item(body).invoke(parts).replaceWithVoid()))
         .flatMap(body -> Workers.offload(() -> applications(paths(exchange, body))))
         .map(names -> HttpResult.of(200).withJson(names));
   }

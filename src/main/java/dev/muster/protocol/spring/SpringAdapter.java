@@ -194,9 +194,8 @@ public class SpringAdapter extends HttpAdapter {
     Tracking tracking = new Tracking("", !exchange.isHead());
     // These clients do not poll, and would keep a stale result.
     return replica
-        .readLatest(
-            options ->
-                configurations.resolve(exchange.call(), query, true, options, tracking, renderer))
+        .readLatest(options ->
+            configurations.resolve(exchange.call(), query, true, options, tracking, renderer))
         .map(result -> ok(type, Bytes.wrap(result.get().configuration())));
   }
 
@@ -209,30 +208,27 @@ public class SpringAdapter extends HttpAdapter {
     return replica
         .readLatest(
             options -> configurations.searchFolders(exchange.call(), client, searchPaths, options))
-        .flatMap(
-            folders ->
-                files.read(
-                    exchange.call(),
-                    client.namespace(),
-                    List.of(candidates(folders, client.profiles(), path)),
-                    ReadOptions.LOCAL,
-                    !exchange.isHead()))
+        .flatMap(folders ->
+            files.read(
+                exchange.call(),
+                client.namespace(),
+                List.of(candidates(folders, client.profiles(), path)),
+                ReadOptions.LOCAL,
+                !exchange.isHead()))
         .invoke(() -> requireServed(exchange, request, client))
-        .flatMap(
-            result -> {
-              Content content =
-                  result.get().stream()
-                      .findFirst()
-                      .orElseThrow(new ItemKey(client.namespace(), path)::notFound)
-                      .content();
-              return Workers.run(
-                      result.large(), () -> Optional.ofNullable(binary ? null : content.text()))
-                  .flatMap(
-                      text ->
-                          text.isPresent()
-                              ? text(exchange, client, text.get(), resolve)
-                              : Uni.createFrom().item(ok(Content.TYPE_DEFAULT, content.data())));
-            });
+        .flatMap(result -> {
+          Content content =
+              result.get().stream()
+                  .findFirst()
+                  .orElseThrow(new ItemKey(client.namespace(), path)::notFound)
+                  .content();
+          return Workers.run(
+                  result.large(), () -> Optional.ofNullable(binary ? null : content.text()))
+              .flatMap(text ->
+                  text.isPresent()
+                      ? text(exchange, client, text.get(), resolve)
+                      : Uni.createFrom().item(ok(Content.TYPE_DEFAULT, content.data())));
+        });
   }
 
   private Uni<HttpResult> text(Exchange exchange, ClientSpec client, String text, boolean resolve) {
@@ -240,10 +236,9 @@ public class SpringAdapter extends HttpAdapter {
         resolve && text.contains("${")
             ? configurations.interpolate(exchange.call(), client, settings.overrides(), text)
             : Uni.createFrom().item(text);
-    return body.flatMap(
-        filled ->
-            Workers.run(
-                filled.length() > Workers.INLINE_BYTES_MAX, () -> ok(TEXT, Bytes.utf8(filled))));
+    return body.flatMap(filled ->
+        Workers.run(
+            filled.length() > Workers.INLINE_BYTES_MAX, () -> ok(TEXT, Bytes.utf8(filled))));
   }
 
   /** Lists a file's locations in Config Server's order: the root and the first profile win. */
@@ -252,11 +247,10 @@ public class SpringAdapter extends HttpAdapter {
     int end = dot > path.lastIndexOf('/') ? dot : path.length();
     List<String> names =
         Stream.concat(profiles.stream(), Stream.of("default"))
-            .map(
-                profile ->
-                    profile.equals("default")
-                        ? path
-                        : path.substring(0, end) + "-" + profile + path.substring(end))
+            .map(profile ->
+                profile.equals("default")
+                    ? path
+                    : path.substring(0, end) + "-" + profile + path.substring(end))
             .toList();
     return Fallback.of(
         folders.stream().flatMap(folder -> names.stream().map(folder::concat)).toList());

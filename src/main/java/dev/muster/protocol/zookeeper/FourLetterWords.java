@@ -227,11 +227,10 @@ final class FourLetterWords {
 
   private static String bySession(Map<Long, ? extends Iterable<String>> paths, String suffix) {
     StringBuilder text = new StringBuilder();
-    paths.forEach(
-        (session, sessionPaths) -> {
-          text.append("0x%x%s\n".formatted(session, suffix));
-          sessionPaths.forEach(path -> text.append('\t').append(path).append('\n'));
-        });
+    paths.forEach((session, sessionPaths) -> {
+      text.append("0x%x%s\n".formatted(session, suffix));
+      sessionPaths.forEach(path -> text.append('\t').append(path).append('\n'));
+    });
     return text.toString();
   }
 
@@ -250,11 +249,10 @@ final class FourLetterWords {
     server
         .view()
         .watchingSessionsByPath()
-        .forEach(
-            (path, sessions) -> {
-              text.append(path).append('\n');
-              sessions.forEach(session -> text.append("\t0x%x\n".formatted(session)));
-            });
+        .forEach((path, sessions) -> {
+          text.append(path).append('\n');
+          sessions.forEach(session -> text.append("\t0x%x\n".formatted(session)));
+        });
     return text.toString();
   }
 
@@ -263,10 +261,9 @@ final class FourLetterWords {
     server
         .view()
         .watchingSessionsByPath()
-        .forEach(
-            (path, sessions) ->
-                sessions.forEach(
-                    session -> paths.computeIfAbsent(session, first -> new TreeSet<>()).add(path)));
+        .forEach((path, sessions) ->
+            sessions.forEach(
+                session -> paths.computeIfAbsent(session, first -> new TreeSet<>()).add(path)));
     return bySession(paths, "");
   }
 }

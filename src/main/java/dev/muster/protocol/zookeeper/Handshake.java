@@ -68,14 +68,13 @@ record Handshake(
     int timeout = server.settings().negotiateTimeout(timeoutMillis);
     return sessions
         .catchUp(lastZxidSeen)
-        .thenCompose(
-            caughtUp -> {
-              if (session != 0) {
-                return sessions.resume(session, password, timeout);
-              }
-              return isReadOnly
-                  ? sessions.openReadOnly(timeout, lastZxidSeen)
-                  : sessions.open(timeout, address);
-            });
+        .thenCompose(caughtUp -> {
+          if (session != 0) {
+            return sessions.resume(session, password, timeout);
+          }
+          return isReadOnly
+              ? sessions.openReadOnly(timeout, lastZxidSeen)
+              : sessions.open(timeout, address);
+        });
   }
 }

@@ -142,11 +142,10 @@ final class RequestDispatcher {
   /** Responds after all earlier requests and then disconnects, as ZooKeeper does. */
   private void rejectUnknown(int xid) {
     isClosing = true;
-    pipeline.read(
-        () -> {
-          respondWithoutZxid(xid, KeeperCode.UNIMPLEMENTED, null);
-          connection.closeAfterResponses();
-        });
+    pipeline.read(() -> {
+      respondWithoutZxid(xid, KeeperCode.UNIMPLEMENTED, null);
+      connection.closeAfterResponses();
+    });
   }
 
   /** Responds with the latest revision. */
@@ -243,15 +242,12 @@ final class RequestDispatcher {
       pipeline.read(() -> respond(xid, KeeperCode.NO_AUTH, null));
       return;
     }
-    pipeline.sync(
-        slot ->
-            whenDone(
-                server.znodes().sync(),
-                revision ->
-                    completeAt(
-                        revision,
-                        slot,
-                        () -> respond(xid, KeeperCode.OK, new SyncResponse(path)))));
+    pipeline.sync(slot ->
+        whenDone(
+            server.znodes().sync(),
+            revision ->
+                completeAt(
+                    revision, slot, () -> respond(xid, KeeperCode.OK, new SyncResponse(path)))));
   }
 
   /** Marks the request as ready once the view reaches the revision. */
@@ -264,15 +260,14 @@ final class RequestDispatcher {
     var _ =
         future
             .thenAccept(onSuccess)
-            .whenComplete(
-                (done, failure) -> {
-                  if (failure != null) {
-                    // Errors.of logs unexpected failures as errors.
-                    LOG.debugf(
-                        "Disconnecting %s: %s", connection.remote(), Errors.of(failure).detail());
-                    connection.closeAsync();
-                  }
-                });
+            .whenComplete((done, failure) -> {
+              if (failure != null) {
+                // Errors.of logs unexpected failures as errors.
+                LOG.debugf(
+                    "Disconnecting %s: %s", connection.remote(), Errors.of(failure).detail());
+                connection.closeAsync();
+              }
+            });
   }
 
   private void write(int xid, List<ZooKeeperOperation> operations, boolean isMulti) {
@@ -337,13 +332,10 @@ final class RequestDispatcher {
    */
   private void closeSession(int xid) {
     isSessionClosePending = true;
-    pipeline.read(
-        () ->
-            pipeline.write(
-                slot ->
-                    whenDone(
-                        endSession(),
-                        revision -> completeAt(revision, slot, () -> respondAndClose(xid)))));
+    pipeline.read(() ->
+        pipeline.write(slot ->
+            whenDone(
+                endSession(), revision -> completeAt(revision, slot, () -> respondAndClose(xid)))));
   }
 
   private CompletableFuture<Long> endSession() {

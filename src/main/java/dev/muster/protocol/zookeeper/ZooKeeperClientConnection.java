@@ -214,9 +214,8 @@ final class ZooKeeperClientConnection implements ZnodeClient {
     var _ =
         handshake
             .open(server, address(), isReadOnly)
-            .whenComplete(
-                (opened, failure) ->
-                    context.runOnContext(ignored -> onSessionOpened(handshake, opened)));
+            .whenComplete((opened, failure) ->
+                context.runOnContext(ignored -> onSessionOpened(handshake, opened)));
   }
 
   private void onSessionOpened(Handshake handshake, @Nullable ZnodeSession opened) {
@@ -251,18 +250,16 @@ final class ZooKeeperClientConnection implements ZnodeClient {
   void waitFor(CompletableFuture<?> future, Runnable onComplete) {
     isWaiting = true;
     var _ =
-        future.whenComplete(
-            (value, failure) ->
-                context.runOnContext(
-                    ignored -> {
-                      isWaiting = false;
-                      if (failure != null) {
-                        close(); // The client tries another node.
-                      } else if (!isClosed) {
-                        onComplete.run();
-                        processFrames();
-                      }
-                    }));
+        future.whenComplete((value, failure) ->
+            context.runOnContext(ignored -> {
+              isWaiting = false;
+              if (failure != null) {
+                close(); // The client tries another node.
+              } else if (!isClosed) {
+                onComplete.run();
+                processFrames();
+              }
+            }));
   }
 
   /** Pauses request processing while the task runs on a worker thread. */
@@ -288,22 +285,20 @@ final class ZooKeeperClientConnection implements ZnodeClient {
   /** Schedules sending responses and reading more requests on the event loop. Thread-safe. */
   private void wake() {
     if (isWakeScheduled.compareAndSet(false, true)) {
-      context.runOnContext(
-          ignored -> {
-            isWakeScheduled.set(false);
-            if (isClosed) {
-              return;
-            }
-            try {
-              pipeline.sendCompleted(this::hasCapacity);
-              processFrames();
-            } catch (RuntimeException unexpected) {
-              // A missing response would block all later ones.
-              LOG.errorf(
-                  unexpected, "Disconnected %s because a request failed unexpectedly", remote());
-              closeAsync();
-            }
-          });
+      context.runOnContext(ignored -> {
+        isWakeScheduled.set(false);
+        if (isClosed) {
+          return;
+        }
+        try {
+          pipeline.sendCompleted(this::hasCapacity);
+          processFrames();
+        } catch (RuntimeException unexpected) {
+          // A missing response would block all later ones.
+          LOG.errorf(unexpected, "Disconnected %s because a request failed unexpectedly", remote());
+          closeAsync();
+        }
+      });
     }
   }
 

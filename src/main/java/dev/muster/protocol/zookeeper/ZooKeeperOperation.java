@@ -83,22 +83,24 @@ record ZooKeeperOperation(int type, Record request) {
 
   void addTo(ZnodeTransaction transaction) {
     switch (request) {
-case CreateRequest create -> {
-      var mode = new CreateMode(create.getFlags(), -1, type == OpCode.CREATE_CONTAINER);
-      transaction.create(create.getPath(), create.getData(), Jute.rules(create.getAcl()), mode);
+      case CreateRequest create -> {
+        var mode = new CreateMode(create.getFlags(), -1, type == OpCode.CREATE_CONTAINER);
+        transaction.create(create.getPath(), create.getData(), Jute.rules(create.getAcl()), mode);
+      }
+      case CreateTTLRequest create -> {
+        var mode = new CreateMode(create.getFlags(), create.getTtl(), false);
+        transaction.create(create.getPath(), create.getData(), Jute.rules(create.getAcl()), mode);
+      }
+      case DeleteRequest delete -> transaction.delete(delete.getPath(), delete.getVersion());
+      case SetDataRequest set ->
+          transaction.setData(set.getPath(), set.getData(), set.getVersion());
+      case SetACLRequest set ->
+          transaction.setAcl(set.getPath(), Jute.rules(set.getAcl()), set.getVersion());
+      default -> {
+        var check = (CheckVersionRequest) request;
+        transaction.check(check.getPath(), check.getVersion());
+      }
     }
-case CreateTTLRequest create -> {
-      var mode = new CreateMode(create.getFlags(), create.getTtl(), false);
-      transaction.create(create.getPath(), create.getData(), Jute.rules(create.getAcl()), mode);
-    }
-case DeleteRequest delete -> transaction.delete(delete.getPath(), delete.getVersion());
-case SetDataRequest set -> transaction.setData(set.getPath(), set.getData(), set.getVersion());
-case SetACLRequest set -> transaction.setAcl(set.getPath(), Jute.rules(set.getAcl()), set.getVersion());
-default -> {
-      var check = (CheckVersionRequest) request;
-      transaction.check(check.getPath(), check.getVersion());
-    }
-}
   }
 
   MultiRecord.Result encode(ZnodeTransaction.Result result) {

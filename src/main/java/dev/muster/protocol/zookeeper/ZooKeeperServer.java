@@ -82,11 +82,10 @@ public final class ZooKeeperServer implements AutoCloseable {
     AtomicInteger port = new AtomicInteger();
     return vertx
         .deployVerticle(() -> new Listener(options, port), deployment)
-        .map(
-            id -> {
-              deployments.add(id);
-              return port.get();
-            });
+        .map(id -> {
+          deployments.add(id);
+          return port.get();
+        });
   }
 
   /** Replaces the certificate and trust store for new TLS connections. */
@@ -173,14 +172,13 @@ public final class ZooKeeperServer implements AutoCloseable {
       int addressConnections = connectionsByAddress.merge(address, 1, Integer::sum);
       serverContext.connections().add(connection);
       socket.exceptionHandler(ignored -> {}); // The close handler cleans up.
-      socket.closeHandler(
-          closed -> {
-            connectionsByAddress.computeIfPresent(
-                address, (key, count) -> count == 1 ? null : count - 1);
-            Heap.CLIENTS.adjust(Use.ZOOKEEPER_CONNECTIONS, -bytes);
-            SocketBudget.INSTANCE.release();
-            connection.onClosed();
-          });
+      socket.closeHandler(closed -> {
+        connectionsByAddress.computeIfPresent(
+            address, (key, count) -> count == 1 ? null : count - 1);
+        Heap.CLIENTS.adjust(Use.ZOOKEEPER_CONNECTIONS, -bytes);
+        SocketBudget.INSTANCE.release();
+        connection.onClosed();
+      });
       socket.drainHandler(ignored -> connection.onDrained());
       socket.handler(connection::onData);
       int max = settings.connectionsPerAddressMax();

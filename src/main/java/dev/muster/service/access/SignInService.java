@@ -48,12 +48,11 @@ public class SignInService {
 
   public Uni<Versioned<SignedIn>> withToken(Call call, String token) {
     return call.perform(Action.SIGN_IN)
-        .run(
-            () -> {
-              call.authenticate(() -> authentication.bySecret(token));
-              return Uni.createFrom()
-                  .item(Versioned.of(new SignedIn(access.describe(call), token, null)));
-            });
+        .run(() -> {
+          call.authenticate(() -> authentication.bySecret(token));
+          return Uni.createFrom()
+              .item(Versioned.of(new SignedIn(access.describe(call), token, null)));
+        });
   }
 
   public Uni<Versioned<SignedIn>> withPassword(
@@ -79,16 +78,15 @@ public class SignInService {
       Call call, Supplier<Uni<T>> step, Function<T, List<Principal>> verifiedNames) {
     return call.perform(Action.SSO_STEP)
         .run(() -> step.get().map(Versioned::of))
-        .flatMap(
-            result -> {
-              List<Principal> names = verifiedNames.apply(result.get());
-              Uni<Versioned<T>> done = Uni.createFrom().item(result);
-              return names.isEmpty()
-                  ? done
-                  : call.authenticate(() -> authentication.bySingleSignOn(names))
-                      .perform(Action.SIGN_IN)
-                      .run(() -> done);
-            });
+        .flatMap(result -> {
+          List<Principal> names = verifiedNames.apply(result.get());
+          Uni<Versioned<T>> done = Uni.createFrom().item(result);
+          return names.isEmpty()
+              ? done
+              : call.authenticate(() -> authentication.bySingleSignOn(names))
+                  .perform(Action.SIGN_IN)
+                  .run(() -> done);
+        });
   }
 
   /** Changes the caller's password, and replaces all their sessions with a new one. */

@@ -62,11 +62,10 @@ public class SigningKeyService {
                   .filter(matchesSignature)
                   .findFirst()
                   .map(SigningKeyService::tokenName)
-                  .orElseThrow(
-                      () ->
-                          new MusterException(
-                              ErrorCode.INVALID_TOKEN,
-                              "The signature matches no key in the secret '" + keys.name() + "'."));
+                  .orElseThrow(() ->
+                      new MusterException(
+                          ErrorCode.INVALID_TOKEN,
+                          "The signature matches no key in the secret '" + keys.name() + "'."));
           return () -> tokens.authenticateByName(token).identity();
         });
   }

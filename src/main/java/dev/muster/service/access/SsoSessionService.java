@@ -44,10 +44,9 @@ public class SsoSessionService {
     return queries
         .state(call, ReadOptions.LOCAL.atLeast(revision))
         // A cookie from a cluster that was since rebuilt must not lock its browser out.
-        .onFailure(
-            failure ->
-                failure instanceof MusterException error
-                    && error.code() == ErrorCode.REVISION_NOT_REACHED)
+        .onFailure(failure ->
+            failure instanceof MusterException error
+                && error.code() == ErrorCode.REVISION_NOT_REACHED)
         .recoverWithUni(
             () -> queries.state(call, new ReadOptions(true, 0, List.of(), Duration.ZERO)))
         .map(state -> Optional.ofNullable(SsoSessions.content(state, secret)));

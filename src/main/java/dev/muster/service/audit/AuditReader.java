@@ -52,14 +52,13 @@ public final class AuditReader {
             node, new AuditQuery(filter, false, position, RequestLimits.PAGE_ITEMS_MAX))
         .exceptionally(
             failure -> new AuditSearchResult(List.of(unresponsiveNodeMarker(node)), null))
-        .thenApply(
-            result -> {
-              position = result.resumeAfter();
-              if (position == null) {
-                nodes.remove();
-              }
-              return result.lines();
-            });
+        .thenApply(result -> {
+          position = result.resumeAfter();
+          if (position == null) {
+            nodes.remove();
+          }
+          return result.lines();
+        });
   }
 
   private static String unresponsiveNodeMarker(String node) {

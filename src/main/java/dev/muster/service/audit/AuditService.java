@@ -89,15 +89,14 @@ public class AuditService {
   /** Opens a reader of one node's log or, if the node is null, of all logs. */
   public Uni<Versioned<AuditReader>> export(Call call, AuditFilter filter, @Nullable String node) {
     return call.perform(Action.ADMIN_READ, AUDIT)
-        .run(
-            () -> {
-              Set<String> all = logs.nodes();
-              if (node != null && !all.contains(node)) {
-                throw MusterException.invalidParameter("node", "must be one of " + all);
-              }
-              var reader = new AuditReader(call, logs, filter, node == null ? all : Set.of(node));
-              return Uni.createFrom().item(Versioned.of(reader));
-            });
+        .run(() -> {
+          Set<String> all = logs.nodes();
+          if (node != null && !all.contains(node)) {
+            throw MusterException.invalidParameter("node", "must be one of " + all);
+          }
+          var reader = new AuditReader(call, logs, filter, node == null ? all : Set.of(node));
+          return Uni.createFrom().item(Versioned.of(reader));
+        });
   }
 
   /** Returns the replicated events, newest first. */

@@ -33,16 +33,14 @@ public class BackupService {
    */
   public Uni<Versioned<Backup>> take(Call call, ReadOptions options) {
     return call.perform(Action.BACKUP_SAVE, Address.ALL)
-        .run(
-            () ->
-                queries
-                    .state(call, options)
-                    .chain(() -> Workers.offload(encryptor::catchUp))
-                    .chain(
-                        () ->
-                            queries.read(
-                                call,
-                                options,
-                                state -> Backup.of(state, Instant.ofEpochMilli(clock.millis())))));
+        .run(() ->
+            queries
+                .state(call, options)
+                .chain(() -> Workers.offload(encryptor::catchUp))
+                .chain(() ->
+                    queries.read(
+                        call,
+                        options,
+                        state -> Backup.of(state, Instant.ofEpochMilli(clock.millis())))));
   }
 }

@@ -144,12 +144,11 @@ public class ClusterService {
 
   public Uni<Versioned<ClusterDigest>> digest(Call call, ReadOptions options) {
     return call.perform(Action.READ, CLUSTER)
-        .run(
-            () ->
-                queries
-                    .state(call, options)
-                    .chain(() -> Uni.createFrom().completionStage(digests::newest))
-                    .map(this::describe));
+        .run(() ->
+            queries
+                .state(call, options)
+                .chain(() -> Uni.createFrom().completionStage(digests::newest))
+                .map(this::describe));
   }
 
   public Uni<Versioned<ClusterNodeList>> nodes(Call call, boolean withDigest) {

@@ -26,16 +26,15 @@ record LearnerKeys(ReplicatedStore store, ClusterNodes nodes) {
   CompletableFuture<Void> check(String name) {
     return store
         .linearizable()
-        .thenCompose(
-            state -> {
-              ClusterStatus status = store.status();
-              boolean isLearner =
-                  status.members().stream()
-                      .anyMatch(at -> at.name().equals(name) && at.role() == Role.LEARNER);
-              return isLearner && !DataKeys.masterKeyIds(state).isEmpty()
-                  ? compareWithVoters(name, status.voters())
-                  : CompletableFuture.completedFuture(null);
-            });
+        .thenCompose(state -> {
+          ClusterStatus status = store.status();
+          boolean isLearner =
+              status.members().stream()
+                  .anyMatch(at -> at.name().equals(name) && at.role() == Role.LEARNER);
+          return isLearner && !DataKeys.masterKeyIds(state).isEmpty()
+              ? compareWithVoters(name, status.voters())
+              : CompletableFuture.completedFuture(null);
+        });
   }
 
   private CompletableFuture<Void> compareWithVoters(String name, List<String> voters) {

@@ -51,11 +51,10 @@ public class MembershipService {
             () ->
                 learnerKeys
                     .check(name)
-                    .thenCompose(
-                        checked ->
-                            replaced == null
-                                ? membership.promote(name)
-                                : membership.replace(replaced, name)),
+                    .thenCompose(checked ->
+                        replaced == null
+                            ? membership.promote(name)
+                            : membership.replace(replaced, name)),
             done -> changed(name));
   }
 

@@ -153,9 +153,8 @@ public class ReplicaStatus {
   /** Reads linearizably or, without a quorum, from the last state that this node has applied. */
   public <T> Uni<T> readLatest(Function<ReadOptions, Uni<T>> read) {
     return failingInOutage(() -> read.apply(ReadOptions.LINEARIZABLE))
-        .onFailure(
-            failure ->
-                failure instanceof MusterException error && error.code() == ErrorCode.UNAVAILABLE)
+        .onFailure(failure ->
+            failure instanceof MusterException error && error.code() == ErrorCode.UNAVAILABLE)
         .recoverWithUni(() -> read.apply(ReadOptions.LOCAL));
   }
 
@@ -166,11 +165,10 @@ public class ReplicaStatus {
     }
     Uni<T> outage =
         Uni.createFrom()
-            .emitter(
-                emitter -> {
-                  waitingReads.add(emitter);
-                  emitter.onTermination(() -> waitingReads.remove(emitter));
-                });
+            .emitter(emitter -> {
+              waitingReads.add(emitter);
+              emitter.onTermination(() -> waitingReads.remove(emitter));
+            });
     return Uni.combine().any().of(Workers.resumeOnEventLoop(outage), read.get());
   }
 

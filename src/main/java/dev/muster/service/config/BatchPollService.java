@@ -103,11 +103,10 @@ public class BatchPollService {
   private static List<WatchPoint> watchPoints(Watchlist list) {
     if (list.size() <= RequestLimits.POLL_PATHS_MAX) {
       return list.items().stream()
-          .flatMap(
-              path ->
-                  Stream.of(
-                      WatchPoint.node(path),
-                      WatchPoint.subtree(Rollouts.path(path.segment(1), Configs.name(path)))))
+          .flatMap(path ->
+              Stream.of(
+                  WatchPoint.node(path),
+                  WatchPoint.subtree(Rollouts.path(path.segment(1), Configs.name(path)))))
           .toList();
     }
     List<Path> namespaces = list.namespaces();
@@ -144,9 +143,8 @@ public class BatchPollService {
                     return options.atLeast(list.newestRevision());
                   })
               .flatMap(readOptions -> queries.state(call, readOptions))
-              .flatMap(
-                  state ->
-                      compare(state).map(found -> respondOrWait(state, found, options.timeout()))));
+              .flatMap(state ->
+                  compare(state).map(found -> respondOrWait(state, found, options.timeout()))));
     }
 
     private void requireRead(Path item) {
@@ -183,13 +181,12 @@ public class BatchPollService {
         return result; // A one-off read is not a subscription.
       }
       return Uni.createFrom()
-          .deferred(
-              () -> {
-                Subscription subscription = tracker.poll(call, "", list);
-                return result
-                    .invoke(sent -> subscription.markSent(sent.revision()))
-                    .eventually(subscription::close);
-              });
+          .deferred(() -> {
+            Subscription subscription = tracker.poll(call, "", list);
+            return result
+                .invoke(sent -> subscription.markSent(sent.revision()))
+                .eventually(subscription::close);
+          });
     }
 
     @Override

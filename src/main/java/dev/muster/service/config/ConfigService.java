@@ -129,18 +129,17 @@ public class ConfigService {
           }
         };
     return call.perform(Action.READ, key.address())
-        .run(
-            () ->
-                queries.poll(
+        .run(() ->
+            queries.poll(
+                call,
+                options,
+                WatchPoint.node(path),
+                tracker.poll(
                     call,
+                    tracking.view(),
                     options,
-                    WatchPoint.node(path),
-                    tracker.poll(
-                        call,
-                        tracking.view(),
-                        options,
-                        known -> WatchTargets.item(path.toString(), known)),
-                    query));
+                    known -> WatchTargets.item(path.toString(), known)),
+                query));
   }
 
   public Uni<Versioned<ReleaseContent>> release(
@@ -240,18 +239,17 @@ public class ConfigService {
         };
     return listing
         .start()
-        .run(
-            () -> {
-              Subscription subscription =
-                  cursor.after().isEmpty()
-                      ? tracker.poll(
-                          call,
-                          view,
-                          options,
-                          known -> DeliveryTracker.prefix(namespace, filter.prefix(), known))
-                      : Subscription.NONE;
-              return queries.poll(call, options, WatchPoint.subtree(folder), subscription, query);
-            });
+        .run(() -> {
+          Subscription subscription =
+              cursor.after().isEmpty()
+                  ? tracker.poll(
+                      call,
+                      view,
+                      options,
+                      known -> DeliveryTracker.prefix(namespace, filter.prefix(), known))
+                  : Subscription.NONE;
+          return queries.poll(call, options, WatchPoint.subtree(folder), subscription, query);
+        });
   }
 
   /** Reads or awaits the names of all items with a prefix. A missing namespace has none. */
@@ -353,12 +351,11 @@ public class ConfigService {
       return document
           .forKey(content.documents(item), name)
           .flatMap(found -> SingleProperty.get(found, name))
-          .orElseThrow(
-              () ->
-                  new MusterException(
-                          ErrorCode.UNKNOWN_PROPERTY,
-                          "Item '" + item + "' has no property '" + name + "'.")
-                      .at(state.revision()));
+          .orElseThrow(() ->
+              new MusterException(
+                      ErrorCode.UNKNOWN_PROPERTY,
+                      "Item '" + item + "' has no property '" + name + "'.")
+                  .at(state.revision()));
     } catch (FormatException e) {
       throw new MusterException(ErrorCode.UNSUPPORTED_FORMAT, String.valueOf(e.getMessage()))
           .with("problems", e.problems())
@@ -371,12 +368,11 @@ public class ConfigService {
       Call call, ItemKey key, ReadOptions options, Function<State, Versioned<T>> reader) {
     key.path(); // Validates the name.
     return call.perform(Action.READ, key.address())
-        .run(
-            () ->
-                queries
-                    .state(call, options)
-                    .invoke(state -> NamespaceChecks.requireExists(state, key.namespace()))
-                    .flatMap(state -> Workers.offload(() -> reader.apply(state))));
+        .run(() ->
+            queries
+                .state(call, options)
+                .invoke(state -> NamespaceChecks.requireExists(state, key.namespace()))
+                .flatMap(state -> Workers.offload(() -> reader.apply(state))));
   }
 
   private static @Nullable Node find(State state, ItemKey key) {

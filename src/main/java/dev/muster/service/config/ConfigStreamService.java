@@ -55,15 +55,14 @@ public class ConfigStreamService {
 
   public Uni<Versioned<ChangeStream>> watch(Call call, ItemKey key, StreamOptions options) {
     return call.perform(Action.READ, key.address())
-        .run(
-            () ->
-                open(
-                    call,
-                    WatchPoint.node(key.path()),
-                    key.name()::equals,
-                    name -> true,
-                    WatchTargets.item(key.path().toString(), options.after),
-                    options));
+        .run(() ->
+            open(
+                call,
+                WatchPoint.node(key.path()),
+                key.name()::equals,
+                name -> true,
+                WatchTargets.item(key.path().toString(), options.after),
+                options));
   }
 
   public Uni<Versioned<ChangeStream>> watchPrefix(
@@ -73,15 +72,14 @@ public class ConfigStreamService {
         new Listing(call, Addresses.itemPrefix(namespace, prefix), options.read.linearizable());
     return listing
         .start()
-        .run(
-            () ->
-                open(
-                    call,
-                    WatchPoint.subtree(folder),
-                    name -> name.startsWith(prefix),
-                    listing.eventFilter(name -> Addresses.item(namespace, name)),
-                    DeliveryTracker.prefix(namespace, prefix, options.after),
-                    options));
+        .run(() ->
+            open(
+                call,
+                WatchPoint.subtree(folder),
+                name -> name.startsWith(prefix),
+                listing.eventFilter(name -> Addresses.item(namespace, name)),
+                DeliveryTracker.prefix(namespace, prefix, options.after),
+                options));
   }
 
   private Uni<Versioned<ChangeStream>> open(
@@ -98,11 +96,10 @@ public class ConfigStreamService {
             call,
             point,
             event -> describe(call, namespace, watched.and(visible), event, options))
-        .wrapFeed(
-            feed ->
-                recipient.isIdentified()
-                    ? new CanaryFeed(store, feed, namespace, watched, recipient, options.after)
-                    : feed)
+        .wrapFeed(feed ->
+            recipient.isIdentified()
+                ? new CanaryFeed(store, feed, namespace, watched, recipient, options.after)
+                : feed)
         .wrapFeed(feed -> LabelFeed.of(store, feed, namespace))
         .trackedBy(tracker.subscribe(call, WatchKind.STREAM, options.view, target))
         .open(

@@ -46,28 +46,27 @@ final class ContentWarnings {
   static List<String> ofContents(
       State state, String namespace, Map<String, Content> contents, TextCipher cipher) {
     List<String> warnings = new ArrayList<>();
-    contents.forEach(
-        (item, content) -> {
-          if (!EnvFileReaders.isEnvFile(state, namespace, item)) {
-            Optional.ofNullable(LayerName.misspelling(item)).ifPresent(warnings::add);
-          }
-          if (!cipher.hasKey() && hasEncryptedValue(item, content)) {
-            warnings.add(
-                item
-                    + " has {cipher} values, but muster.spring.encrypt has no key."
-                    + " Spring clients will get them encrypted.");
-          }
-          List<Problem> repeated = content.repeatedKeys(item);
-          if (!repeated.isEmpty()) {
-            warnings.add(
-                "%s, line %d: %s%s"
-                    .formatted(
-                        item,
-                        repeated.get(0).line(),
-                        repeated.get(0).message(),
-                        repeated.size() > 1 ? " The file has more repeated keys." : ""));
-          }
-        });
+    contents.forEach((item, content) -> {
+      if (!EnvFileReaders.isEnvFile(state, namespace, item)) {
+        Optional.ofNullable(LayerName.misspelling(item)).ifPresent(warnings::add);
+      }
+      if (!cipher.hasKey() && hasEncryptedValue(item, content)) {
+        warnings.add(
+            item
+                + " has {cipher} values, but muster.spring.encrypt has no key."
+                + " Spring clients will get them encrypted.");
+      }
+      List<Problem> repeated = content.repeatedKeys(item);
+      if (!repeated.isEmpty()) {
+        warnings.add(
+            "%s, line %d: %s%s"
+                .formatted(
+                    item,
+                    repeated.get(0).line(),
+                    repeated.get(0).message(),
+                    repeated.size() > 1 ? " The file has more repeated keys." : ""));
+      }
+    });
     return warnings;
   }
 

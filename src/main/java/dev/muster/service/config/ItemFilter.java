@@ -59,11 +59,10 @@ public record ItemFilter(
     }
     Map<String, String> actual = ItemMetadata.of(item.attributes()).labels();
     return labels.entrySet().stream()
-        .allMatch(
-            label ->
-                label.getValue() == null
-                    ? actual.containsKey(label.getKey())
-                    : actual.entrySet().contains(label));
+        .allMatch(label ->
+            label.getValue() == null
+                ? actual.containsKey(label.getKey())
+                : actual.entrySet().contains(label));
   }
 
   private boolean matchesName(String name) {

@@ -12,11 +12,10 @@ public final class SecretWarnings {
   public static List<String> of(Plan plan) {
     return plan.changedSteps().stream()
         .filter(step -> hadPlainText(plan, step))
-        .map(
-            step ->
-                ("'%s' becomes a secret, and its earlier releases are encrypted too. The Raft log"
-                        + " and earlier backups still have their text, so rotate its credentials.")
-                    .formatted(step.item()))
+        .map(step ->
+            ("'%s' becomes a secret, and its earlier releases are encrypted too. The Raft log"
+                    + " and earlier backups still have their text, so rotate its credentials.")
+                .formatted(step.item()))
         .toList();
   }
 

@@ -58,11 +58,10 @@ public final class SourceWarnings {
         applications.stream()
             .filter(visible::includes)
             .limit(NAMES_MAX)
-            .map(
-                name ->
-                    name.equals(LayerName.DEFAULTS)
-                        ? "applications without items of their own"
-                        : "'" + name + "'")
+            .map(name ->
+                name.equals(LayerName.DEFAULTS)
+                    ? "applications without items of their own"
+                    : "'" + name + "'")
             .toList();
     int more = applications.size() - names.size();
     return names.isEmpty()

@@ -121,13 +121,12 @@ public final class VisibleApplications {
             && WORD.matcher(reason.replace("'muster -n " + namespace + " ", "'muster "))
                 .results()
                 .map(MatchResult::group)
-                .anyMatch(
-                    word ->
-                        all.find(word) != null
-                            ? !includes(word)
-                            : word.contains(".")
-                                && (LayerName.parse(word) != null || !all.readers(word).isEmpty())
-                                && !includesItem(word));
+                .anyMatch(word ->
+                    all.find(word) != null
+                        ? !includes(word)
+                        : word.contains(".")
+                            && (LayerName.parse(word) != null || !all.readers(word).isEmpty())
+                            && !includesItem(word));
     return reveals ? "The cause is in an application or a file that you may not read." : reason;
   }
 }

@@ -70,23 +70,18 @@ public class BarrierService {
     Predicate<State> lifted = state -> !status(state, key).raised();
     List<WatchPoint> points = List.of(WatchPoint.node(Barriers.raisedPath(key)));
     return call.perform(Action.READ, address(key))
-        .run(
-            () ->
-                queries
-                    .state(call, options)
-                    // A client must not pass just because this node lags.
-                    .flatMap(
-                        state ->
-                            lifted.test(state)
-                                ? calls.linearizable()
-                                : Uni.createFrom().item(state))
-                    .flatMap(
-                        state ->
-                            lifted.test(state)
-                                ? Uni.createFrom().item(state)
-                                : calls.awaitState(call, options.timeout(), lifted, now -> points))
-                    .invoke(() -> call.markWaited(options.timeout()))
-                    .map(state -> versioned(state.revision(), status(state, key))));
+        .run(() ->
+            queries
+                .state(call, options)
+                // A client must not pass just because this node lags.
+                .flatMap(state ->
+                    lifted.test(state) ? calls.linearizable() : Uni.createFrom().item(state))
+                .flatMap(state ->
+                    lifted.test(state)
+                        ? Uni.createFrom().item(state)
+                        : calls.awaitState(call, options.timeout(), lifted, now -> points))
+                .invoke(() -> call.markWaited(options.timeout()))
+                .map(state -> versioned(state.revision(), status(state, key))));
   }
 
   public Uni<Versioned<BarrierStatus>> raise(Call call, PrimitiveKey key) {

@@ -100,16 +100,13 @@ public class ClaimService {
   public Uni<Versioned<ClaimsReleased>> release(
       Call call, List<SyncKey> keys, Participant participant, @Nullable Long token) {
     return operation(call, SyncActions.of(keys.get(0)).delete(), keys)
-        .run(
-            () ->
-                calls
-                    .withSession(
-                        participant,
-                        () ->
-                            claims
-                                .in(participant.epoch())
-                                .release(keys, participant.session(), token))
-                    .map(done -> released(keys, participant.session(), done)));
+        .run(() ->
+            calls
+                .withSession(
+                    participant,
+                    () ->
+                        claims.in(participant.epoch()).release(keys, participant.session(), token))
+                .map(done -> released(keys, participant.session(), done)));
   }
 
   /** Releases another session's claims, and records that in the replicated audit trail. */
@@ -136,16 +133,15 @@ public class ClaimService {
   public Uni<Versioned<Proclaimed>> proclaim(
       Call call, SyncKey key, Participant participant, @Nullable Long term, Claim claim) {
     return operation(call, Action.ELECTION_PUT, List.of(key))
-        .run(
-            () ->
-                calls
-                    .withSession(
-                        participant,
-                        () ->
-                            claims
-                                .in(participant.epoch())
-                                .proclaim(key, participant.session(), term, claim))
-                    .map(revision -> Versioned.at(revision, new Proclaimed(key.name(), revision))));
+        .run(() ->
+            calls
+                .withSession(
+                    participant,
+                    () ->
+                        claims
+                            .in(participant.epoch())
+                            .proclaim(key, participant.session(), term, claim))
+                .map(revision -> Versioned.at(revision, new Proclaimed(key.name(), revision))));
   }
 
   private static ServiceOperation operation(Call call, Action action, List<SyncKey> keys) {
@@ -205,9 +201,8 @@ public class ClaimService {
                   claims
                       .in(participant.epoch())
                       .claim(tagged, participant.session(), waits || options.stay))
-          .flatMap(
-              status ->
-                  waits && !status.isHeld() ? waitInQueue(status) : Uni.createFrom().item(status))
+          .flatMap(status ->
+              waits && !status.isHeld() ? waitInQueue(status) : Uni.createFrom().item(status))
           .onTermination()
           .invoke(release)
           .map(status -> Versioned.at(store.local().revision(), status));

@@ -91,10 +91,8 @@ class CoordinationCalls {
               .slowIf(isLarge(all));
         };
     return call.list(Addresses.namespace(namespace, collection))
-        .run(
-            () ->
-                queries.poll(
-                    call, options, WatchPoint.subtree(path), inNamespace(namespace, query)));
+        .run(() ->
+            queries.poll(call, options, WatchPoint.subtree(path), inNamespace(namespace, query)));
   }
 
   <T> Uni<Versioned<T>> poll(
@@ -117,11 +115,10 @@ class CoordinationCalls {
   <T> Uni<T> withSession(Participant participant, Supplier<CompletionStage<T>> work) {
     return Workers.resumeOnEventLoop(
         Uni.createFrom()
-            .completionStage(
-                () ->
-                    sessions
-                        .keepAlive(participant.session(), participant.secret())
-                        .thenCompose(session -> epochs.advance(participant.epoch())))
+            .completionStage(() ->
+                sessions
+                    .keepAlive(participant.session(), participant.secret())
+                    .thenCompose(session -> epochs.advance(participant.epoch())))
             .chain(() -> Uni.createFrom().completionStage(work)));
   }
 

@@ -90,22 +90,18 @@ public class DoubleBarrierService {
   public Uni<Versioned<BarrierEntered>> enter(
       Call call, PrimitiveKey key, Participant participant, long needed, Duration timeout) {
     return call.perform(Action.DOUBLE_BARRIER_PUT, address(key))
-        .run(
-            () ->
-                calls
-                    .withSession(
-                        participant,
-                        () ->
-                            barriers
-                                .in(participant.epoch())
-                                .enter(key, participant.session(), needed))
-                    .flatMap(
-                        current ->
-                            current.open() || timeout.isZero()
-                                ? Uni.createFrom().item(current)
-                                : awaitOpen(call, key, participant.session(), timeout))
-                    .invoke(() -> call.markWaited(timeout))
-                    .map(current -> entered(participant, current)));
+        .run(() ->
+            calls
+                .withSession(
+                    participant,
+                    () ->
+                        barriers.in(participant.epoch()).enter(key, participant.session(), needed))
+                .flatMap(current ->
+                    current.open() || timeout.isZero()
+                        ? Uni.createFrom().item(current)
+                        : awaitOpen(call, key, participant.session(), timeout))
+                .invoke(() -> call.markWaited(timeout))
+                .map(current -> entered(participant, current)));
   }
 
   private Uni<DoubleBarriers.MemberStatus> awaitOpen(
@@ -137,22 +133,17 @@ public class DoubleBarrierService {
   public Uni<Versioned<BarrierLeft>> leave(
       Call call, PrimitiveKey key, Participant participant, long round, Duration timeout) {
     return call.perform(Action.DOUBLE_BARRIER_DELETE, address(key))
-        .run(
-            () ->
-                calls
-                    .withSession(
-                        participant,
-                        () ->
-                            barriers
-                                .in(participant.epoch())
-                                .leave(key, participant.session(), round))
-                    .flatMap(
-                        current ->
-                            current.remaining() == 0 || timeout.isZero()
-                                ? Uni.createFrom().item(current)
-                                : awaitEmpty(call, key, current.round(), timeout))
-                    .invoke(() -> call.markWaited(timeout))
-                    .map(current -> left(participant, current)));
+        .run(() ->
+            calls
+                .withSession(
+                    participant,
+                    () -> barriers.in(participant.epoch()).leave(key, participant.session(), round))
+                .flatMap(current ->
+                    current.remaining() == 0 || timeout.isZero()
+                        ? Uni.createFrom().item(current)
+                        : awaitEmpty(call, key, current.round(), timeout))
+                .invoke(() -> call.markWaited(timeout))
+                .map(current -> left(participant, current)));
   }
 
   private Uni<DoubleBarriers.LeaveResult> awaitEmpty(
@@ -164,9 +155,8 @@ public class DoubleBarrierService {
             timeout,
             state -> remaining.apply(state) == 0,
             state -> watchRandomMember(state, key))
-        .map(
-            state ->
-                new DoubleBarriers.LeaveResult(round, remaining.apply(state), state.revision()));
+        .map(state ->
+            new DoubleBarriers.LeaveResult(round, remaining.apply(state), state.revision()));
   }
 
   /** Watches one random member, so that a departure does not wake every waiter. */

@@ -122,16 +122,15 @@ public class GroupService {
       Call call, PrimitiveKey key, String id, Participant participant, String json) {
     Groups.memberPath(key, id); // Validates the id.
     return call.perform(Action.GROUP_PUT, address(key))
-        .run(
-            () ->
-                calls
-                    .withSession(
-                        participant,
-                        () ->
-                            groups
-                                .in(participant.epoch())
-                                .join(key, id, participant.session(), Bytes.utf8(json)))
-                    .map(done -> joined(id, participant, done)));
+        .run(() ->
+            calls
+                .withSession(
+                    participant,
+                    () ->
+                        groups
+                            .in(participant.epoch())
+                            .join(key, id, participant.session(), Bytes.utf8(json)))
+                .map(done -> joined(id, participant, done)));
   }
 
   /** Removes a member. The secret must belong to the session that joined. */
@@ -139,22 +138,15 @@ public class GroupService {
       Call call, PrimitiveKey key, String id, String secret, long epoch) {
     Groups.memberPath(key, id); // Validates the id.
     return call.perform(Action.GROUP_DELETE, address(key))
-        .run(
-            () ->
-                calls
-                    .linearizable()
-                    .map(
-                        state ->
-                            new Participant(Groups.get(state, key, id).session(), secret, epoch))
-                    .flatMap(
-                        participant ->
-                            calls.withSession(
-                                participant,
-                                () ->
-                                    groups
-                                        .in(participant.epoch())
-                                        .leave(key, id, participant.session())))
-                    .map(revision -> Versioned.at(revision, new MemberLeft(id, revision))));
+        .run(() ->
+            calls
+                .linearizable()
+                .map(state -> new Participant(Groups.get(state, key, id).session(), secret, epoch))
+                .flatMap(participant ->
+                    calls.withSession(
+                        participant,
+                        () -> groups.in(participant.epoch()).leave(key, id, participant.session())))
+                .map(revision -> Versioned.at(revision, new MemberLeft(id, revision))));
   }
 
   private static Versioned<MemberJoined> joined(

@@ -112,16 +112,15 @@ public class QueueService {
   public Uni<Versioned<ItemTaken>> take(
       Call call, PrimitiveKey key, Participant participant, Duration timeout) {
     return call.perform(Action.QUEUE_PUT, address(key))
-        .run(
-            () ->
-                calls
-                    .withSession(
-                        participant,
-                        () -> queues.in(participant.epoch()).take(key, participant.session()))
-                    .onFailure(error -> Queues.isEmptyError(error) && !timeout.isZero())
-                    .recoverWithUni(() -> new ItemWait(call, key, participant).take(timeout))
-                    .invoke(() -> call.markWaited(timeout))
-                    .map(QueueService::taken));
+        .run(() ->
+            calls
+                .withSession(
+                    participant,
+                    () -> queues.in(participant.epoch()).take(key, participant.session()))
+                .onFailure(error -> Queues.isEmptyError(error) && !timeout.isZero())
+                .recoverWithUni(() -> new ItemWait(call, key, participant).take(timeout))
+                .invoke(() -> call.markWaited(timeout))
+                .map(QueueService::taken));
   }
 
   /** Removes the item that the session holds, or returns it to its position in the queue. */

@@ -213,15 +213,14 @@ public final class SyncViews {
   private <C, T> List<T> holders(Function<Contender, C> claimed, HolderFactory<C, T> factory) {
     return sync.holders().stream()
         .limit(LISTED_MAX)
-        .map(
-            each ->
-                factory.create(
-                    SessionId.format(each.session()),
-                    owner(each),
-                    claimed.apply(each),
-                    each.revision(),
-                    each.sinceMillis(),
-                    note(each)))
+        .map(each ->
+            factory.create(
+                SessionId.format(each.session()),
+                owner(each),
+                claimed.apply(each),
+                each.revision(),
+                each.sinceMillis(),
+                note(each)))
         .toList();
   }
 
@@ -249,12 +248,11 @@ public final class SyncViews {
   private List<LockDelay> delayed() {
     return sync.lockDelays().stream()
         .limit(LISTED_MAX)
-        .map(
-            each ->
-                new LockDelay(
-                    SessionId.format(each.session()),
-                    each.revision(),
-                    Seconds.ofMillis(each.delayMillis())))
+        .map(each ->
+            new LockDelay(
+                SessionId.format(each.session()),
+                each.revision(),
+                Seconds.ofMillis(each.delayMillis())))
         .toList();
   }
 

@@ -133,13 +133,12 @@ public class CatalogService {
     var listing = new Listing(call, Addresses.services(namespace), options.linearizable());
     return listing
         .start()
-        .run(
-            () -> {
-              Predicate<String> visible =
-                  listing.eventFilter(name -> Addresses.service(namespace, name));
-              return new ChangeStream(queries, call, point, event -> serviceEvent(event, visible))
-                  .open(options, after, state -> NamespaceChecks.requireExists(state, namespace));
-            });
+        .run(() -> {
+          Predicate<String> visible =
+              listing.eventFilter(name -> Addresses.service(namespace, name));
+          return new ChangeStream(queries, call, point, event -> serviceEvent(event, visible))
+              .open(options, after, state -> NamespaceChecks.requireExists(state, namespace));
+        });
   }
 
   /**
@@ -162,16 +161,15 @@ public class CatalogService {
           return render.apply(ServiceView.at(state, key.namespace(), key.name()));
         };
     return call.perform(Action.READ, key.address())
-        .run(
-            () -> {
-              Subscription subscription = track(call, path, options, view);
-              Supplier<Uni<Versioned<T>>> read =
-                  () -> queries.poll(call, options, WatchPoint.subtree(path), subscription, query);
-              boolean waits = !options.timeout().isZero();
-              return view == null
-                  ? readers.trackInstances(call, path.toString(), waits, read)
-                  : read.get();
-            });
+        .run(() -> {
+          Subscription subscription = track(call, path, options, view);
+          Supplier<Uni<Versioned<T>>> read =
+              () -> queries.poll(call, options, WatchPoint.subtree(path), subscription, query);
+          boolean waits = !options.timeout().isZero();
+          return view == null
+              ? readers.trackInstances(call, path.toString(), waits, read)
+              : read.get();
+        });
   }
 
   private Subscription track(Call call, Path path, ReadOptions options, @Nullable String view) {
@@ -195,19 +193,18 @@ public class CatalogService {
     var stream = new ChangeStream(queries, call, point, events::describe);
     Long known = after < 0 ? null : after;
     return call.perform(Action.READ, key.address())
-        .run(
-            () ->
-                stream
-                    .trackedBy(
-                        subscribers.watchService(
-                            point.path(), call.client(), WatchKind.STREAM, view, known))
-                    .open(
-                        options,
-                        after,
-                        state -> {
-                          NamespaceChecks.requireExists(state, key.namespace());
-                          events.start(state, after);
-                        }));
+        .run(() ->
+            stream
+                .trackedBy(
+                    subscribers.watchService(
+                        point.path(), call.client(), WatchKind.STREAM, view, known))
+                .open(
+                    options,
+                    after,
+                    state -> {
+                      NamespaceChecks.requireExists(state, key.namespace());
+                      events.start(state, after);
+                    }));
   }
 
   public Uni<Versioned<RegisteredInstance>> instance(

@@ -108,25 +108,23 @@ public class ConnectionLeases {
     /** Removes the instances that this lease still owns, once pending writes have finished. */
     public void end() {
       lastWrite =
-          lastWrite.thenRun(
-              () -> {
-                OpenSession open = session;
-                if (open != null) {
-                  open.keepAlive.endAfterDisconnect();
-                }
-              });
+          lastWrite.thenRun(() -> {
+            OpenSession open = session;
+            if (open != null) {
+              open.keepAlive.endAfterDisconnect();
+            }
+          });
     }
 
     private boolean isStillRegistered(Call call) {
       State state = store.local();
       return registered.entrySet().stream()
-          .allMatch(
-              entry -> {
-                Node service = state.tree().find(entry.getKey().path());
-                return call.isAllowed(Verb.REGISTER, entry.getKey().address())
-                    && service != null
-                    && entry.getValue().stream().allMatch(key -> service.child(key.id()) != null);
-              });
+          .allMatch(entry -> {
+            Node service = state.tree().find(entry.getKey().path());
+            return call.isAllowed(Verb.REGISTER, entry.getKey().address())
+                && service != null
+                && entry.getValue().stream().allMatch(key -> service.child(key.id()) != null);
+          });
     }
 
     private CompletableFuture<Presence.Bound> open(Call call) {
@@ -136,15 +134,13 @@ public class ConnectionLeases {
       }
       return sessions
           .open(ttlMillis, owner)
-          .thenApply(
-              opened -> {
-                var presence = new Presence.Bound(opened.id(), opened.secret());
-                session =
-                    new OpenSession(
-                        presence,
-                        new KeepAlive(waiting, call, sessions.keep(opened.id(), ttlMillis)));
-                return presence;
-              });
+          .thenApply(opened -> {
+            var presence = new Presence.Bound(opened.id(), opened.secret());
+            session =
+                new OpenSession(
+                    presence, new KeepAlive(waiting, call, sessions.keep(opened.id(), ttlMillis)));
+            return presence;
+          });
     }
 
     /** Registers before it deregisters, so that consumers never see an empty service in between. */
@@ -161,18 +157,16 @@ public class ConnectionLeases {
               instances.entrySet(),
               entry ->
                   InstanceEdits.takeOver(store, entry.getKey(), presence.session(), owner)
-                      .thenCompose(
-                          moved ->
-                              overrides.store(call, entry.getKey(), entry.getValue(), presence))
+                      .thenCompose(moved ->
+                          overrides.store(call, entry.getKey(), entry.getValue(), presence))
                       .thenRun(() -> keys.add(entry.getKey())))
-          .thenCompose(
-              added ->
-                  forAll(
-                      obsolete,
-                      key ->
-                          InstanceEdits.removeIfOwned(
-                                  Actor.attributing(store, call.actor()), key, presence.session())
-                              .thenRun(() -> keys.remove(key))))
+          .thenCompose(added ->
+              forAll(
+                  obsolete,
+                  key ->
+                      InstanceEdits.removeIfOwned(
+                              Actor.attributing(store, call.actor()), key, presence.session())
+                          .thenRun(() -> keys.remove(key))))
           .whenComplete((done, failure) -> registered.remove(service, Set.of()));
     }
   }

@@ -95,10 +95,9 @@ public class DrainService {
     Uni<Versioned<DrainStatus>> result =
         Uni.createFrom()
             .completionStage(() -> draining.begin(key, requester.by(call.actor())))
-            .flatMap(
-                drain ->
-                    progress(drain, timeout, stopped::get)
-                        .flatMap(progress -> verifyStillDraining(drain, requester, progress)));
+            .flatMap(drain ->
+                progress(drain, timeout, stopped::get)
+                    .flatMap(progress -> verifyStillDraining(drain, requester, progress)));
     if (timeout.isZero()) {
       return result;
     }
@@ -107,11 +106,10 @@ public class DrainService {
     return result
         .invoke(() -> call.markWaited(timeout))
         .onTermination()
-        .invoke(
-            () -> {
-              stopped.set(true);
-              ticket.release();
-            });
+        .invoke(() -> {
+          stopped.set(true);
+          ticket.release();
+        });
   }
 
   private Uni<Versioned<DrainStatus>> current(State state, InstanceKey key) {
@@ -142,9 +140,8 @@ public class DrainService {
     return Uni.createFrom()
         .completionStage(store::linearizable)
         .invoke(state -> requester.requireNotDisplaced(key, state.tree().find(key.path())))
-        .map(
-            state ->
-                drain.isInEffect(state) ? status(drain, progress) : status(find(state, key), null));
+        .map(state ->
+            drain.isInEffect(state) ? status(drain, progress) : status(find(state, key), null));
   }
 
   private static Drain find(State state, InstanceKey key) {

@@ -75,11 +75,10 @@ public class HostService {
   public Uni<Versioned<MaintenanceChanged>> beginMaintenance(
       Call call, String address, String reason) {
     return call.perform(Action.MAINTENANCE_PUT, HOSTS)
-        .run(
-            () ->
-                Uni.createFrom()
-                    .completionStage(() -> hosts.by(call.actor()).begin(address, reason))
-                    .flatMap(done -> Workers.offload(() -> begun(call, done))));
+        .run(() ->
+            Uni.createFrom()
+                .completionStage(() -> hosts.by(call.actor()).begin(address, reason))
+                .flatMap(done -> Workers.offload(() -> begun(call, done))));
   }
 
   public Uni<Versioned<MaintenanceChanged>> endMaintenance(Call call, String address) {

@@ -78,16 +78,15 @@ public class InstanceUpdateService {
   public Uni<Versioned<List<InstanceView>>> find(
       Call call, Action action, ServiceKey key, String idPrefix) {
     return call.perform(action, key.address())
-        .run(
-            () -> {
-              State state = store.local();
-              var service = ServiceView.at(state, key.namespace(), key.name());
-              return Uni.createFrom()
-                  .item(
-                      Versioned.at(
-                          state.revision(),
-                          service.withIdPrefix(idPrefix).filter(view -> !view.isCopy()).toList()));
-            });
+        .run(() -> {
+          State state = store.local();
+          var service = ServiceView.at(state, key.namespace(), key.name());
+          return Uni.createFrom()
+              .item(
+                  Versioned.at(
+                      state.revision(),
+                      service.withIdPrefix(idPrefix).filter(view -> !view.isCopy()).toList()));
+        });
   }
 
   /** Returns whether this server may run the registration's health checks. */

@@ -50,10 +50,9 @@ public class OverrideService {
             () ->
                 CompletableFuture.allOf(
                     keys.stream()
-                        .map(
-                            key ->
-                                InstanceOverrides.edit(
-                                    Actor.attributing(store, call.actor()), limits, key, edit))
+                        .map(key ->
+                            InstanceOverrides.edit(
+                                Actor.attributing(store, call.actor()), limits, key, edit))
                         .toArray(CompletableFuture[]::new)),
             done -> Versioned.at(store.local().revision(), service));
   }

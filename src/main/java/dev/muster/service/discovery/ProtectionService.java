@@ -42,11 +42,10 @@ public class ProtectionService {
 
   public Uni<Versioned<ZonePage>> listZones(Call call, Cursor cursor, ReadOptions options) {
     return call.perform(Action.READ, ZONES)
-        .run(
-            () ->
-                queries
-                    .state(call, options)
-                    .flatMap(state -> Workers.offload(() -> page(state, cursor))));
+        .run(() ->
+            queries
+                .state(call, options)
+                .flatMap(state -> Workers.offload(() -> page(state, cursor))));
   }
 
   public Uni<Versioned<ZoneProtectionEnded>> endForZone(Call call, String zone) {

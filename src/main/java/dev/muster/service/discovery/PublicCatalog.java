@@ -46,11 +46,10 @@ public final class PublicCatalog {
     return store
         .linearizable()
         .thenAccept(state -> {})
-        .exceptionallyCompose(
-            failure ->
-                store.hasState() && store.status().leader() == null
-                    ? CompletableFuture.completedFuture(null)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            store.hasState() && store.status().leader() == null
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.failedFuture(failure));
   }
 
   public Snapshot snapshot() {

@@ -153,9 +153,8 @@ public class RegistrationService {
     var requester = Requester.at(call.caller().address());
     if (entry instanceof BulkEntry.Register register) {
       return store(key, register.registration.by(call.registrant()), requester)
-          .thenApply(
-              done ->
-                  new BulkOutcome(done.created(), done.version(), done.get().session, null, null));
+          .thenApply(done ->
+              new BulkOutcome(done.created(), done.version(), done.get().session, null, null));
     }
     if (entry instanceof BulkEntry.Renew renew) {
       return heartbeat(key, requester, renew.health)

@@ -83,11 +83,10 @@ public class ServiceHistoryService {
       DiscoveryLimits.checkName("instance", instance);
     }
     return call.perform(Action.READ, key.address())
-        .run(
-            () ->
-                queries
-                    .state(call, options)
-                    .flatMap(state -> Workers.offload(() -> read(state, key, instance))));
+        .run(() ->
+            queries
+                .state(call, options)
+                .flatMap(state -> Workers.offload(() -> read(state, key, instance))));
   }
 
   public Uni<Versioned<OutageDismissed>> dismiss(Call call, ServiceKey key) {

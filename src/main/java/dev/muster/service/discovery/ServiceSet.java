@@ -132,10 +132,9 @@ public final class ServiceSet extends CatalogView {
   public List<ServiceView> services() {
     List<ServiceView> all = new ArrayList<>();
     byNamespace()
-        .forEach(
-            (namespace, services) ->
-                services.forEach(
-                    (name, service) -> all.add(new ServiceView(state, namespace, name, service))));
+        .forEach((namespace, services) ->
+            services.forEach(
+                (name, service) -> all.add(new ServiceView(state, namespace, name, service))));
     all.removeIf(service -> service.name().equals(AgentOptions.NODES_SERVICE));
     return all;
   }
@@ -181,12 +180,11 @@ public final class ServiceSet extends CatalogView {
       String namespace, NavigableMap<String, Node> services) {
     NavigableMap<String, Node> lost = new TreeMap<>();
     ServiceRecord.conditions(state, namespace)
-        .forEach(
-            (name, condition) -> {
-              if (condition.lostMillis() != null && !services.containsKey(name)) {
-                lost.put(name, state.tree().root());
-              }
-            });
+        .forEach((name, condition) -> {
+          if (condition.lostMillis() != null && !services.containsKey(name)) {
+            lost.put(name, state.tree().root());
+          }
+        });
     if (lost.isEmpty()) {
       return services;
     }
@@ -205,9 +203,8 @@ public final class ServiceSet extends CatalogView {
       }
     }
     all.keySet().removeIf(name -> !NamespaceNodes.exists(state, name));
-    all.replaceAll(
-        (namespace, services) ->
-            visibility.retain(services, name -> Addresses.service(namespace, name)));
+    all.replaceAll((namespace, services) ->
+        visibility.retain(services, name -> Addresses.service(namespace, name)));
     return all;
   }
 }

@@ -68,9 +68,8 @@ public final class ServiceView extends CatalogView {
         ? Stream.empty()
         : InstanceKey.instances(node, prefix).entrySet().stream()
             .takeWhile(child -> child.getKey().startsWith(prefix))
-            .map(
-                child ->
-                    InstanceView.asRegistered(state, settings(), child.getKey(), child.getValue()));
+            .map(child ->
+                InstanceView.asRegistered(state, settings(), child.getKey(), child.getValue()));
   }
 
   /** Returns one instance, without applying weight rules. */

@@ -41,10 +41,9 @@ public class DefaultNamespaces {
       return Uni.createFrom().voidItem();
     }
     return call.perform(Action.NAMESPACE_PUT, address)
-        .run(
-            () ->
-                NamespaceChecks.create(store, name)
-                    .map(created -> Versioned.at(store.local().revision(), name)))
+        .run(() ->
+            NamespaceChecks.create(store, name)
+                .map(created -> Versioned.at(store.local().revision(), name)))
         .replaceWithVoid();
   }
 }

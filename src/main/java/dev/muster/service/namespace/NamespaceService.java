@@ -67,11 +67,10 @@ public class NamespaceService {
           return Observation.of(version, () -> page(call, state, cursor, usage));
         };
     return call.perform(Action.BROWSE, Address.ALL)
-        .run(
-            () ->
-                usage
-                    ? queries.readOnWorker(call, options, state -> page(call, state, cursor, true))
-                    : queries.poll(call, options, WatchPoint.subtree(NamespaceNodes.ALL), query));
+        .run(() ->
+            usage
+                ? queries.readOnWorker(call, options, state -> page(call, state, cursor, true))
+                : queries.poll(call, options, WatchPoint.subtree(NamespaceNodes.ALL), query));
   }
 
   /** Returns a namespace. With usage counts, it returns at once instead of long-polling. */
@@ -86,11 +85,10 @@ public class NamespaceService {
                   node.stat().modifiedRevision(), () -> Namespace.of(node, name, null));
         };
     return call.perform(Action.BROWSE, address(name))
-        .run(
-            () ->
-                usage
-                    ? queries.readOnWorker(call, options, state -> withUsage(call, state, name))
-                    : queries.poll(call, options, point, query));
+        .run(() ->
+            usage
+                ? queries.readOnWorker(call, options, state -> withUsage(call, state, name))
+                : queries.poll(call, options, point, query));
   }
 
   public Uni<Versioned<NamespaceWritten>> put(
@@ -120,13 +118,11 @@ public class NamespaceService {
             .map(result -> WriteResults.deleted(result, name));
     // The bridges are deleted only once nothing else prevents the deletion.
     return call.perform(Action.NAMESPACE_DELETE, address(name))
-        .run(
-            () ->
-                delete
-                    .onFailure(
-                        failure ->
-                            force && Errors.of(failure).code() == ErrorCode.NAMESPACE_HAS_BRIDGES)
-                    .recoverWithUni(() -> bridges.deleteAll(name).chain(() -> delete)));
+        .run(() ->
+            delete
+                .onFailure(failure ->
+                    force && Errors.of(failure).code() == ErrorCode.NAMESPACE_HAS_BRIDGES)
+                .recoverWithUni(() -> bridges.deleteAll(name).chain(() -> delete)));
   }
 
   private static Address address(String name) {
@@ -151,12 +147,11 @@ public class NamespaceService {
             name -> visibility.leadsTo(Addresses.namespace(name)));
     List<Namespace> found =
         page.entries().stream()
-            .map(
-                entry ->
-                    Namespace.of(
-                        entry.getValue(),
-                        entry.getKey(),
-                        usage ? NamespaceUsage.of(call, state, entry.getKey()) : null))
+            .map(entry ->
+                Namespace.of(
+                    entry.getValue(),
+                    entry.getKey(),
+                    usage ? NamespaceUsage.of(call, state, entry.getKey()) : null))
             .toList();
     return new NamespacePage(
         found,

@@ -128,10 +128,8 @@ final class FailingApplications {
     long endMillis = stepMillis + TrafficLimits.STEP_MILLIS;
     Stream<String> canaries =
         rollouts.stream()
-            .filter(
-                each ->
-                    !each.first().isHalted()
-                        && each.first().node().stat().createdMillis() < endMillis)
+            .filter(each ->
+                !each.first().isHalted() && each.first().node().stat().createdMillis() < endMillis)
             .flatMap(each -> each.itemNames().stream());
     Stream<String> published =
         releases.stream()

@@ -90,15 +90,11 @@ public class ProblemService {
     return Uni.createFrom()
         .completionStage(
             find(call.isAllowed(Verb.READ, ClusterService.CLUSTER))
-                .thenCompose(
-                    found ->
-                        ended
-                            .rate(found.all)
-                            .thenApply(all -> new Findings(all, found.coversMembers))))
-        .flatMap(
-            found ->
-                Workers.offload(
-                    () -> new ProblemView(call, state).list(found.all, found.coversMembers)))
+                .thenCompose(found ->
+                    ended.rate(found.all).thenApply(all -> new Findings(all, found.coversMembers))))
+        .flatMap(found ->
+            Workers.offload(
+                () -> new ProblemView(call, state).list(found.all, found.coversMembers)))
         .map(list -> Versioned.at(state.revision(), list).largeIf(true));
   }
 
@@ -107,12 +103,11 @@ public class ProblemService {
     long revision = store.local().revision();
     var stored = CompletableFuture.supplyAsync(() -> scan(revision), scanner);
     if (!withMembers) {
-      return stored.thenApply(
-          found -> {
-            List<Finding> all = MemberProblems.findForEveryone(store.status());
-            all.addAll(found);
-            return new Findings(all, false);
-          });
+      return stored.thenApply(found -> {
+        List<Finding> all = MemberProblems.findForEveryone(store.status());
+        all.addAll(found);
+        return new Findings(all, false);
+      });
     }
     return stored.thenCombine(
         nodes.collectChecks(),

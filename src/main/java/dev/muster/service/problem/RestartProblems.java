@@ -93,11 +93,10 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
     Map<String, Boolean> known = new HashMap<>();
     Predicate<String> wasPutOff = item -> known.computeIfAbsent(item, runs::mayBePutOff);
     return runs.processes().all().stream()
-        .filter(
-            each ->
-                hasRetest
-                    || each.identity().kind() == Kind.READS_ONCE
-                    || each.items().anyMatch(wasPutOff))
+        .filter(each ->
+            hasRetest
+                || each.identity().kind() == Kind.READS_ONCE
+                || each.items().anyMatch(wasPutOff))
         .map(ClientProcess::application)
         .filter(Objects::nonNull)
         .distinct()
@@ -161,10 +160,9 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
         Roster roster = roster(namespace, item.item());
         List<Cohort> retested =
             roster.retests().entrySet().stream()
-                .filter(
-                    each ->
-                        each.getKey().application().equals(application)
-                            && each.getValue().awaitsResult())
+                .filter(each ->
+                    each.getKey().application().equals(application)
+                        && each.getValue().awaitsResult())
                 .map(Map.Entry::getKey)
                 .toList();
         boolean isWanted =
@@ -209,11 +207,10 @@ record RestartProblems(State state, EffectiveConfigs configs, List<Finding> susp
 
   private boolean isSuspected(String namespace, String application, String item) {
     return suspicions.stream()
-        .anyMatch(
-            each ->
-                each.namespace().equals(namespace)
-                    && each.items().contains(item)
-                    && each.applications().contains(application));
+        .anyMatch(each ->
+            each.namespace().equals(namespace)
+                && each.items().contains(item)
+                && each.applications().contains(application));
   }
 
   private static String list(List<String> names) {

@@ -55,11 +55,10 @@ record RotationSteps(SortedMap<String, List<MasterKeyUse>> byMember) {
       return List.of(ProblemKind.MASTER_KEY_REWRAPPING.at("", "", name(newest)));
     }
     return byMember.entrySet().stream()
-        .flatMap(
-            member ->
-                member.getValue().stream()
-                    .filter(isNewest.negate())
-                    .map(key -> ProblemKind.MASTER_KEY_RETIRED.at("", member.getKey(), name(key))))
+        .flatMap(member ->
+            member.getValue().stream()
+                .filter(isNewest.negate())
+                .map(key -> ProblemKind.MASTER_KEY_RETIRED.at("", member.getKey(), name(key))))
         .toList();
   }
 

@@ -97,9 +97,8 @@ final class Uptakes {
   void expire(State state) {
     needingRestart
         .values()
-        .removeIf(
-            parts ->
-                clock.ageMillis(millis(parts)) > RESTART_MILLIS_MAX || isRolledBack(state, parts));
+        .removeIf(parts ->
+            clock.ageMillis(millis(parts)) > RESTART_MILLIS_MAX || isRolledBack(state, parts));
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.muster.service.search;
 
-import java.util.Collections;
 import dev.muster.config.item.Content;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
@@ -8,6 +7,7 @@ import dev.muster.format.Property;
 import dev.muster.format.parse.EnvFile;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;

@@ -121,14 +121,13 @@ public class SessionService {
             () ->
                 sessions
                     .find(id)
-                    .thenCompose(
-                        session -> {
-                          call.recordAuditDetails(
-                              Action.SESSION_FORCE_DELETE,
-                              "sessions/" + SessionId.format(id),
-                              Map.of("owner", session.owner()));
-                          return sessions.end(id);
-                        }),
+                    .thenCompose(session -> {
+                      call.recordAuditDetails(
+                          Action.SESSION_FORCE_DELETE,
+                          "sessions/" + SessionId.format(id),
+                          Map.of("owner", session.owner()));
+                      return sessions.end(id);
+                    }),
             done -> closed(id, done.revision()));
   }
 

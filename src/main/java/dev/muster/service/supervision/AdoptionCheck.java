@@ -114,15 +114,14 @@ final class AdoptionCheck {
     List<ProcessStatus> visible = new ArrayList<>();
     List<RestartRecord> unfinished = new ArrayList<>();
     readers(changed)
-        .forEach(
-            (application, read) -> {
-              List<ProcessStatus> rows = rows(application, read);
-              all.addAll(rows);
-              rows.stream().filter(row -> sees(application, row)).forEach(visible::add);
-              restarts.records(application).stream()
-                  .filter(each -> isUnfinished(each, revision))
-                  .forEach(unfinished::add);
-            });
+        .forEach((application, read) -> {
+          List<ProcessStatus> rows = rows(application, read);
+          all.addAll(rows);
+          rows.stream().filter(row -> sees(application, row)).forEach(visible::add);
+          restarts.records(application).stream()
+              .filter(each -> isUnfinished(each, revision))
+              .forEach(unfinished::add);
+        });
     String verdict = isRolledBack ? "rolled-back" : verdict(all, unfinished, revision);
     boolean isOverridden =
         verdict.equals("applied") && all.stream().map(ProcessStatus::run).allMatch(overrides);
@@ -206,10 +205,9 @@ final class AdoptionCheck {
         changed.stream().anyMatch(item -> Configs.find(state, namespace, item) == null);
     return statuses.of(application, List.of()).stream()
         .filter(row -> row.process() == null || judged.contains(row.process().client()))
-        .filter(
-            row ->
-                row.items().stream().anyMatch(item -> changed.contains(item.item()))
-                    || (!application.isEmpty() && (deletes || hasUnknownItems(row))))
+        .filter(row ->
+            row.items().stream().anyMatch(item -> changed.contains(item.item()))
+                || (!application.isEmpty() && (deletes || hasUnknownItems(row))))
         .toList();
   }
 

@@ -143,13 +143,12 @@ final class ApplicationView {
     return Stream.concat(Stream.of(application.name()), registered)
         .distinct()
         .filter(name -> serviceNodes.containsKey(name) && seesService(name))
-        .map(
-            name -> {
-              ServiceHealth health = healthOfService.apply(name);
-              TrafficCounts counts = health.counts();
-              return new ApplicationHealth(
-                  name, counts.instances(), counts.serving(), health.missing());
-            })
+        .map(name -> {
+          ServiceHealth health = healthOfService.apply(name);
+          TrafficCounts counts = health.counts();
+          return new ApplicationHealth(
+              name, counts.instances(), counts.serving(), health.missing());
+        })
         .toList();
   }
 
@@ -187,11 +186,10 @@ final class ApplicationView {
   /** A client shows if the caller may read one of its items, as in that item's reports. */
   private List<ProcessStatus> visible(List<ProcessStatus> rows) {
     return rows.stream()
-        .filter(
-            row ->
-                (row.instance() != null && seesService(row.instance().service()))
-                    || (row.process() != null
-                        && (!items.isFiltered() || row.process().items().anyMatch(this::seesItem))))
+        .filter(row ->
+            (row.instance() != null && seesService(row.instance().service()))
+                || (row.process() != null
+                    && (!items.isFiltered() || row.process().items().anyMatch(this::seesItem))))
         .toList();
   }
 
@@ -199,11 +197,10 @@ final class ApplicationView {
   private List<String> profiles(Application application, List<ProcessStatus> rows) {
     List<String> files = visibleItems(application.files());
     return application.profiles().stream()
-        .filter(
-            profile ->
-                files.size() == application.files().size()
-                    || files.stream().anyMatch(file -> file.contains("-" + profile + "."))
-                    || rows.stream().anyMatch(row -> row.profiles().contains(profile)))
+        .filter(profile ->
+            files.size() == application.files().size()
+                || files.stream().anyMatch(file -> file.contains("-" + profile + "."))
+                || rows.stream().anyMatch(row -> row.profiles().contains(profile)))
         .toList();
   }
 

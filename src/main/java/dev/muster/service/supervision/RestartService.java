@@ -104,13 +104,12 @@ public class RestartService {
   public Uni<Versioned<RestartsChanged>> resume(Call call, String namespace, String application) {
     return call.perform(Action.RESTART_CONTINUE)
         .requiringWithin(Verb.PUBLISH, Addresses.configs(NamespaceChecks.requireName(namespace)))
-        .run(
-            () ->
-                write(
-                    namespace,
-                    state -> requireOwner(call, state, namespace, application),
-                    () -> writer.resume(namespace, application),
-                    state -> whyNotContinued(call, state, namespace, application)));
+        .run(() ->
+            write(
+                namespace,
+                state -> requireOwner(call, state, namespace, application),
+                () -> writer.resume(namespace, application),
+                state -> whyNotContinued(call, state, namespace, application)));
   }
 
   private static String whyNotContinued(Call call, State state, String namespace, String name) {
@@ -153,23 +152,18 @@ public class RestartService {
     return Uni.createFrom()
         .completionStage(store::linearizable)
         .invoke(state -> NamespaceChecks.requireExists(state, namespace))
-        .call(
-            state ->
-                Workers.offload(
-                    () -> {
-                      check.accept(state);
-                      return state;
-                    }))
+        .call(state ->
+            Workers.offload(() -> {
+              check.accept(state);
+              return state;
+            }))
         .chain(() -> Uni.createFrom().completionStage(write))
-        .chain(
-            changed ->
-                Workers.offload(
-                    () -> {
-                      State state = store.local();
-                      boolean isPaused = new Restarts(state, namespace).paused() != null;
-                      String why = changed ? null : explain.apply(state);
-                      return Versioned.at(
-                          state.revision(), new RestartsChanged(changed, isPaused, why));
-                    }));
+        .chain(changed ->
+            Workers.offload(() -> {
+              State state = store.local();
+              boolean isPaused = new Restarts(state, namespace).paused() != null;
+              String why = changed ? null : explain.apply(state);
+              return Versioned.at(state.revision(), new RestartsChanged(changed, isPaused, why));
+            }));
   }
 }

@@ -197,13 +197,12 @@ public class TreeService {
     }
     return queries
         .readOnWorker(call, ReadOptions.LINEARIZABLE, isPrivate::test)
-        .chain(
-            affected -> {
-              if (Boolean.TRUE.equals(affected.value())) {
-                call.require(Verb.REVEAL, PrivateZnodes.address(path));
-              }
-              return write;
-            });
+        .chain(affected -> {
+          if (Boolean.TRUE.equals(affected.value())) {
+            call.require(Verb.REVEAL, PrivateZnodes.address(path));
+          }
+          return write;
+        });
   }
 
   private static Versioned<NodeWritten> written(RawTree.Written write) {
@@ -218,9 +217,8 @@ public class TreeService {
         () -> call.fenced(tree, RawTree::new).delete(path, recursive, precondition);
     Predicate<State> isPrivate = state -> PrivateZnodes.affectedByDelete(state, path, recursive);
     return perform(call, Action.NODE_DELETE, Verb.WRITE, path)
-        .run(
-            () ->
-                writeUnlessPrivate(call, path, isPrivate, submit).map(done -> deleted(path, done)));
+        .run(() ->
+            writeUnlessPrivate(call, path, isPrivate, submit).map(done -> deleted(path, done)));
   }
 
   private static Versioned<NodeDeleted> deleted(Path path, Reply.Done done) {

@@ -55,13 +55,11 @@ public class BlockingQueries {
   public <T> Uni<Versioned<T>> readOnWorker(
       Call call, ReadOptions options, Function<State, T> reader) {
     return state(call, options)
-        .flatMap(
-            state ->
-                Workers.offload(
-                    () ->
-                        Observation.of(Versioned.NONE, () -> reader.apply(state))
-                            .slowIf(true)
-                            .result(state)));
+        .flatMap(state ->
+            Workers.offload(() ->
+                Observation.of(Versioned.NONE, () -> reader.apply(state))
+                    .slowIf(true)
+                    .result(state)));
   }
 
   /**
@@ -94,15 +92,14 @@ public class BlockingQueries {
         ? result
         : result
             .onTermination()
-            .invoke(
-                (sent, failure, cancelled) -> {
-                  if (sent != null) {
-                    subscription.markSent(sent.version());
-                  } else if (failure instanceof MusterException error && error.version() >= 0) {
-                    subscription.markSent(error.version());
-                  }
-                  subscription.close();
-                });
+            .invoke((sent, failure, cancelled) -> {
+              if (sent != null) {
+                subscription.markSent(sent.version());
+              } else if (failure instanceof MusterException error && error.version() >= 0) {
+                subscription.markSent(error.version());
+              }
+              subscription.close();
+            });
   }
 
   /** Yields a value at the timeout, at a shutdown, or when the waits of the call's group end. */
@@ -166,12 +163,11 @@ public class BlockingQueries {
     long timer = vertx.setTimer(RequestLimits.MIN_REVISION_WAIT_MILLIS, fired -> abort.run());
     ticket.whenDraining(abort);
     var _ =
-        result.whenComplete(
-            (state, error) -> {
-              vertx.cancelTimer(timer);
-              reached.cancel(false);
-              ticket.release();
-            });
+        result.whenComplete((state, error) -> {
+          vertx.cancelTimer(timer);
+          reached.cancel(false);
+          ticket.release();
+        });
     return result;
   }
 

@@ -76,13 +76,12 @@ public abstract class Wait<T> {
    */
   public final Uni<T> start(Duration timeout) {
     return Uni.createFrom()
-        .<T>emitter(
-            emitter -> {
-              WaitingCalls.Ticket registration = reserve();
-              call.markWaited(timeout);
-              result = emitter;
-              nowOrOnLoop(() -> park(registration, timeout));
-            })
+        .<T>emitter(emitter -> {
+          WaitingCalls.Ticket registration = reserve();
+          call.markWaited(timeout);
+          result = emitter;
+          nowOrOnLoop(() -> park(registration, timeout));
+        })
         .onCancellation()
         .invoke(() -> onLoop(this::end));
   }
@@ -122,13 +121,12 @@ public abstract class Wait<T> {
     watches.add(watch);
     // Unlike whenComplete, handle creates no exception for a cancelled watch.
     var _ =
-        watch.handle(
-            (value, error) -> {
-              if (!watch.isCancelled()) {
-                onLoop(() -> fired(watch, handler));
-              }
-              return value;
-            });
+        watch.handle((value, error) -> {
+          if (!watch.isCancelled()) {
+            onLoop(() -> fired(watch, handler));
+          }
+          return value;
+        });
   }
 
   private <V> void fired(CompletableFuture<V> watch, Consumer<V> handler) {

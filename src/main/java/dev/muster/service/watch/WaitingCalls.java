@@ -164,12 +164,11 @@ public class WaitingCalls {
                 ticket -> Objects.<Object>requireNonNullElse(ticket.call.memory(), ticket)))
         .values()
         .stream()
-        .<Runnable>map(
-            group ->
-                () ->
-                    group.stream()
-                        .filter(tickets::contains)
-                        .forEach(ticket -> ticket.whenDraining.run()))
+        .<Runnable>map(group ->
+            () ->
+                group.stream()
+                    .filter(tickets::contains)
+                    .forEach(ticket -> ticket.whenDraining.run()))
         .toList();
   }
 

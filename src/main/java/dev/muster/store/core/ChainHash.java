@@ -55,47 +55,48 @@ final class ChainHash {
    */
   private static long mixCommand(long chain, Command command) {
     switch (command) {
-case Command.OpenSession open -> {
-      long hash = mix(mix(chain, open.id()), open.ttlMillis());
-      return mix(mix(hash, open.owner().hashCode()), checksum(open.secret()));
-    }
-case Command.CloseSessions close -> {
-      long hash = chain;
-      for (long id : close.ids()) {
-        hash = mix(hash, id);
+      case Command.OpenSession open -> {
+        long hash = mix(mix(chain, open.id()), open.ttlMillis());
+        return mix(mix(hash, open.owner().hashCode()), checksum(open.secret()));
       }
-      return hash;
-    }
-case Command.HoldSession hold -> {
-      return mix(mix(chain, hold.id()), hold.holder());
-    }
-case Command.SetTimeToLive set -> {
-      return mix(mix(chain, set.id()), set.ttlMillis());
-    }
-case Command.SetDataBudget budget -> {
-      return mix(chain, budget.bytes());
-    }
-case Command.EnableFeature enable -> {
-      return mix(chain, enable.feature().number());
-    }
-case Command.SetClock set -> {
-      return mix(mix(chain, set.steadyMillis()), set.timeMillis());
-    }
-case Command.UseReserve reserved -> {
-      return mixCommand(chain, reserved.transaction());
-    }
-case Command.Transact transact -> {
-      long hash = chain;
-      for (Change change : transact.changes()) {
-        if (change instanceof Change.SetDataBudget budget) {
-          hash = mix(hash, budget.bytes());
+      case Command.CloseSessions close -> {
+        long hash = chain;
+        for (long id : close.ids()) {
+          hash = mix(hash, id);
         }
+        return hash;
       }
-      return hash;
+      case Command.HoldSession hold -> {
+        return mix(mix(chain, hold.id()), hold.holder());
+      }
+      case Command.SetTimeToLive set -> {
+        return mix(mix(chain, set.id()), set.ttlMillis());
+      }
+      case Command.SetDataBudget budget -> {
+        return mix(chain, budget.bytes());
+      }
+      case Command.EnableFeature enable -> {
+        return mix(chain, enable.feature().number());
+      }
+      case Command.SetClock set -> {
+        return mix(mix(chain, set.steadyMillis()), set.timeMillis());
+      }
+      case Command.UseReserve reserved -> {
+        return mixCommand(chain, reserved.transaction());
+      }
+      case Command.Transact transact -> {
+        long hash = chain;
+        for (Change change : transact.changes()) {
+          if (change instanceof Change.SetDataBudget budget) {
+            hash = mix(hash, budget.bytes());
+          }
+        }
+        return hash;
+      }
+      default -> {
+        return chain;
+      }
     }
-default -> {return chain;}
-}
-    
   }
 
   private static long mixEvent(long chain, Event event) {

@@ -58,18 +58,17 @@ public final class GuardedStore extends ForwardingStore {
     guards.forEach(guard -> changes.add(new Change.Require(guard)));
     changes.addAll(transaction.changes());
     return super.propose(new Command.Transact(transaction.guards(), changes), whenFull)
-        .thenApply(
-            applied -> {
-              if (!(applied.reply() instanceof Reply.Rejected rejected)) {
-                return applied;
-              }
-              int change = rejected.index() - transaction.guards().size();
-              if (change >= 0
-                  && change < guards.size()
-                  && rejected.reason() != RejectionReason.DATA_BUDGET) {
-                throw new ObsoleteSyncException();
-              }
-              return applied;
-            });
+        .thenApply(applied -> {
+          if (!(applied.reply() instanceof Reply.Rejected rejected)) {
+            return applied;
+          }
+          int change = rejected.index() - transaction.guards().size();
+          if (change >= 0
+              && change < guards.size()
+              && rejected.reason() != RejectionReason.DATA_BUDGET) {
+            throw new ObsoleteSyncException();
+          }
+          return applied;
+        });
   }
 }

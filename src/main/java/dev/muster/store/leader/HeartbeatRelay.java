@@ -220,8 +220,7 @@ public final class HeartbeatRelay implements Heartbeats {
         Executor pause = batch.size() > 1 && batch.size() < SMALL_BATCH ? retries : Runnable::run;
         response = response.whenComplete((unrecorded, failure) -> pause.execute(this::sendQueued));
       }
-      var _ =
-          response.whenComplete((unrecorded, failure) -> completeOrRetry(batch, unrecorded));
+      var _ = response.whenComplete((unrecorded, failure) -> completeOrRetry(batch, unrecorded));
       if (inFlight) {
         return;
       }
@@ -250,17 +249,16 @@ public final class HeartbeatRelay implements Heartbeats {
     byte[] request = encode(batch.stream().map(Renewal::session).toList());
     return peers
         .request(leader, Peers.Topic.HEARTBEATS, request, TIMEOUT)
-        .thenCompose(
-            response -> {
-              List<Long> values = decode(response);
-              if (values.get(0) == NOT_LEADER) {
-                throw unconfirmed();
-              }
-              return store
-                  .at(values.get(0))
-                  .orTimeout(TIMEOUT.toMillis(), MILLISECONDS)
-                  .thenApply(state -> Set.copyOf(values.subList(1, values.size())));
-            });
+        .thenCompose(response -> {
+          List<Long> values = decode(response);
+          if (values.get(0) == NOT_LEADER) {
+            throw unconfirmed();
+          }
+          return store
+              .at(values.get(0))
+              .orTimeout(TIMEOUT.toMillis(), MILLISECONDS)
+              .thenApply(state -> Set.copyOf(values.subList(1, values.size())));
+        });
   }
 
   /**
@@ -302,14 +300,12 @@ public final class HeartbeatRelay implements Heartbeats {
     }
     List<Long> unrecorded = expiry.recordHeartbeats(ids);
     return confirm(term)
-        .handle(
-            (confirmed, failure) -> {
-              State state = store.local();
-              List<Long> response = new ArrayList<>(unrecorded);
-              response.add(
-                  0, failure == null && term.isCurrent(state) ? state.revision() : NOT_LEADER);
-              return encode(response);
-            });
+        .handle((confirmed, failure) -> {
+          State state = store.local();
+          List<Long> response = new ArrayList<>(unrecorded);
+          response.add(0, failure == null && term.isCurrent(state) ? state.revision() : NOT_LEADER);
+          return encode(response);
+        });
   }
 
   /**

@@ -105,8 +105,7 @@ public final class JobSupervisor {
       if (isCounted) {
         isCounted = false;
         // This is not fenced, because a deposed leader has survived the job too.
-        var _ =
-            store.submit(new Command.Transact(List.of(), List.of(new Change.Delete(path))));
+        var _ = store.submit(new Command.Transact(List.of(), List.of(new Change.Delete(path))));
       }
     }
   }

@@ -61,13 +61,12 @@ public final class ReportingStore extends ForwardingStore {
   public CompletableFuture<Applied> propose(Command command, WhenFull whenFull) {
     try {
       return super.propose(command, whenFull)
-          .thenApply(
-              applied -> {
-                if (applied.reply() instanceof Reply.Rejected rejected) {
-                  report(Reason.of(rejected.reason()), command, rejected.detail());
-                }
-                return applied;
-              });
+          .thenApply(applied -> {
+            if (applied.reply() instanceof Reply.Rejected rejected) {
+              report(Reason.of(rejected.reason()), command, rejected.detail());
+            }
+            return applied;
+          });
     } catch (LimitExceededException exceeded) {
       report(Reason.LIMIT, command, String.valueOf(exceeded.getMessage()));
       throw exceeded;

@@ -92,11 +92,10 @@ public final class FetchMemory {
 
   /** Like {@link #call}, for a task without a result. */
   public <E extends Exception> void run(Action<E> action) throws E {
-    call(
-        () -> {
-          action.run();
-          return true;
-        });
+    call(() -> {
+      action.run();
+      return true;
+    });
   }
 
   /** Returns this thread's fetch, or a new one of {@link #UNBUDGETED_BYTES_MAX} if it has none. */
@@ -129,11 +128,10 @@ public final class FetchMemory {
 
     /** Runs a part of this fetch on another thread, which has no fetch of its own. */
     public void join(Runnable part) {
-      asCurrent(
-          () -> {
-            part.run();
-            return true;
-          });
+      asCurrent(() -> {
+        part.run();
+        return true;
+      });
     }
 
     private <T extends @Nullable Object, E extends Exception> T asCurrent(Task<T, E> part)

@@ -184,11 +184,9 @@ public final class RaftChannel implements AutoCloseable {
       String xml = new String(in.readAllBytes(), StandardCharsets.UTF_8);
       Matcher matcher = VARIABLE.matcher(xml);
       String filled =
-          matcher.replaceAll(
-              match ->
-                  Matcher.quoteReplacement(
-                      escapeXml(
-                          Objects.requireNonNull(values.get(match.group(1)), match.group()))));
+          matcher.replaceAll(match ->
+              Matcher.quoteReplacement(
+                  escapeXml(Objects.requireNonNull(values.get(match.group(1)), match.group()))));
       return new ByteArrayInputStream(filled.getBytes(StandardCharsets.UTF_8));
     }
   }

@@ -338,19 +338,17 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     List<ClusterStatus.Member> members = new ArrayList<>();
     raft.configuration()
         .members()
-        .forEach(
-            (name, member) -> {
-              boolean reachable =
-                  name.equals(config.raftId()) || raft.reachable().containsKey(name);
-              members.add(
-                  new ClusterStatus.Member(
-                      name,
-                      member.address().isEmpty() ? null : member.address(),
-                      member.role(),
-                      reachable,
-                      lagOf(name, raft),
-                      capabilities.featuresOf(name, reachable)));
-            });
+        .forEach((name, member) -> {
+          boolean reachable = name.equals(config.raftId()) || raft.reachable().containsKey(name);
+          members.add(
+              new ClusterStatus.Member(
+                  name,
+                  member.address().isEmpty() ? null : member.address(),
+                  member.role(),
+                  reachable,
+                  lagOf(name, raft),
+                  capabilities.featuresOf(name, reachable)));
+        });
     return members;
   }
 

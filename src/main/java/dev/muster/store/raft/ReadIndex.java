@@ -110,12 +110,10 @@ final class ReadIndex {
     return store
         .barrier()
         .orTimeout(deadlineNanos - System.nanoTime(), NANOSECONDS)
-        .exceptionally(
-            failure -> {
-              throw new UnavailableException(
-                  UnavailableException.Outcome.NOT_DONE,
-                  "No leader with a quorum confirmed the read.");
-            });
+        .exceptionally(failure -> {
+          throw new UnavailableException(
+              UnavailableException.Outcome.NOT_DONE, "No leader with a quorum confirmed the read.");
+        });
   }
 
   private void startNextRound() {

@@ -46,10 +46,9 @@ public final class RestoredLog {
   private static void writeLog(Path directory, State state) throws IOException {
     LogOptions options =
         LogOptions.defaults()
-            .withHalt(
-                (reason, message, cause) -> {
-                  throw new UncheckedIOException(message, new IOException(cause));
-                });
+            .withHalt((reason, message, cause) -> {
+              throw new UncheckedIOException(message, new IOException(cause));
+            });
     try (DurableLog log = DurableLog.open(directory, options);
         SnapshotSink sink =
             log.beginSnapshot(state.applied(), Lineage.firstTerm(state.applied()))) {

@@ -60,12 +60,10 @@ public final class Sessions {
    */
   public CompletableFuture<Opened> open(long ttlMillis, String owner) {
     PlainText.firstInvalidIndex(owner)
-        .ifPresent(
-            index -> {
-              throw new MusterException(
-                  ErrorCode.INVALID_FIELD,
-                  "Invalid owner: " + PlainText.describe(owner, index) + ".");
-            });
+        .ifPresent(index -> {
+          throw new MusterException(
+              ErrorCode.INVALID_FIELD, "Invalid owner: " + PlainText.describe(owner, index) + ".");
+        });
     return RetryLoop.repeat(
             OPEN_ATTEMPTS_MAX,
             () -> {
@@ -166,17 +164,16 @@ public final class Sessions {
   /** Returns the session, or fails if it does not exist or the secret is wrong. */
   public CompletableFuture<Session> authenticate(long id, String secret) {
     return find(id)
-        .thenApply(
-            session -> {
-              if (!SessionSecret.matches(session, secret)) {
-                throw new MusterException(
-                    ErrorCode.INVALID_SECRET,
-                    "The secret does not match session "
-                        + SessionId.format(id)
-                        + ". Send the secret returned when the session was opened.");
-              }
-              return session;
-            });
+        .thenApply(session -> {
+          if (!SessionSecret.matches(session, secret)) {
+            throw new MusterException(
+                ErrorCode.INVALID_SECRET,
+                "The secret does not match session "
+                    + SessionId.format(id)
+                    + ". Send the secret returned when the session was opened.");
+          }
+          return session;
+        });
   }
 
   /**

@@ -177,12 +177,11 @@ public final class EventLog implements AutoCloseable {
   private void wake(Scope scope, Path path, EventHistory.Slot slot) {
     Waiters.Group group = waiters.take(scope, path);
     if (group != null) {
-      executor.execute(
-          () -> {
-            List<Event> matching = new ArrayList<>();
-            EventHistory.addMatching(scope, path, slot, matching);
-            wakeAll(group, slot.revision(), new Changes.Batch(slot.revision(), matching));
-          });
+      executor.execute(() -> {
+        List<Event> matching = new ArrayList<>();
+        EventHistory.addMatching(scope, path, slot, matching);
+        wakeAll(group, slot.revision(), new Changes.Batch(slot.revision(), matching));
+      });
     }
   }
 

@@ -81,16 +81,15 @@ public final class AutomaticRollback {
                     .with(List.of(), bake.end(state, Bake.Outcome.ROLLED_BACK, proof))
                     .withEvent(RolloutEvents.rolledBack(trial, reason)))
         .handle((result, failure) -> problem(result, failure))
-        .thenCompose(
-            problem -> {
-              if (problem.isPresent()) {
-                Reason why = proof.and(Reason.of(problem.get()));
-                return report(
-                    fence, trial, bake, why, bake.end(store.local(), Bake.Outcome.FAILED, why));
-              }
-              completed.increment();
-              return CompletableFuture.completedFuture(true);
-            });
+        .thenCompose(problem -> {
+          if (problem.isPresent()) {
+            Reason why = proof.and(Reason.of(problem.get()));
+            return report(
+                fence, trial, bake, why, bake.end(store.local(), Bake.Outcome.FAILED, why));
+          }
+          completed.increment();
+          return CompletableFuture.completedFuture(true);
+        });
   }
 
   private PlannedWrite plan(State state, Trial trial, String reason) {
@@ -132,17 +131,16 @@ public final class AutomaticRollback {
     changes.addAll(update);
     return store
         .submit(new Command.Transact(List.of(fence, bake.unchanged()), changes))
-        .thenApply(
-            reply -> {
-              if (!(reply instanceof Reply.Done)) {
-                return false;
-              }
-              refused.increment();
-              LOG.errorf(
-                  "Could not roll back revision %d of namespace %s. %s",
-                  trial.revision(), trial.namespace(), reason);
-              return true;
-            });
+        .thenApply(reply -> {
+          if (!(reply instanceof Reply.Done)) {
+            return false;
+          }
+          refused.increment();
+          LOG.errorf(
+              "Could not roll back revision %d of namespace %s. %s",
+              trial.revision(), trial.namespace(), reason);
+          return true;
+        });
   }
 
   private static AuditedOperation auditEvent(Trial trial, String reason) {

@@ -92,12 +92,10 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
   @Override
   public boolean hasCapacity(CohortFindings cohort, Retest retest) {
     long onsetMillis = Math.min(retest.onsetMillis(), TrialTimes.PATIENCE_MILLIS / 2);
-    return cohort.count(
-            each ->
-                !each.hasChange()
-                    && each.wellMillis()
-                        >= TrialTimes.RECOVERY_MILLIS
-                            + (retest.cause().endsProcess() ? onsetMillis : 0))
+    return cohort.count(each ->
+        !each.hasChange()
+            && each.wellMillis()
+                >= TrialTimes.RECOVERY_MILLIS + (retest.cause().endsProcess() ? onsetMillis : 0))
         > 0;
   }
 
@@ -180,18 +178,17 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
    */
   Findings requireControl(Findings findings) {
     SortedMap<Cohort, Retest> retests = new TreeMap<>(findings.retests());
-    retests.replaceAll(
-        (cohort, next) -> {
-          Retest open = trial.retest(cohort);
-          boolean lacksControl =
-              next.phase() == Phase.CONFIRMED
-                  && open != null
-                  && open.awaitsResult()
-                  && !open.hadControl();
-          return lacksControl && runsWellBeside(cohort, findings)
-              ? next.then(Phase.UNRESOLVED, next.sinceMillis(), ReasonKind.NO_CONTROL.of())
-              : next;
-        });
+    retests.replaceAll((cohort, next) -> {
+      Retest open = trial.retest(cohort);
+      boolean lacksControl =
+          next.phase() == Phase.CONFIRMED
+              && open != null
+              && open.awaitsResult()
+              && !open.hadControl();
+      return lacksControl && runsWellBeside(cohort, findings)
+          ? next.then(Phase.UNRESOLVED, next.sinceMillis(), ReasonKind.NO_CONTROL.of())
+          : next;
+    });
     return new Findings(findings.passing(), findings.passed(), retests, findings.baselines());
   }
 
@@ -273,11 +270,8 @@ record BakePolicy(Trial trial, long overMillis, Set<Cohort> ranBefore, Set<Strin
   private static Optional<Objection> rejection(CohortFindings cohort) {
     return cohort.processes().stream()
         .map(Observed::member)
-        .filter(
-            each ->
-                each.use() == Use.REJECTED
-                    && !each.run().isReader()
-                    && !cohort.has(Standing.TRYING))
+        .filter(each ->
+            each.use() == Use.REJECTED && !each.run().isReader() && !cohort.has(Standing.TRYING))
         .findFirst()
         .map(each -> Objection.Kind.INCONCLUSIVE.because(ReasonKind.REJECTED_BY.of(each.client())));
   }

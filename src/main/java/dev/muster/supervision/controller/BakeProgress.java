@@ -112,11 +112,10 @@ final class BakeProgress {
     scannedRevision = state.revision();
     markRecorded(state, writes);
     for (Watched each : bakes) {
-      Scheduler.runLoggingFailure(
-          () ->
-              writes.add(
-                  advance(state, each, elapsedMillis)
-                      .thenApply(hasEnded -> hasEnded && bakes.remove(each))));
+      Scheduler.runLoggingFailure(() ->
+          writes.add(
+              advance(state, each, elapsedMillis)
+                  .thenApply(hasEnded -> hasEnded && bakes.remove(each))));
     }
   }
 
@@ -217,13 +216,12 @@ final class BakeProgress {
 
   private static Set<String> firstItems(State state, Bake bake, Map<String, Release> releases) {
     Set<String> items = new HashSet<>();
-    releases.forEach(
-        (item, release) -> {
-          Release previous = Releases.find(state, bake.namespace(), item, release.number() - 1);
-          if (previous == null || previous.isDeletion()) {
-            items.add(item);
-          }
-        });
+    releases.forEach((item, release) -> {
+      Release previous = Releases.find(state, bake.namespace(), item, release.number() - 1);
+      if (previous == null || previous.isDeletion()) {
+        items.add(item);
+      }
+    });
     return items;
   }
 

@@ -140,11 +140,10 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
     }
     return Optional.ofNullable(findings.passing().objection(verdict))
         .filter(each -> !findings.passing().isWaived(each))
-        .map(
-            each ->
-                each.kind() == Objection.Kind.PENDING || each.kind() == Objection.Kind.NOT_YET_USED
-                    ? Wait.FOR_TIME
-                    : new Wait(each.reason()));
+        .map(each ->
+            each.kind() == Objection.Kind.PENDING || each.kind() == Objection.Kind.NOT_YET_USED
+                ? Wait.FOR_TIME
+                : new Wait(each.reason()));
   }
 
   /** Returns whether an application does not run, or has not used the change with some profile. */
@@ -152,19 +151,16 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
     List<CohortFindings> own = cohortsOf(application);
     return own.isEmpty()
         || own.stream()
-            .anyMatch(
-                each ->
-                    policy.canBeTried(each)
-                        && each.healthyMillis() == 0
-                        && !each.turnover().hasStartedWith());
+            .anyMatch(each ->
+                policy.canBeTried(each)
+                    && each.healthyMillis() == 0
+                    && !each.turnover().hasStartedWith());
   }
 
   private List<CohortFindings> cohortsOf(String application) {
     return findings.cohorts().stream()
-        .filter(
-            each ->
-                each.cohort().application().equals(application)
-                    && !findings.passing().isScript(each))
+        .filter(each ->
+            each.cohort().application().equals(application) && !findings.passing().isScript(each))
         .toList();
   }
 
@@ -180,11 +176,10 @@ record CanaryDecider(Trial trial, CanaryPolicy policy, Evidence evidence, Findin
         ? List.of(blocked)
         : own.stream()
             .filter(each -> !policy.isDue(each))
-            .map(
-                each ->
-                    each.isQueued() || each.idleMillis() < TrialTimes.CONFIRM_MILLIS
-                        ? Wait.FOR_TIME
-                        : blocked)
+            .map(each ->
+                each.isQueued() || each.idleMillis() < TrialTimes.CONFIRM_MILLIS
+                    ? Wait.FOR_TIME
+                    : blocked)
             .toList();
   }
 

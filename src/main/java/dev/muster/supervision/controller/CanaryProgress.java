@@ -102,34 +102,32 @@ public record CanaryProgress(
       }
     }
     List<ApplicationProgress> applications = new ArrayList<>();
-    members.forEach(
-        (name, own) -> {
-          Set<String> items =
-              new TreeSet<>(evidence.applications().getOrDefault(name, new TreeSet<>()));
-          Map<String, Use> clients = new TreeMap<>();
-          ofSeveral.forEach(member -> addUse(clients, member.run(), trial.revisionsOf(items)));
-          for (Member member : own) {
-            items.addAll(member.items());
-            addUse(clients, member.run(), trial.revisionsOf(member.items()));
-          }
-          List<Member> running = own.stream().filter(CanaryProgress::isRunning).toList();
-          Predicate<Member> isManaged = trial.restarts()::manages;
-          applications.add(
-              new ApplicationProgress(
-                  name,
-                  items,
-                  clients,
-                  runs.instanceCount(name),
-                  canaries(own, Condition.HEALTHY),
-                  canaries(own, Condition.CRITICAL),
-                  running.size(),
-                  (int)
-                      running.stream().filter(each -> each.isCanary() && each.usesChange()).count(),
-                  names(running, isManaged.negate().and(each -> needsRestart(each, rollout))),
-                  names(
-                      running,
-                      isManaged.and(each -> each.keepsChange() && rollout.first().isHalted()))));
-        });
+    members.forEach((name, own) -> {
+      Set<String> items =
+          new TreeSet<>(evidence.applications().getOrDefault(name, new TreeSet<>()));
+      Map<String, Use> clients = new TreeMap<>();
+      ofSeveral.forEach(member -> addUse(clients, member.run(), trial.revisionsOf(items)));
+      for (Member member : own) {
+        items.addAll(member.items());
+        addUse(clients, member.run(), trial.revisionsOf(member.items()));
+      }
+      List<Member> running = own.stream().filter(CanaryProgress::isRunning).toList();
+      Predicate<Member> isManaged = trial.restarts()::manages;
+      applications.add(
+          new ApplicationProgress(
+              name,
+              items,
+              clients,
+              runs.instanceCount(name),
+              canaries(own, Condition.HEALTHY),
+              canaries(own, Condition.CRITICAL),
+              running.size(),
+              (int) running.stream().filter(each -> each.isCanary() && each.usesChange()).count(),
+              names(running, isManaged.negate().and(each -> needsRestart(each, rollout))),
+              names(
+                  running,
+                  isManaged.and(each -> each.keepsChange() && rollout.first().isHalted()))));
+    });
     SortedSet<String> untried = evidence.untried(tried);
     return new CanaryProgress(applications, untried, !tried.isEmpty() && untried.isEmpty());
   }
@@ -152,12 +150,9 @@ public record CanaryProgress(
   private static boolean readsFilesOfSeveral(Member member, Evidence evidence) {
     return member.cohort().application().equals(Cohort.UNKNOWN_APPLICATION)
         && member.items().stream()
-            .allMatch(
-                item ->
-                    evidence.applications().values().stream()
-                            .filter(own -> own.contains(item))
-                            .count()
-                        == 1);
+            .allMatch(item ->
+                evidence.applications().values().stream().filter(own -> own.contains(item)).count()
+                    == 1);
   }
 
   /**

@@ -115,11 +115,10 @@ public class CanarySeats {
     }
     return store
         .submit(new Command.Transact(guards, changes))
-        .thenCompose(
-            reply ->
-                reply instanceof Reply.Done
-                    ? CompletableFuture.completedFuture(true)
-                    : attempt(process, request, mayRead, attemptsLeft - 1).thenApply(done -> true))
+        .thenCompose(reply ->
+            reply instanceof Reply.Done
+                ? CompletableFuture.completedFuture(true)
+                : attempt(process, request, mayRead, attemptsLeft - 1).thenApply(done -> true))
         .exceptionally(failure -> false)
         .completeOnTimeout(false, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
   }
@@ -129,9 +128,7 @@ public class CanarySeats {
         || ProcessIndex.of(state, namespace)
             .concernedBy(Set.of(), Set.of(process.application()))
             .stream()
-            .noneMatch(
-                each ->
-                    process.application().equals(each.application())
-                        && each.identity().isRegistrar());
+            .noneMatch(each ->
+                process.application().equals(each.application()) && each.identity().isRegistrar());
   }
 }

@@ -31,11 +31,10 @@ record Passing(Trial trial, Policy policy, long stepMillis, List<Verdict> verdic
   @Nullable Objection objection(Verdict verdict) {
     Stream<Objection> ofSignals =
         verdict.trends().stream()
-            .flatMap(
-                trend ->
-                    Stream.concat(
-                        Stream.ofNullable(trouble(verdict, trend)),
-                        Stream.ofNullable(trend.latest().objection())));
+            .flatMap(trend ->
+                Stream.concat(
+                    Stream.ofNullable(trouble(verdict, trend)),
+                    Stream.ofNullable(trend.latest().objection())));
     Objection restarts = restarts(verdict.cohort());
     return Stream.concat(
             ofSignals, Stream.ofNullable(restarts != null ? restarts : lackOfUse(verdict.cohort())))
@@ -204,9 +203,8 @@ record Passing(Trial trial, Policy policy, long stepMillis, List<Verdict> verdic
         .and(requests == 0 ? Reason.NONE : ReasonKind.REQUEST_TOTAL.of(requests))
         .and(
             wordings.stream()
-                .map(
-                    each ->
-                        each.omitted().without(ReasonKind.NEW_FAILURES).without(ReasonKind.NO_WORK))
+                .map(each ->
+                    each.omitted().without(ReasonKind.NEW_FAILURES).without(ReasonKind.NO_WORK))
                 .reduce(Reason.NONE, Reason::and))
         .and(gaps());
   }

@@ -34,15 +34,12 @@ final class Reports {
     Set<String> clients = failures.stream().map(Failure::client).collect(Collectors.toSet());
     Map<Cohort, Boolean> allReject = new HashMap<>();
     evidence.members().stream()
-        .filter(
-            each ->
-                each.isEligible()
-                    && !each.isEnded()
-                    && !each.cohort().application().equals(Cohort.UNKNOWN_APPLICATION))
-        .forEach(
-            each ->
-                allReject.merge(
-                    each.cohort(), clients.contains(each.client()), Boolean::logicalAnd));
+        .filter(each ->
+            each.isEligible()
+                && !each.isEnded()
+                && !each.cohort().application().equals(Cohort.UNKNOWN_APPLICATION))
+        .forEach(each ->
+            allReject.merge(each.cohort(), clients.contains(each.client()), Boolean::logicalAnd));
     if (clients.size() <= trial.plan().failuresMax() && !allReject.containsValue(true)) {
       return null;
     }

@@ -78,11 +78,10 @@ public final class RolloutUpdates {
               return Optional.ofNullable(Reports.halt(trial, policy, reader.read()))
                   .map(halt -> withKeys(state, rollout, halt));
             })
-        .thenCompose(
-            halt ->
-                halt.isEmpty()
-                    ? CompletableFuture.completedFuture(null)
-                    : storeHalt(List.of(), state, rollout, halt.get()));
+        .thenCompose(halt ->
+            halt.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : storeHalt(List.of(), state, rollout, halt.get()));
   }
 
   /** Stores a halt, and adds the changed keys to its reason. Call it on a worker. */
@@ -178,17 +177,16 @@ public final class RolloutUpdates {
     }
     return rollouts
         .promote(rollout, wasTried, basis, fence, changes)
-        .thenCompose(
-            result ->
-                result instanceof Rejected rejected && rejected.code() != ErrorCode.CONTENTION
-                    ? updatePlan(
-                        List.of(fence),
-                        rollout,
-                        rollout.plan().withStatus(RolloutStatus.PAUSED, rejected.detail()),
-                        "pause",
-                        List.of(),
-                        List.of())
-                    : CompletableFuture.completedFuture(null));
+        .thenCompose(result ->
+            result instanceof Rejected rejected && rejected.code() != ErrorCode.CONTENTION
+                ? updatePlan(
+                    List.of(fence),
+                    rollout,
+                    rollout.plan().withStatus(RolloutStatus.PAUSED, rejected.detail()),
+                    "pause",
+                    List.of(),
+                    List.of())
+                : CompletableFuture.completedFuture(null));
   }
 
   /**
@@ -218,16 +216,12 @@ public final class RolloutUpdates {
     changes.addAll(rollout.setPlan(plan));
     return store
         .submit(new Command.Transact(guards, changes))
-        .thenCompose(
-            reply ->
-                reply instanceof Reply.Rejected rejected
-                        && rejected.reason() == RejectionReason.DATA_BUDGET
-                    ? updateOverBudget(
-                        guards,
-                        event,
-                        rollout.setPlan(plan.withStatus(plan.status(), "")),
-                        auditEvent)
-                    : CompletableFuture.completedFuture(reply));
+        .thenCompose(reply ->
+            reply instanceof Reply.Rejected rejected
+                    && rejected.reason() == RejectionReason.DATA_BUDGET
+                ? updateOverBudget(
+                    guards, event, rollout.setPlan(plan.withStatus(plan.status(), "")), auditEvent)
+                : CompletableFuture.completedFuture(reply));
   }
 
   /** Applies a step when the data budget is full. Its audit event goes to {@code auditLog} only. */
@@ -237,15 +231,13 @@ public final class RolloutUpdates {
     changes.addAll(update);
     return store
         .submit(new Command.Transact(guards, changes))
-        .thenApply(
-            reply -> {
-              if (reply instanceof Reply.Done) {
-                auditLog.accept(
-                    AuditEntry.system(
-                        auditEvent.action(), auditEvent.subject(), auditEvent.facts()));
-              }
-              return reply;
-            });
+        .thenApply(reply -> {
+          if (reply instanceof Reply.Done) {
+            auditLog.accept(
+                AuditEntry.system(auditEvent.action(), auditEvent.subject(), auditEvent.facts()));
+          }
+          return reply;
+        });
   }
 
   /** Returns the audit event for an automatic step, which has no caller. */

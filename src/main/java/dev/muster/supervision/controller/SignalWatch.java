@@ -60,10 +60,9 @@ final class SignalWatch {
   private void handOverBaselines(Signal.Round round) {
     CohortFindings cohort = round.cohort();
     if (trends.values().stream().anyMatch(Trend::isFailing)
-        || cohort.count(
-                each ->
-                    each.runsChange()
-                        && each.member().exposure().millis() <= TrialTimes.FIRST_COUNTS_MILLIS)
+        || cohort.count(each ->
+            each.runsChange()
+                && each.member().exposure().millis() <= TrialTimes.FIRST_COUNTS_MILLIS)
             > 0) {
       memory.keepBaselines(round.trial().namespace(), cohort.cohort(), baselines());
     } else if (cohort.phaseMillis() >= TrialTimes.RECOVERY_MILLIS

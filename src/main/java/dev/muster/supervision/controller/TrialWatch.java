@@ -52,13 +52,12 @@ final class TrialWatch {
 
   /** Makes some applications start the current step again. */
   void repeatStep(Predicate<String> applications) {
-    cohorts.forEach(
-        (cohort, watch) -> {
-          if (applications.test(cohort.application())) {
-            passed.remove(cohort);
-            watch.startStep();
-          }
-        });
+    cohorts.forEach((cohort, watch) -> {
+      if (applications.test(cohort.application())) {
+        passed.remove(cohort);
+        watch.startStep();
+      }
+    });
   }
 
   /** Returns the clients of the cohorts that have passed the current step. */
@@ -80,37 +79,33 @@ final class TrialWatch {
     List<Verdict> verdicts = new ArrayList<>();
     SortedMap<Cohort, Retest> retests = new TreeMap<>(trial.roster().retests());
     SortedMap<Roster.BaselineKey, String> baselines = new TreeMap<>();
-    cohorts.forEach(
-        (cohort, watch) -> {
-          List<Member> own = members.getOrDefault(cohort, List.of());
-          CohortFindings found =
-              watch.observe(
-                  trial, own, isBusy, elapsedMillis, isFirst, stepMillis >= plan.stepMillis());
-          SignalWatch signalWatch =
-              signalWatches.computeIfAbsent(
-                  cohort, first -> new SignalWatch(signals.create(), memory, trial, cohort));
-          if (found != null) {
-            var round =
-                new Signal.Round(trial, policy, found, own, policy.isDue(found), elapsedMillis);
-            var verdict =
-                new Verdict(
-                    trial, policy, found, signalWatch.measure(round), signals.clock().millis());
-            verdicts.add(verdict);
+    cohorts.forEach((cohort, watch) -> {
+      List<Member> own = members.getOrDefault(cohort, List.of());
+      CohortFindings found =
+          watch.observe(
+              trial, own, isBusy, elapsedMillis, isFirst, stepMillis >= plan.stepMillis());
+      SignalWatch signalWatch =
+          signalWatches.computeIfAbsent(
+              cohort, first -> new SignalWatch(signals.create(), memory, trial, cohort));
+      if (found != null) {
+        var round = new Signal.Round(trial, policy, found, own, policy.isDue(found), elapsedMillis);
+        var verdict =
+            new Verdict(trial, policy, found, signalWatch.measure(round), signals.clock().millis());
+        verdicts.add(verdict);
 
-            retests.compute(cohort, (key, before) -> verdict.next(mayRetest));
-          }
-          if (watch.needsStart()) {
-            baselines.put(new Roster.BaselineKey(cohort, Trial.NEEDS_START), "");
-          }
-          if (policy.othersKeepChange() && memory.registers(trial.namespace(), cohort)) {
-            baselines.put(new Roster.BaselineKey(cohort, REGISTERS), "");
-          }
-          signalWatch
-              .baselines()
-              .forEach(
-                  (cause, text) ->
-                      baselines.put(new Roster.BaselineKey(cohort, cause.name()), text));
-        });
+        retests.compute(cohort, (key, before) -> verdict.next(mayRetest));
+      }
+      if (watch.needsStart()) {
+        baselines.put(new Roster.BaselineKey(cohort, Trial.NEEDS_START), "");
+      }
+      if (policy.othersKeepChange() && memory.registers(trial.namespace(), cohort)) {
+        baselines.put(new Roster.BaselineKey(cohort, REGISTERS), "");
+      }
+      signalWatch
+          .baselines()
+          .forEach(
+              (cause, text) -> baselines.put(new Roster.BaselineKey(cohort, cause.name()), text));
+    });
     isFirst = false;
     var passing = new Passing(trial, policy, stepMillis, verdicts);
     verdicts.forEach(verdict -> markIfPassed(passing, verdict));

@@ -165,10 +165,9 @@ record Verdict(
     int well =
         measured
             .well(
-                hasKept.and(
-                    each ->
-                        usesChange(retest, each)
-                            && (!each.isNew() || each.wellMillis() >= outlastMillis)))
+                hasKept.and(each ->
+                    usesChange(retest, each)
+                        && (!each.isNew() || each.wellMillis() >= outlastMillis)))
             .size();
     int failing = measured.failing(hasKept).size();
     int failuresMax = trial.plan().failuresMax();
@@ -181,12 +180,11 @@ record Verdict(
     return !policy.othersKeepChange() || !cohort.needsStart() || cohort.count(retested(retest)) > 0
         ? List.of()
         : cohort.processes().stream()
-            .filter(
-                each ->
-                    each.usesChange()
-                        && each.isNew()
-                        && each.onsetMillis()
-                            < Math.min(cohort.phaseMillis(), TrialTimes.PROBATION_MILLIS))
+            .filter(each ->
+                each.usesChange()
+                    && each.isNew()
+                    && each.onsetMillis()
+                        < Math.min(cohort.phaseMillis(), TrialTimes.PROBATION_MILLIS))
             .map(Observed::client)
             .limit(1)
             .toList();

@@ -90,16 +90,13 @@ record Ledger(Group group, Update update, ClusterClock clock) {
     if (granted.values().equals(group.reading().values())) {
       // A canary that was under way at the exit may have reached the successor since.
       return outdated.stream()
-          .anyMatch(
-              each ->
-                  each.need() != null
-                      && each.need().target().revision() > granted.target().revision());
+          .anyMatch(each ->
+              each.need() != null && each.need().target().revision() > granted.target().revision());
     }
     return !outdated.isEmpty()
         || successors.stream()
-            .noneMatch(
-                each ->
-                    each.isUpdated(granted.target()) || each.result() == Uptake.Result.UNREPORTED);
+            .noneMatch(each ->
+                each.isUpdated(granted.target()) || each.result() == Uptake.Result.UNREPORTED);
   }
 
   /**
@@ -145,12 +142,11 @@ record Ledger(Group group, Update update, ClusterClock clock) {
   private List<String> broken(Target target) {
     return group.runs().stream()
         .filter(each -> each.isRunning() && (group.objection() != null || !each.mayPass(target)))
-        .filter(
-            each ->
-                update.broken().contains(each.client())
-                    || (group.isUser(each) && !failure(each).isEmpty())
-                    || (isSuccessor(each, update)
-                        && (!failure(each).isEmpty() || (each.isAvailable() && group.isInDoubt()))))
+        .filter(each ->
+            update.broken().contains(each.client())
+                || (group.isUser(each) && !failure(each).isEmpty())
+                || (isSuccessor(each, update)
+                    && (!failure(each).isEmpty() || (each.isAvailable() && group.isInDoubt()))))
         .map(GroupRun::client)
         .toList();
   }

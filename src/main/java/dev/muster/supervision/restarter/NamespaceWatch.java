@@ -132,16 +132,15 @@ final class NamespaceWatch {
     var changes =
         before == null ? null : new RunChanges(before, state, restarts.namespace(), processes);
     Predicate<String> isConcerned = name -> changes == null || changes.concern(name);
-    applications.forEach(
-        (name, application) -> {
-          if (before != null
-              && application.readRevision == before.revision()
-              && !active.contains(name)
-              && application.isSettled()
-              && !isConcerned.test(name)) {
-            application.readRevision = state.revision();
-          }
-        });
+    applications.forEach((name, application) -> {
+      if (before != null
+          && application.readRevision == before.revision()
+          && !active.contains(name)
+          && application.isSettled()
+          && !isConcerned.test(name)) {
+        application.readRevision = state.revision();
+      }
+    });
     restarts.applications().stream().filter(isConcerned).forEach(unpruned::add);
     List<Change> deletions = new RestartUpdates(restarts).forgetConsents(processes, unpruned);
     if (deletions.isEmpty()) {
@@ -160,23 +159,22 @@ final class NamespaceWatch {
     long elapsedMillis = application.unobservedMillis;
     application.unobservedMillis = 0;
     application.watches.keySet().retainAll(application.readings.keySet());
-    application.readings.forEach(
-        (cohort, reading) -> {
-          RestartRecord record = restarts.find(cohort);
-          if (record == null) {
-            changes.add(updates.create(cohort));
-          } else if (!reading.hasConsents() && record.permits().isEmpty()) {
-            changes.add(updates.delete(cohort));
-          } else {
-            ledgers.add(
-                application
-                    .watches
-                    .computeIfAbsent(
-                        cohort,
-                        first -> new GroupWatch(signals, contacts, restarts.namespace(), cohort))
-                    .observe(record, reading, elapsedMillis));
-          }
-        });
+    application.readings.forEach((cohort, reading) -> {
+      RestartRecord record = restarts.find(cohort);
+      if (record == null) {
+        changes.add(updates.create(cohort));
+      } else if (!reading.hasConsents() && record.permits().isEmpty()) {
+        changes.add(updates.delete(cohort));
+      } else {
+        ledgers.add(
+            application
+                .watches
+                .computeIfAbsent(
+                    cohort,
+                    first -> new GroupWatch(signals, contacts, restarts.namespace(), cohort))
+                .observe(record, reading, elapsedMillis));
+      }
+    });
   }
 
   private @Nullable Long freezeMillis(Restarts restarts) {

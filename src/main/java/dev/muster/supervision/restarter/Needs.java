@@ -78,12 +78,11 @@ final class Needs {
     }
     this.deleted =
         runs.deliveredItems()
-            .filter(
-                item -> {
-                  Rollout rollout = Rollouts.find(state, namespace, item);
-                  return (rollout != null && rollout.isDeletion())
-                      || Configs.find(state, namespace, item) == null;
-                })
+            .filter(item -> {
+              Rollout rollout = Rollouts.find(state, namespace, item);
+              return (rollout != null && rollout.isDeletion())
+                  || Configs.find(state, namespace, item) == null;
+            })
             .toList();
   }
 
@@ -132,9 +131,8 @@ final class Needs {
     }
     boolean isRetested =
         all.stream()
-            .anyMatch(
-                each ->
-                    each.rollout() == null && each.roster().canaries().containsKey(run.client()));
+            .anyMatch(each ->
+                each.rollout() == null && each.roster().canaries().containsKey(run.client()));
     return new Uptake(
         run, isRetested ? Uptake.Result.WITHDRAWN : Uptake.Result.CURRENT, revision, null);
   }
@@ -243,9 +241,8 @@ final class Needs {
         // The process may yet recover, so the rollout says when it needs this start.
         boolean isRequested =
             Objects.requireNonNull(canary.rollout()).plan().has(RolloutCondition.START_WITHOUT)
-                || run.says(
-                    each ->
-                        restarts.permits(process.cohort.application(), run.client(), each.run()));
+                || run.says(each ->
+                    restarts.permits(process.cohort.application(), run.client(), each.run()));
         return retest(canary, isRequested ? null : RETESTING);
       }
     }

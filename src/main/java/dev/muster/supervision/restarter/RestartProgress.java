@@ -84,9 +84,8 @@ public final class RestartProgress implements LeaderTask {
             watches.computeIfAbsent(
                 namespace, first -> new NamespaceWatch(registry, signals, contacts));
         // One namespace's failure must not stop the others.
-        Scheduler.runLoggingFailure(
-            () ->
-                transactions.addAll(watch.advance(new Restarts(state, namespace), elapsedMillis)));
+        Scheduler.runLoggingFailure(() ->
+            transactions.addAll(watch.advance(new Restarts(state, namespace), elapsedMillis)));
       }
       return CompletableFuture.allOf(
           transactions.stream()

@@ -79,17 +79,16 @@ record RestartUpdates(Restarts restarts) {
   /** Deletes the consents whose processes are forgotten, in some applications. */
   List<Change> forgetConsents(Processes processes, Collection<String> applications) {
     return applications.stream()
-        .flatMap(
-            application -> {
-              Set<Path> known =
-                  processes.ofApplication(application).stream()
-                      .map(each -> restarts.consentPath(application, each.client()))
-                      .collect(Collectors.toSet());
-              Path folder = restarts.consentsPath(application);
-              return restarts.state().tree().children(folder).keySet().stream()
-                  .map(folder::trustedChild)
-                  .filter(path -> !known.contains(path));
-            })
+        .flatMap(application -> {
+          Set<Path> known =
+              processes.ofApplication(application).stream()
+                  .map(each -> restarts.consentPath(application, each.client()))
+                  .collect(Collectors.toSet());
+          Path folder = restarts.consentsPath(application);
+          return restarts.state().tree().children(folder).keySet().stream()
+              .map(folder::trustedChild)
+              .filter(path -> !known.contains(path));
+        })
         .limit(DELETIONS_MAX)
         .<Change>map(Change.Delete::new)
         .toList();

@@ -98,13 +98,12 @@ public final class RejectionMonitor implements LeaderTask {
                 ? new Guard.Absent(MARKERS)
                 : new Guard.Unchanged(MARKERS, state.revision()));
     return ParseExecutor.run(true, () -> changes(state))
-        .thenCompose(
-            changes ->
-                changes.isEmpty()
-                    ? CompletableFuture.completedFuture(true)
-                    : store
-                        .submit(new Command.Transact(guards, changes))
-                        .thenApply(reply -> reply instanceof Reply.Done));
+        .thenCompose(changes ->
+            changes.isEmpty()
+                ? CompletableFuture.completedFuture(true)
+                : store
+                    .submit(new Command.Transact(guards, changes))
+                    .thenApply(reply -> reply instanceof Reply.Done));
   }
 
   private List<Change> changes(State state) {

@@ -58,10 +58,9 @@ public record RunHealth(
   /** Returns each port of each instance. */
   public Stream<MetricCheck.Target> endpoints() {
     return instances.stream()
-        .flatMap(
-            each ->
-                each.ports().stream()
-                    .map(port -> new MetricCheck.Target(each.id(), each.address(), port)));
+        .flatMap(each ->
+            each.ports().stream()
+                .map(port -> new MetricCheck.Target(each.id(), each.address(), port)));
   }
 
   public @Nullable CheckOutput checkOutput() {

@@ -53,9 +53,8 @@ final class RunItemReader {
     for (Reading reading : process.readings().toList()) {
       reading
           .revisions()
-          .forEach(
-              (name, revision) ->
-                  recorded.computeIfAbsent(name, first -> new ArrayList<>(1)).add(revision));
+          .forEach((name, revision) ->
+              recorded.computeIfAbsent(name, first -> new ArrayList<>(1)).add(revision));
       if (reading.isEffective()) {
         layers.addAll(reading.revisions().keySet());
       }
@@ -69,19 +68,18 @@ final class RunItemReader {
     }
     var recipient = new Audience.Recipient(process.client(), identity.address(), identity.labels());
     SortedMap<String, RunItem> items = new TreeMap<>();
-    recorded.forEach(
-        (name, revisions) -> {
-          List<DeliveryRecord> records = deliveries(name).of(process.client());
-          if (identity.kind() == Kind.READS_ONCE || records.isEmpty()) {
-            records = byProcessRecord(process.client(), revisions, records, startMillis);
-          }
-          // Muster's own clients report on what they watch, but not on an item that they only get.
-          boolean isReporting =
-              identity.kind() == Kind.OWN && (layers.contains(name) || hasReport(records));
-          if (!records.isEmpty()) {
-            items.put(name, item(name, recipient, isReporting, records));
-          }
-        });
+    recorded.forEach((name, revisions) -> {
+      List<DeliveryRecord> records = deliveries(name).of(process.client());
+      if (identity.kind() == Kind.READS_ONCE || records.isEmpty()) {
+        records = byProcessRecord(process.client(), revisions, records, startMillis);
+      }
+      // Muster's own clients report on what they watch, but not on an item that they only get.
+      boolean isReporting =
+          identity.kind() == Kind.OWN && (layers.contains(name) || hasReport(records));
+      if (!records.isEmpty()) {
+        items.put(name, item(name, recipient, isReporting, records));
+      }
+    });
     return items;
   }
 

@@ -65,11 +65,10 @@ public final class Runs {
   static List<String> mayBeRejected(State state, String namespace) {
     return state.tree().children(Deliveries.of(namespace)).keySet().stream()
         .map(Segments::decode)
-        .filter(
-            item -> {
-              long revision = Configs.revision(state, Configs.path(namespace, item));
-              return revision != 0 && Deliveries.hasFailure(state, namespace, item, revision);
-            })
+        .filter(item -> {
+          long revision = Configs.revision(state, Configs.path(namespace, item));
+          return revision != 0 && Deliveries.hasFailure(state, namespace, item, revision);
+        })
         .toList();
   }
 
@@ -174,10 +173,9 @@ public final class Runs {
     boolean hasApplied =
         items.values().stream().allMatch(each -> each.last().use().isApplied())
             && items.values().stream()
-                .anyMatch(
-                    each ->
-                        each.last().millis() > consent.modifiedMillis()
-                            && !each.isBackFromUnusedCanary());
+                .anyMatch(each ->
+                    each.last().millis() > consent.modifiedMillis()
+                        && !each.isBackFromUnusedCanary());
     return stored.consent().exiting() && (hasRegistered || hasApplied);
   }
 

@@ -56,10 +56,8 @@ public record LostTopics(Map<String, Long> heldMillis) implements Symptom {
   public @Nullable String describe(String application, List<List<Interval>> histories) {
     String names =
         heldMillis.entrySet().stream()
-            .filter(
-                topic ->
-                    histories.stream()
-                        .allMatch(each -> lacks(each, topic.getKey(), topic.getValue())))
+            .filter(topic ->
+                histories.stream().allMatch(each -> lacks(each, topic.getKey(), topic.getValue())))
             .map(topic -> "`" + topic.getKey() + "`")
             .collect(Collectors.joining(", "));
     return histories.isEmpty() || names.isEmpty()

@@ -33,10 +33,9 @@ public record Onset(long millis, RequestCounts before, SourceBaseline sourcesBef
     List<List<Interval>> pasts =
         histories.stream()
             .map(history -> history.stream().filter(each -> each.fromMillis() < millis).toList())
-            .filter(
-                past ->
-                    !past.isEmpty()
-                        && past.get(past.size() - 1).toMillis() > millis - PREDECESSOR_MILLIS)
+            .filter(past ->
+                !past.isEmpty()
+                    && past.get(past.size() - 1).toMillis() > millis - PREDECESSOR_MILLIS)
             .toList();
     return pasts.isEmpty()
         ? null

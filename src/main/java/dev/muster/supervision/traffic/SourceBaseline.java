@@ -180,9 +180,8 @@ public record SourceBaseline(
   public String encode() {
     var text = new StringJoiner(";").add("SILENT,," + encode(silent));
     new TreeMap<>(bySource)
-        .forEach(
-            (source, sample) ->
-                text.add(source.kind() + "," + source.name() + "," + encode(sample)));
+        .forEach((source, sample) ->
+            text.add(source.kind() + "," + source.name() + "," + encode(sample)));
     new TreeMap<>(levels.off()).forEach((logger, isOff) -> text.add("OFF," + logger + "," + isOff));
     return text.toString();
   }

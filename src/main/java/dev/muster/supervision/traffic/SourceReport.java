@@ -85,14 +85,12 @@ public final class SourceReport {
   /** Returns the counts from the start of the run until the snapshot with an index. */
   SourceCounts until(int index) {
     Map<Source, Count> counts = new HashMap<>();
-    loggers.forEach(
-        (name, numbers) ->
-            counts.put(new Source(Source.Kind.LOG, name), Count.ofReport(numbers[index], 0)));
-    clients.forEach(
-        (name, numbers) ->
-            counts.put(
-                new Source(Source.Kind.CALL, name),
-                Count.ofReport(numbers[2 * index], numbers[2 * index + 1])));
+    loggers.forEach((name, numbers) ->
+        counts.put(new Source(Source.Kind.LOG, name), Count.ofReport(numbers[index], 0)));
+    clients.forEach((name, numbers) ->
+        counts.put(
+            new Source(Source.Kind.CALL, name),
+            Count.ofReport(numbers[2 * index], numbers[2 * index + 1])));
     counts.values().removeIf(Count.NONE::equals);
     Map<String, Boolean> off = new HashMap<>();
     levels.forEach((name, numbers) -> off.put(name, numbers[index] != 0));

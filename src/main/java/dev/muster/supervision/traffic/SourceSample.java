@@ -30,12 +30,11 @@ public record SourceSample(long millis, long requests, Count count) {
   /** Returns a source's sample for each interval. */
   static List<SourceSample> series(Source source, List<Interval> intervals) {
     return intervals.stream()
-        .map(
-            each ->
-                new SourceSample(
-                    each.toMillis() - each.fromMillis(),
-                    each.counts().all(),
-                    sourcesOf(each).of(source)))
+        .map(each ->
+            new SourceSample(
+                each.toMillis() - each.fromMillis(),
+                each.counts().all(),
+                sourcesOf(each).of(source)))
         .toList();
   }
 

@@ -142,13 +142,12 @@ public final class Traffic implements RequestHistory {
   /** Returns the applications of which a process has lately started or applied a change. */
   public Set<Key> reconfiguredWithin(long millis) {
     Set<Key> found = new HashSet<>();
-    applications.forEach(
-        (key, application) -> {
-          if (application.processes.values().stream()
-              .anyMatch(process -> clock.ageMillis(process.appliedMillis()) < millis)) {
-            found.add(key);
-          }
-        });
+    applications.forEach((key, application) -> {
+      if (application.processes.values().stream()
+          .anyMatch(process -> clock.ageMillis(process.appliedMillis()) < millis)) {
+        found.add(key);
+      }
+    });
     return found;
   }
 

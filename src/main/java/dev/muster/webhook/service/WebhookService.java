@@ -109,19 +109,16 @@ public class WebhookService {
   public Uni<Versioned<WebhookWritten>> put(
       Call call, WebhookKey key, WebhookSpec spec, Precondition precondition) {
     return perform(call, Action.WEBHOOK_PUT, key.namespace)
-        .run(
-            () ->
-                Workers.offload(() -> checkHost(spec))
-                    .flatMap(
-                        checked ->
-                            Uni.createFrom()
-                                .completionStage(
-                                    writer.put(key.namespace, key.name, checked, precondition)))
-                    .map(WriteResults::written)
-                    .map(
-                        write ->
-                            WriteResults.versioned(
-                                write, written(key, write, WriteResults.effectName(write)))));
+        .run(() ->
+            Workers.offload(() -> checkHost(spec))
+                .flatMap(checked ->
+                    Uni.createFrom()
+                        .completionStage(
+                            writer.put(key.namespace, key.name, checked, precondition)))
+                .map(WriteResults::written)
+                .map(write ->
+                    WriteResults.versioned(
+                        write, written(key, write, WriteResults.effectName(write)))));
   }
 
   public Uni<Versioned<Deleted>> delete(Call call, WebhookKey key, Precondition precondition) {
@@ -171,15 +168,14 @@ public class WebhookService {
   private <T> Uni<Versioned<T>> read(
       Call call, String namespace, ReadOptions options, Function<State, T> reader) {
     return perform(call, Action.ADMIN_READ, namespace)
-        .run(
-            () ->
-                queries.readOnWorker(
-                    call,
-                    options,
-                    state -> {
-                      NamespaceChecks.requireExists(state, namespace);
-                      return reader.apply(state);
-                    }));
+        .run(() ->
+            queries.readOnWorker(
+                call,
+                options,
+                state -> {
+                  NamespaceChecks.requireExists(state, namespace);
+                  return reader.apply(state);
+                }));
   }
 
   private static ServiceOperation perform(Call call, Action action, String namespace) {

@@ -70,12 +70,11 @@ final class Generations {
     Map<String, Long> next = new TreeMap<>(newest);
     theirs
         .generations()
-        .forEach(
-            (member, generation) -> {
-              if (trusted || member.equals(sender)) {
-                next.merge(member, generation, Math::max);
-              }
-            });
+        .forEach((member, generation) -> {
+          if (trusted || member.equals(sender)) {
+            next.merge(member, generation, Math::max);
+          }
+        });
     next.keySet().removeIf(name -> !name.equals(self) && !raft.configurations.isMember(name));
     long own = next.getOrDefault(self, 0L);
     boolean clusterExists = !theirs.committed().equals(Configuration.NONE);

@@ -221,13 +221,12 @@ public class GuardedRaft extends SingleThreadedRaft {
 
   /** Counts a part of a slowly arriving message as a sign of life. Thread-safe. */
   void onSlowMessage(Address from) {
-    post(
-        () -> {
-          liveMembers.onSlowMessage(from);
-          if (from.equals(leader())) {
-            onLeaderMessage(from);
-          }
-        });
+    post(() -> {
+      liveMembers.onSlowMessage(from);
+      if (from.equals(leader())) {
+        onLeaderMessage(from);
+      }
+    });
   }
 
   /** Publishes the term before any vote in it is sent, because reads trust the status. */

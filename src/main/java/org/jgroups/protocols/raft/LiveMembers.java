@@ -166,12 +166,11 @@ final class LiveMembers {
   MemberHealth health(Set<String> upToDate) {
     Set<String> healthy = new TreeSet<>(upToDate);
 
-    processes.forEach(
-        (member, process) -> {
-          if (process.abstaining) {
-            healthy.remove(member);
-          }
-        });
+    processes.forEach((member, process) -> {
+      if (process.abstaining) {
+        healthy.remove(member);
+      }
+    });
     return new MemberHealth(raft.raftId(), reachable.keySet(), healthy);
   }
 
@@ -354,12 +353,11 @@ final class LiveMembers {
     if (joined) {
       next.put(raft.raftId(), raft.getAddress());
     }
-    processes.forEach(
-        (member, process) -> {
-          if (isHeard(process)) {
-            next.put(member, process.address);
-          }
-        });
+    processes.forEach((member, process) -> {
+      if (isHeard(process)) {
+        next.put(member, process.address);
+      }
+    });
     if (next.equals(reachable)) {
       return;
     }

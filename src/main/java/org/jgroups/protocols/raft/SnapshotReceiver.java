@@ -95,12 +95,11 @@ final class SnapshotReceiver {
       writing.sink.write(message.getArray(), message.getOffset(), message.getLength());
       raft.post(() -> onWritten(writing, message.getLength()));
     } catch (NoSpaceException e) {
-      raft.post(
-          () -> {
-            writing.busy = false;
-            abort();
-            logDiskFull(e);
-          });
+      raft.post(() -> {
+        writing.busy = false;
+        abort();
+        logDiskFull(e);
+      });
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -107,12 +107,11 @@ final class SnapshotSender {
     } catch (IOException e) {
       // A newer snapshot has probably replaced the file. DurableLog detects real disk failures.
       raft.getLog().warn("Cannot read snapshot %d; restarting the transfer: %s", index(), e);
-      raft.post(
-          () -> {
-            if (follower.snapshot == this) {
-              follower.endSnapshot();
-            }
-          });
+      raft.post(() -> {
+        if (follower.snapshot == this) {
+          follower.endSnapshot();
+        }
+      });
     }
   }
 }

@@ -104,33 +104,31 @@ final class Snapshotter {
     IndexedStateMachine.Snapshot state = raft.machine().snapshot();
     raft.background()
         .snapshots
-        .execute(
-            () -> {
-              try (SnapshotSink sink = log.beginSnapshot(index, term)) {
-                SnapshotPrefix.write(configuration, sink);
-                state.writeTo(sink);
-                sink.commit();
-                raft.post(() -> onWritten(index, atBytes, future));
-              } catch (NoSpaceException e) {
-                raft.post(() -> onDiskFull(e, future));
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
+        .execute(() -> {
+          try (SnapshotSink sink = log.beginSnapshot(index, term)) {
+            SnapshotPrefix.write(configuration, sink);
+            state.writeTo(sink);
+            sink.commit();
+            raft.post(() -> onWritten(index, atBytes, future));
+          } catch (NoSpaceException e) {
+            raft.post(() -> onDiskFull(e, future));
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
     return future;
   }
 
   void request(CompletableFuture<Long> future) {
     var _ =
         start()
-            .whenComplete(
-                (index, failure) -> {
-                  if (failure != null) {
-                    future.completeExceptionally(failure);
-                  } else {
-                    future.complete(index);
-                  }
-                });
+            .whenComplete((index, failure) -> {
+              if (failure != null) {
+                future.completeExceptionally(failure);
+              } else {
+                future.complete(index);
+              }
+            });
   }
 
   private void onWritten(long index, long atBytes, CompletableFuture<Long> future) {

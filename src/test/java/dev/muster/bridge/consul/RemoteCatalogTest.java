@@ -53,22 +53,20 @@ class RemoteCatalogTest {
         IntStream.range(0, SERVICES)
             .mapToObj(i -> "'s" + i + "':[]")
             .collect(joining(",", "{", "}"));
-    return new StubServer(
-        request ->
-            request.contains("/health/service/")
-                ? service.respond(request)
-                : request.contains("/catalog/") ? names : "[]");
+    return new StubServer(request ->
+        request.contains("/health/service/")
+            ? service.respond(request)
+            : request.contains("/catalog/") ? names : "[]");
   }
 
   @Test
   void readsServicesInParallel() throws IOException {
     var arrived = new CountDownLatch(SERVICES);
     try (StubServer server =
-        consul(
-            request -> {
-              arrived.countDown();
-              return arrived.await(8, SECONDS) ? "[]" : "read one after another";
-            })) {
+        consul(request -> {
+          arrived.countDown();
+          return arrived.await(8, SECONDS) ? "[]" : "read one after another";
+        })) {
       assertEquals(List.of(), catalog(server.http, server.url()).list().instances());
     }
   }

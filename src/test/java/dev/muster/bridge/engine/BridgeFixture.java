@@ -205,10 +205,8 @@ public abstract class BridgeFixture {
         .tree()
         .find(InstanceKey.namespacePath(namespace))
         .children()
-        .forEach(
-            (service, node) ->
-                InstanceKey.instances(node)
-                    .forEach((id, each) -> all.put(service + "/" + id, each)));
+        .forEach((service, node) ->
+            InstanceKey.instances(node).forEach((id, each) -> all.put(service + "/" + id, each)));
     return all;
   }
 

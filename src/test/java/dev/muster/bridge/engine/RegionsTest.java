@@ -172,14 +172,13 @@ class RegionsTest {
       var listing = new ListingBuilder();
       target
           .instances(NS)
-          .forEach(
-              (name, node) -> {
-                String[] names = name.split("/", 2);
-                listing.add(
-                    names[0],
-                    names[1],
-                    RegionInstance.of(names[0], settings, names[1], node)::toRemote);
-              });
+          .forEach((name, node) -> {
+            String[] names = name.split("/", 2);
+            listing.add(
+                names[0],
+                names[1],
+                RegionInstance.of(names[0], settings, names[1], node)::toRemote);
+          });
       return listing.build();
     }
 

@@ -63,13 +63,18 @@ class RetentionTest extends BridgeFixture {
   })
   void readsEveryStoredForm(String type, String stored, int expected) {
     put(DEFAULTS);
-    
-    write(new Change.SetData(BRIDGE.path(), Bytes.utf8("""
-        {"id": "1", "deleted": false, "target": {"credential": "", "generation": 1, "settings": {
-          "type": "%s", "url": "http://old", "direction": "import", "services": ["*"],
-          "retainSeconds": %s, "datacenter": "", "remoteNamespace": "shop", "group": "",
-          "kubernetes": {"labelSelector": "", "configMaps": false, "secrets": false}}}}
-        """.formatted(type, stored))));
+
+    write(
+        new Change.SetData(
+            BRIDGE.path(),
+            Bytes.utf8(
+                """
+                {"id": "1", "deleted": false, "target": {"credential": "", "generation": 1, "settings": {
+                  "type": "%s", "url": "http://old", "direction": "import", "services": ["*"],
+                  "retainSeconds": %s, "datacenter": "", "remoteNamespace": "shop", "group": "",
+                  "kubernetes": {"labelSelector": "", "configMaps": false, "secrets": false}}}}
+                """
+                    .formatted(type, stored))));
     assertEquals(expected, bridge().settings().retainSeconds());
     assertEquals(KubernetesSettings.NONE, bridge().settings().kubernetes());
   }

@@ -27,23 +27,24 @@ class RemoteAppsTest {
 
   /** Returns a response with instances such as {@code a UP ADDED}. */
   private static String document(String hashCode, String... instances) {
-    
+
     return "{'applications':{'apps__hashcode':'%s','application':[{'instance':[%s]}]}}"
         .formatted(
             hashCode,
             Stream.of(instances)
-                .map(each -> "{'app':'CART','instanceId':'%s','status':'%s','actionType':'%s'}".formatted((Object[]) each.split(" ")))
+                .map(each ->
+                    "{'app':'CART','instanceId':'%s','status':'%s','actionType':'%s'}"
+                        .formatted((Object[]) each.split(" ")))
                 .collect(joining(",")));
   }
 
   @BeforeEach
   void readTheFullRegistry() throws IOException {
     server =
-        new StubServer(
-            request -> {
-              requests.add(request.endsWith("/delta") ? "delta" : "full");
-              return request.endsWith("/delta") ? delta : full;
-            });
+        new StubServer(request -> {
+          requests.add(request.endsWith("/delta") ? "delta" : "full");
+          return request.endsWith("/delta") ? delta : full;
+        });
     apps =
         new RemoteApps(
             RemoteServer.eureka(server.http, server.url(), ""),

@@ -14,8 +14,6 @@ import java.time.Duration;
 public final class ConsulAgent implements AutoCloseable {
   public static final String TOKEN = "root-hunter2";
 
-  
-
   private final URI uri = URI.create("http://127.0.0.1:" + Ports.free());
   private final MusterClient http = new MusterClient(Duration.ofSeconds(30));
   private final Process process;
@@ -29,12 +27,14 @@ public final class ConsulAgent implements AutoCloseable {
                 "-log-level=warn",
                 "-bind=127.0.0.1",
                 "-node=old",
-                "-hcl=" + """
-      disable_update_check = true
-      connect { enabled = false }
-      acl { enabled = true, default_policy = "deny", tokens { master = "%1$s", agent = "%1$s" } }
-      ports { http = %2$d, server = %3$d, serf_lan = %4$d, serf_wan = -1, dns = -1, grpc = -1 }
-      """.formatted(TOKEN, uri.getPort(), Ports.free(), Ports.free()))
+                "-hcl="
+                    + """
+                    disable_update_check = true
+                    connect { enabled = false }
+                    acl { enabled = true, default_policy = "deny", tokens { master = "%1$s", agent = "%1$s" } }
+                    ports { http = %2$d, server = %3$d, serf_lan = %4$d, serf_wan = -1, dns = -1, grpc = -1 }
+                    """
+                        .formatted(TOKEN, uri.getPort(), Ports.free(), Ports.free()))
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("consul.log").toFile())
             .start();

@@ -48,18 +48,17 @@ class FollowSchedulerTest {
     var polls = new AtomicInteger();
     try (store;
         var server =
-            new StubServer(
-                request -> {
-                  if (request.contains("/good/")) {
-                    polls.incrementAndGet();
-                    return "[]";
-                  }
-                  if (hangs.get()) {
-                    hanging.incrementAndGet();
-                    new CountDownLatch(1).await();
-                  }
-                  return "not JSON";
-                })) {
+            new StubServer(request -> {
+              if (request.contains("/good/")) {
+                polls.incrementAndGet();
+                return "[]";
+              }
+              if (hangs.get()) {
+                hanging.incrementAndGet();
+                new CountDownLatch(1).await();
+              }
+              return "not JSON";
+            })) {
       var leader =
           new FollowScheduler(
               store,

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 
 /** A standby goes on from the progress that 0.3.0 has written, which had no backlog. */
 class RegionMigrationTest extends RegionFixture {
-  
 
   private final ChangeRequests requests = new ChangeRequests(standby.store, standby.secrets);
 
@@ -46,7 +45,8 @@ class RegionMigrationTest extends RegionFixture {
     storeAs030(
         0,
         """
-        [{"request":1,"revision":%d,"rejected":true,"items":["a","b"],"suspects":["a","b"]}]"""
+        [{"request":1,"revision":%d,"rejected":true,"items":["a","b"],"suspects":["a","b"]}]\
+        """
             .formatted(primary.revision("a")));
     BacklogMigrations.run(standby.store);
     standby.setRule(0);
@@ -64,9 +64,11 @@ class RegionMigrationTest extends RegionFixture {
     RegionProgress now = record.progress();
     String progress =
         """
-      {"submittedRevision":%d,"completeRevision":%d,"request":%d,"stopped":%s,"epoch":"%s",\
-      "upstream":[]}""".formatted(
-            now.submittedRevision(), now.completeRevision(), request, stopped, now.epoch());
+        {"submittedRevision":%d,"completeRevision":%d,"request":%d,"stopped":%s,"epoch":"%s",\
+        "upstream":[]}\
+        """
+            .formatted(
+                now.submittedRevision(), now.completeRevision(), request, stopped, now.epoch());
     Follower.write(
         standby.store,
         List.of(

@@ -146,11 +146,10 @@ class StandbyAccessTest {
     putRole(east, "unused", "read /namespaces/shop");
     west.follow(east, true, true);
     assertProtected(() -> putRole(west, "app", "read /namespaces/copy/configs/cart.yaml"));
-    assertProtected(
-        () ->
-            new Roles(writer(west), Administrators.EVERY_CALLER)
-                .delete("unused", RegionFixture.NONE, EVENT)
-                .join());
+    assertProtected(() ->
+        new Roles(writer(west), Administrators.EVERY_CALLER)
+            .delete("unused", RegionFixture.NONE, EVENT)
+            .join());
     assertEquals(READS_COPY, grants(west, token));
     putRole(west, "app", READS_COPY.get(0));
     putRole(west, "own", "read /cluster");

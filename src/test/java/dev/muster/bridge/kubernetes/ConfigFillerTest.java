@@ -48,11 +48,10 @@ class ConfigFillerTest extends BridgeFixture {
 
   private final List<AuditEntry> audited = new ArrayList<>();
   private final StubServer api =
-      new StubServer(
-          request -> {
-            requests.add(request);
-            return "{}";
-          });
+      new StubServer(request -> {
+        requests.add(request);
+        return "{}";
+      });
   private final TextCipher cipher = TextCipher.ofKey("key", "deadbeef");
   private ConfigObject.Kind kind = ConfigObject.Kind.CONFIG_MAP;
   private final ConfigFiller filler =

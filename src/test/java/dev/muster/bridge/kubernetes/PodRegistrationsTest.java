@@ -67,13 +67,12 @@ class PodRegistrationsTest extends BridgeFixture {
   @BeforeEach
   void startBridge() throws IOException {
     api =
-        new StubServer(
-            request ->
-                "{'metadata':{'resourceVersion':'1'},'items':[%s]}"
-                    .formatted(
-                        request.contains("/pods")
-                            ? pods
-                            : request.contains("/services") ? services : slices));
+        new StubServer(request ->
+            "{'metadata':{'resourceVersion':'1'},'items':[%s]}"
+                .formatted(
+                    request.contains("/pods")
+                        ? pods
+                        : request.contains("/services") ? services : slices));
     var configs = new EffectiveConfigs(new Secrets(TestMasterKeys.of("a")));
     RemoteServer server = RemoteServer.withToken(api.http, api.url(), "");
     connector =

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class MusterKeysTest {
   private static final String SNAPSHOT =
       """
-      {"epoch":"e","version":"1","upstream":[],"items":[],"schemas":[]}""";
+      {"epoch":"e","version":"1","upstream":[],"items":[],"schemas":[]}\
+      """;
 
   @Test
   void aWholeNamespaceIsNotFollowedWithoutItsSetup() throws IOException {

@@ -59,14 +59,13 @@ class NacosRemoteTest {
             "'instanceId':'" + id + "','metadata':{'muster-id':'" + expected + "',");
     List<String> deletions = new CopyOnWriteArrayList<>();
     try (var server =
-        new StubServer(
-            request -> {
-              if (request.startsWith("DELETE")) {
-                deletions.add(request.replaceAll("\\?.*", "").replaceAll(".*/", ""));
-              }
-              String host = deletions.contains("batch") ? ORIGINAL : shown;
-              return request.contains("/catalog/") ? CATALOG.formatted(host) : host;
-            })) {
+        new StubServer(request -> {
+          if (request.startsWith("DELETE")) {
+            deletions.add(request.replaceAll("\\?.*", "").replaceAll(".*/", ""));
+          }
+          String host = deletions.contains("batch") ? ORIGINAL : shown;
+          return request.contains("/catalog/") ? CATALOG.formatted(host) : host;
+        })) {
       removeFirstHost(server);
     }
     assertEquals(deleted, String.join(" ", deletions));
@@ -85,15 +84,14 @@ class NacosRemoteTest {
       throws IOException {
     List<String> posts = new CopyOnWriteArrayList<>();
     try (var server =
-        new StubServer(
-            request -> {
-              if (request.startsWith("POST")) {
-                posts.add(request.replace("POST /nacos", "").replace("%40", "@"));
-              }
-              return request.contains("/catalog/")
-                  ? CATALOG.formatted(COPY)
-                  : request.endsWith("/state") ? "{'version':'" + release + "'}" : COPY;
-            })) {
+        new StubServer(request -> {
+          if (request.startsWith("POST")) {
+            posts.add(request.replace("POST /nacos", "").replace("%40", "@"));
+          }
+          return request.contains("/catalog/")
+              ? CATALOG.formatted(COPY)
+              : request.endsWith("/state") ? "{'version':'" + release + "'}" : COPY;
+        })) {
       RemoteRegistry nacos = open(server);
       nacos.put(nacos.list().instances().get(0));
     }
@@ -126,13 +124,12 @@ class NacosRemoteTest {
   private static List<String> deletions(String hosts) throws IOException {
     List<String> deletions = new CopyOnWriteArrayList<>();
     try (var server =
-        new StubServer(
-            request -> {
-              if (request.startsWith("DELETE")) {
-                deletions.add(request.substring(request.lastIndexOf('&') + 1));
-              }
-              return request.contains("/catalog/") ? CATALOG.formatted(hosts) : ORIGINAL;
-            })) {
+        new StubServer(request -> {
+          if (request.startsWith("DELETE")) {
+            deletions.add(request.substring(request.lastIndexOf('&') + 1));
+          }
+          return request.contains("/catalog/") ? CATALOG.formatted(hosts) : ORIGINAL;
+        })) {
       removeFirstHost(server);
     }
     return deletions;

@@ -84,15 +84,14 @@ class RemoteRegistriesTest {
 
   private static List<String> summary(List<RemoteInstance> instances) {
     return instances.stream()
-        .map(
-            each ->
-                String.join(
-                    " ",
-                    each.service(),
-                    each.id(),
-                    OriginMark.endpoint(each.instance()),
-                    each.health().text(),
-                    String.valueOf(OriginMark.of(each.instance()))))
+        .map(each ->
+            String.join(
+                " ",
+                each.service(),
+                each.id(),
+                OriginMark.endpoint(each.instance()),
+                each.health().text(),
+                String.valueOf(OriginMark.of(each.instance()))))
         .toList();
   }
 

@@ -20,16 +20,19 @@ import org.junit.jupiter.api.Test;
 class AuditCommandTest extends CliFixture {
   private static final String SILENT_PAGE =
       """
-      {"records": [], "next": "b", "silentNodes": ["n3"]}""";
+      {"records": [], "next": "b", "silentNodes": ["n3"]}\
+      """;
   private static final String LAST_PAGE =
       """
-      {"records": [{"at": "2027-01-31T08:00:00Z", "action": "config.put"}], "silentNodes": []}""";
+      {"records": [{"at": "2027-01-31T08:00:00Z", "action": "config.put"}], "silentNodes": []}\
+      """;
   private static final String GAPS =
       """
       {"silentNodes": [], "records": [
         {"node": "n1", "action": "audit.gap", "facts": {"afterRevision": "7"}},
         {"node": "n2", "action": "audit.forget", "facts": {"before": "90"}},
-        {"node": "n2", "action": "audit.other"}]}""";
+        {"node": "n2", "action": "audit.other"}]}\
+      """;
 
   private final List<String> gapQueries = new CopyOnWriteArrayList<>();
 
@@ -90,16 +93,15 @@ class AuditCommandTest extends CliFixture {
   }
 
   private StubServer stub(String firstPage) throws IOException {
-    return new StubServer(
-        exchange -> {
-          String query = exchange.getRequestURI().getQuery();
-          if (query.contains("action=audit.")) {
-            gapQueries.add(query);
-            StubServer.respond(exchange, GAPS);
-          } else {
-            StubServer.respond(exchange, query.contains("cursor=b") ? LAST_PAGE : firstPage);
-          }
-        });
+    return new StubServer(exchange -> {
+      String query = exchange.getRequestURI().getQuery();
+      if (query.contains("action=audit.")) {
+        gapQueries.add(query);
+        StubServer.respond(exchange, GAPS);
+      } else {
+        StubServer.respond(exchange, query.contains("cursor=b") ? LAST_PAGE : firstPage);
+      }
+    });
   }
 
   private List<String> messages(String... filters) throws IOException {

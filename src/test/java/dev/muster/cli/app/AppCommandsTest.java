@@ -124,11 +124,10 @@ class AppCommandsTest extends CliFixture {
     }
     assertContains("1 waiting for a build or a restart", ok("request", "show", "1").out());
     Await.that("the process is recorded")
-        .untilAsserted(
-            () ->
-                assertContains(
-                    "cart@one needs a new build for kind\ncart@one has so far not read " + unread,
-                    exits(3, "app", "status", "cart").out()));
+        .untilAsserted(() ->
+            assertContains(
+                "cart@one needs a new build for kind\ncart@one has so far not read " + unread,
+                exits(3, "app", "status", "cart").out()));
     assertFalse(exits(3, "app", "status", "cart").out().contains("needs a restart for"));
     assertContains("In use by 0 of 1 process.", ok("rollout", "status", "cart.yaml").out());
   }

@@ -153,14 +153,13 @@ class CompletionTest extends CliFixture {
     try {
       Await.that(shell)
           .atMost(Duration.ofSeconds(20))
-          .untilAsserted(
-              () -> {
-                String screen = type(shell + " " + options);
-                assertEquals(
-                    List.copyOf(lines.values()),
-                    Files.readAllLines(directory.resolve("arguments")),
-                    screen);
-              });
+          .untilAsserted(() -> {
+            String screen = type(shell + " " + options);
+            assertEquals(
+                List.copyOf(lines.values()),
+                Files.readAllLines(directory.resolve("arguments")),
+                screen);
+          });
     } finally {
       relay.stop(0);
     }

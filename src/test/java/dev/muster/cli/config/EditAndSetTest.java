@@ -340,11 +340,10 @@ class EditAndSetTest extends EditFixture {
   }
 
   private static String[] words(String line) {
-    return assertDoesNotThrow(
-        () -> {
-          Process shell = new ProcessBuilder("sh", "-c", "printf '%s\\n' " + line).start();
-          return new String(shell.getInputStream().readAllBytes(), UTF_8).split("\n", 0);
-        });
+    return assertDoesNotThrow(() -> {
+      Process shell = new ProcessBuilder("sh", "-c", "printf '%s\\n' " + line).start();
+      return new String(shell.getInputStream().readAllBytes(), UTF_8).split("\n", 0);
+    });
   }
 
   private void put(String item, String type, byte[] content) throws IOException {

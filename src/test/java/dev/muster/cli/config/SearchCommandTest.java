@@ -38,11 +38,10 @@ class SearchCommandTest extends CliFixture {
     String first = "{\"items\": [], \"next\": \"b\"}";
     String last = "{\"items\": [{\"item\": \"late.yaml\", \"name\": {}}]}";
     try (var server =
-        new StubServer(
-            exchange ->
-                StubServer.respond(
-                    exchange,
-                    exchange.getRequestURI().getQuery().contains("cursor=b") ? last : first))) {
+        new StubServer(exchange ->
+            StubServer.respond(
+                exchange,
+                exchange.getRequestURI().getQuery().contains("cursor=b") ? last : first))) {
       assertEquals("late.yaml\n", ok("search", "late", "--url", server.url()).out());
     }
   }

@@ -225,7 +225,8 @@ class CompareTest {
         {'name': 'OPS@@web', 'lastRefTime': 1, 'hosts': [{'instanceId': 'generated',
           'ip': '127.0.0.1', 'port': %d, 'weight': 2.0, 'healthy': true, 'enabled': true,
           'ephemeral': false, 'clusterName': 'DEFAULT', 'serviceName': 'OPS@@web', 'metadata': {},
-          'instanceHeartBeatInterval': 5000}]}"""
+          'instanceHeartBeatInterval': 5000}]}\
+        """
             .formatted(port));
     responses.put(
         "GET /nacos/v1/ns/service?groupName=OPS&serviceName=web&namespaceId=dev",

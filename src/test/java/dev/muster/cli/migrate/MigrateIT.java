@@ -32,7 +32,8 @@ class MigrateIT {
   private static final String SERVICE =
       """
       {"ID": "web-%1$d", "Name": "web", "Address": "127.0.0.1", "Port": %1$d, "Tags": ["blue"],
-       "Meta": {"team": "shop"}}""";
+       "Meta": {"team": "shop"}}\
+      """;
 
   @TempDir static Path root;
   private static MusterCluster cluster;
@@ -113,8 +114,14 @@ class MigrateIT {
       assertContains("only on the old server: 2", muster(3, "bridge delete consul"));
       assertEquals(3, http.get(node, "/v1/health/service/web").json().size());
       // A moved instance does not wait for its first check.
-      
-      String moved = SERVICE.formatted(1003).replaceFirst("}$", ",\"Checks\":[{\"TTL\":\"60s\"},{\"HTTP\":\"%s/v1/status/leader\",\"Interval\":\"30s\"}]}".formatted(consul.url()));
+
+      String moved =
+          SERVICE
+              .formatted(1003)
+              .replaceFirst(
+                  "}$",
+                  ",\"Checks\":[{\"TTL\":\"60s\"},{\"HTTP\":\"%s/v1/status/leader\",\"Interval\":\"30s\"}]}"
+                      .formatted(consul.url()));
       http.put(node, "/v1/agent/service/register", moved).expect(200);
       assertEquals(3, http.get(node, "/v1/health/service/web?passing").json().size());
 

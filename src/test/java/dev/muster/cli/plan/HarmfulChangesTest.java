@@ -233,7 +233,8 @@ class HarmfulChangesTest extends CliFixture {
     byte[] problem =
         """
         {"status": 503, "code": "check-incomplete", "detail":
-         "Repeat the request with allow=break, or the command with --allow break."}"""
+         "Repeat the request with allow=break, or the command with --allow break."}\
+        """
             .getBytes(UTF_8);
     var requests = new AtomicInteger();
     var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -184,14 +184,13 @@ class WriteSafeguardsTest extends CliFixture {
     file("till.yml", "other: 1");
     var err = new ByteArrayOutputStream();
     var command =
-        new Thread(
-            () ->
-                run(
-                    new ByteArrayOutputStream(),
-                    err,
-                    line.replace("EMPTY", emptyRevision)
-                        .replace("DIR", directory.toString())
-                        .split(" ")));
+        new Thread(() ->
+            run(
+                new ByteArrayOutputStream(),
+                err,
+                line.replace("EMPTY", emptyRevision)
+                    .replace("DIR", directory.toString())
+                    .split(" ")));
     command.start();
     Await.until("the pause", () -> err.toString(UTF_8).contains("Ctrl+C"));
     command.interrupt();
@@ -337,11 +336,10 @@ class WriteSafeguardsTest extends CliFixture {
         .then()
         .statusCode(200);
     Await.that("the counts are shown")
-        .untilAsserted(
-            () ->
-                assertContains(
-                    "till@1 5 s 44 41 2",
-                    exits(3, "app", "status", "till").out().replaceAll(" +", " ")));
+        .untilAsserted(() ->
+            assertContains(
+                "till@1 5 s 44 41 2",
+                exits(3, "app", "status", "till").out().replaceAll(" +", " ")));
     String status = exits(3, "app", "status", "till").out().replaceAll(" +", " ");
     assertContains("till@1 a.Advice 69 logged", status);
     assertContains("till@1 stock 7 of 11 calls", status);

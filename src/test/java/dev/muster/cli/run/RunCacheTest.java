@@ -49,12 +49,18 @@ class RunCacheTest {
   }
 
   private static EffectiveResponse response(boolean isSecret) throws IOException {
-    
+
     return new EffectiveResponse(
-        ApiClient.JSON.readTree("""
-        {"namespace": "shop", "app": "web",
-         "layers": [{"item": "db.yaml", "revision": 7, "secret": %b}],
-         "properties": [{"key": "password", "value": "%s", "item": "db.yaml"}]}""".formatted(isSecret, PASSWORD)), "", "east", false);
+        ApiClient.JSON.readTree(
+            """
+            {"namespace": "shop", "app": "web",
+             "layers": [{"item": "db.yaml", "revision": 7, "secret": %b}],
+             "properties": [{"key": "password", "value": "%s", "item": "db.yaml"}]}\
+            """
+                .formatted(isSecret, PASSWORD)),
+        "",
+        "east",
+        false);
   }
 
   private List<Path> files() throws IOException {

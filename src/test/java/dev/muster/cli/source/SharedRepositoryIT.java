@@ -86,9 +86,8 @@ class SharedRepositoryIT extends CliFixture {
     String name = namespace + role;
     Stream<String> options =
         Stream.of(grants)
-            .map(
-                grant ->
-                    "--grant=" + grant.replace(":", ":/namespaces/" + namespace + "/configs/"));
+            .map(grant ->
+                "--grant=" + grant.replace(":", ":/namespaces/" + namespace + "/configs/"));
     ok(Stream.concat(Stream.of("role", "put", name), options).toArray(String[]::new));
     return ok("token", "create", name, "--role", name).out().strip();
   }
@@ -153,11 +152,9 @@ class SharedRepositoryIT extends CliFixture {
     push(3, "--json", "application.yml", "a: 2");
     push(3, "--json", "till.yml", "b: 2");
     Await.that("the rollouts wait")
-        .untilAsserted(
-            () ->
-                assertContains(
-                    "overtake the pending change to 'application.yml'",
-                    ok("source", "status").out()));
+        .untilAsserted(() ->
+            assertContains(
+                "overtake the pending change to 'application.yml'", ok("source", "status").out()));
     for (String path :
         List.of(
             "/source",

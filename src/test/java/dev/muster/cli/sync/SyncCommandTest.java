@@ -235,7 +235,8 @@ class SyncCommandTest extends CliFixture {
     put(
         "web.json",
         """
-        {"a": "it's $HOME `id` \\\\ \\"x\\"", "b-c": ["two\\nlines; $(id) # ~"], "1": ""}""");
+        {"a": "it's $HOME `id` \\\\ \\"x\\"", "b-c": ["two\\nlines; $(id) # ~"], "1": ""}\
+        """);
     String print = ". $0/.env && printf %s \"$A|$B_C_0|$_1\" > $0/../seen";
     ok("sync", out(), "--app", "web", "--as", "env", "--once", "--", "sh", "-c", print, out());
     assertEquals("it's $HOME `id` \\ \"x\"|two\nlines; $(id) # ~|", read("seen"));

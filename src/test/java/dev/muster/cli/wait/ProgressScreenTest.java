@@ -27,7 +27,8 @@ class ProgressScreenTest {
     String json =
         """
         {'state': '%1$s', 'rollout': {'name': 'a.yml', 'state': '%1$s', 'percent': 10, 'next': 100, %2$s},
-         'applications': [{'name': 'a', 'processes': 3, %3$s}]}"""
+         'applications': [{'name': 'a', 'processes': 3, %3$s}]}\
+        """
             .formatted(state, rollout, application);
     return ApiClient.JSON.readTree(json.replace('\'', '"'));
   }

@@ -32,13 +32,12 @@ public final class Linearizability {
         history.stream()
             .collect(Collectors.groupingBy(Operation::key, TreeMap::new, Collectors.toList()));
     List<String> violations = new ArrayList<>();
-    byKey.forEach(
-        (key, operations) -> {
-          String violation = new Search(operations).run();
-          if (violation != null) {
-            violations.add("key " + key + ": " + violation);
-          }
-        });
+    byKey.forEach((key, operations) -> {
+      String violation = new Search(operations).run();
+      if (violation != null) {
+        violations.add("key " + key + ": " + violation);
+      }
+    });
     return violations;
   }
 

@@ -36,10 +36,9 @@ public final class RenewalChecker {
     return goneAtNanos.keySet().stream()
         .filter(renewedAtNanos::containsKey)
         .filter(lease -> lasted(lease).compareTo(ttl) < 0)
-        .map(
-            lease ->
-                "lease %s was gone %d ms after an acknowledged renewal"
-                    .formatted(lease, lasted(lease).toMillis()))
+        .map(lease ->
+            "lease %s was gone %d ms after an acknowledged renewal"
+                .formatted(lease, lasted(lease).toMillis()))
         .toList();
   }
 

@@ -58,20 +58,18 @@ public final class Timeline {
     Map<String, ObservedValue> expected = new TreeMap<>();
     changes.values().forEach(change -> expected.put(change.key(), change));
     List<String> found = new ArrayList<>();
-    expected.forEach(
-        (key, change) -> {
-          ObservedValue held = end.get(key);
-          boolean matches = change.value() == null ? held == null : change.equals(held);
-          if (!matches) {
-            found.add("node " + node + " ended with " + held + " instead of " + change);
-          }
-        });
-    end.forEach(
-        (key, held) -> {
-          if (!expected.containsKey(key)) {
-            found.add("node " + node + " ended with " + held + ", which no client wrote");
-          }
-        });
+    expected.forEach((key, change) -> {
+      ObservedValue held = end.get(key);
+      boolean matches = change.value() == null ? held == null : change.equals(held);
+      if (!matches) {
+        found.add("node " + node + " ended with " + held + " instead of " + change);
+      }
+    });
+    end.forEach((key, held) -> {
+      if (!expected.containsKey(key)) {
+        found.add("node " + node + " ended with " + held + ", which no client wrote");
+      }
+    });
     return found;
   }
 

@@ -159,11 +159,10 @@ class ConcurrentWritesTest {
       RolloutStatus status, String published) {
     put(configs, "x", "1");
     startRollout("2");
-    concurrentWrites.add(
-        () ->
-            new RolloutWriter(store)
-                .updatePlan("n", "x", plan -> plan.withStatus(status, "A reason"), NO_PRECONDITION)
-                .join());
+    concurrentWrites.add(() ->
+        new RolloutWriter(store)
+            .updatePlan("n", "x", plan -> plan.withStatus(status, "A reason"), NO_PRECONDITION)
+            .join());
     promote(interleaving);
     assertEquals(published, item("x").data().utf8());
   }
@@ -174,14 +173,13 @@ class ConcurrentWritesTest {
     put(configs, "x", "1");
     startRollout("2");
     for (int i = 0; i < 50; i++) {
-      concurrentWrites.add(
-          () ->
-              store
-                  .submit(
-                      new Command.Transact(
-                          List.of(),
-                          ChangeRollout.find(store.local(), "n", "x").setRoster(Roster.EMPTY)))
-                  .join());
+      concurrentWrites.add(() ->
+          store
+              .submit(
+                  new Command.Transact(
+                      List.of(),
+                      ChangeRollout.find(store.local(), "n", "x").setRoster(Roster.EMPTY)))
+              .join());
     }
     if (promotes) {
       promote(interleaving);
@@ -325,11 +323,10 @@ class ConcurrentWritesTest {
   @ValueSource(ints = {1, UNMERGED_BYTES})
   void putDoesNotRestoreMetadataOfRecreatedItem(int bytes) {
     put(configs, "x", "1", MetadataChange.replaceAll(new ItemMetadata("ann", "", new TreeMap<>())));
-    concurrentWrites.add(
-        () -> {
-          configs.delete("n", "x", Publication.ANONYMOUS, NO_PRECONDITION).join();
-          put(configs, "x", "2");
-        });
+    concurrentWrites.add(() -> {
+      configs.delete("n", "x", Publication.ANONYMOUS, NO_PRECONDITION).join();
+      put(configs, "x", "2");
+    });
     put(racingConfigs, "x", "3".repeat(bytes));
     assertEquals("", ItemMetadata.of(item("x").attributes()).owner());
   }
@@ -412,12 +409,11 @@ class ConcurrentWritesTest {
     concurrentWrites.add(() -> putSchema(schemas, "a", Schemas.Scope.PREFIX));
     WriteResult first = put(racingConfigs, "a/x.yaml", "port: 70000\n");
     assertEquals(ErrorCode.SCHEMA_VIOLATION, errorCode(first));
-    concurrentWrites.add(
-        () ->
-            putSchema(
-                schemas,
-                "b/x.yaml",
-                Schemas.Scope.ITEM)); // This time the namespace already has a schema.
+    concurrentWrites.add(() ->
+        putSchema(
+            schemas,
+            "b/x.yaml",
+            Schemas.Scope.ITEM)); // This time the namespace already has a schema.
     WriteResult second = put(racingConfigs, "b/x.yaml", "port: 70000\n");
     assertEquals(ErrorCode.SCHEMA_VIOLATION, errorCode(second));
     assertNull(item("a/x.yaml"));

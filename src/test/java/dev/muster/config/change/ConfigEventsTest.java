@@ -167,7 +167,8 @@ class ConfigEventsTest {
         summaries());
     assertEquals(
         """
-        {"item":"web/a","percent":10,"reason":"1 process(es) failed to apply the new content."}""",
+        {"item":"web/a","percent":10,"reason":"1 process(es) failed to apply the new content."}\
+        """,
         fixture.outbox("a").next().data().utf8());
   }
 

@@ -168,11 +168,10 @@ class BreakCheckTest {
     var configs = new EffectiveConfigs(fixture.secrets);
 
     var failures =
-        analysis.failures(
-            (client, item, node) -> {
-              searched.add(client.app());
-              return configs.readSecret(analysis.after(), client, item, node);
-            });
+        analysis.failures((client, item, node) -> {
+          searched.add(client.app());
+          return configs.readSecret(analysis.after(), client, item, node);
+        });
 
     assertEquals(List.of("cart"), failures.stream().map(each -> each.client().app()).toList());
     assertTrue(searched.size() <= 2, searched::toString);

@@ -84,9 +84,8 @@ abstract class DeliveryFixture {
     for (Recipient recipient : Deliveries.recipients(store.local(), "n", "a/x")) {
       lines.add(
           recipient.records().stream()
-              .map(
-                  record ->
-                      record.revision() + " " + record.result().text() + " " + record.failure())
+              .map(record ->
+                  record.revision() + " " + record.result().text() + " " + record.failure())
               .map(String::strip)
               .collect(Collectors.joining(", ", recipient.client() + ": ", "")));
     }

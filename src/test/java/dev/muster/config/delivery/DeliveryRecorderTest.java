@@ -206,9 +206,8 @@ class DeliveryRecorderTest extends DeliveryFixture {
 
     assertFalse(failed.isEmpty());
     assertEquals(failed, Deliveries.failures(state, "n", "a/x", 8));
-    all.forEach(
-        each ->
-            assertEquals(Optional.of(each), Deliveries.find(state, "n", "a/x", 8, each.client())));
+    all.forEach(each ->
+        assertEquals(Optional.of(each), Deliveries.find(state, "n", "a/x", 8, each.client())));
     assertEquals(Optional.empty(), Deliveries.find(state, "n", "a/x", 8, "c-"));
   }
 

@@ -54,11 +54,10 @@ class DeliveryRetentionTest extends DeliveryFixture {
     assertTrue(shrinks >= 1 && shrinks <= 4, "each of " + shrinks + " shrinks must free much");
     List<Recipient> statuses = Deliveries.recipients(store.local(), "n", "a/x");
     assertEquals(2_001, statuses.size());
-    statuses.forEach(
-        each ->
-            assertEquals(
-                each.client().equals("stuck") ? List.of(1L) : List.of(40L, 39L, 38L, 37L, 36L),
-                each.records().stream().map(record -> record.revision()).toList()));
+    statuses.forEach(each ->
+        assertEquals(
+            each.client().equals("stuck") ? List.of(1L) : List.of(40L, 39L, 38L, 37L, 36L),
+            each.records().stream().map(record -> record.revision()).toList()));
   }
 
   @Test

@@ -62,14 +62,13 @@ class WatchlistTest {
       assertEquals(List.of(), list.differences(clientState, Recipient.ANONYMOUS));
       State now = store.local();
       List<String> expected = new ArrayList<>();
-      known.forEach(
-          (path, revision) -> {
-            String namespace = path.segment(1);
-            long current = revision(now, namespace, Configs.name(path));
-            if (current != revision) {
-              expected.add(namespace + " " + Configs.name(path) + " " + current);
-            }
-          });
+      known.forEach((path, revision) -> {
+        String namespace = path.segment(1);
+        long current = revision(now, namespace, Configs.name(path));
+        if (current != revision) {
+          expected.add(namespace + " " + Configs.name(path) + " " + current);
+        }
+      });
       List<Difference> found = list.differences(now, Recipient.ANONYMOUS);
       assertEquals(
           expected.stream().sorted().toList(),

@@ -67,11 +67,10 @@ class SmallRyeDifferentialTest {
         SmallRyeConfig config = builder.build();
         Map<String, String> expected = new TreeMap<>();
         KEYS.keySet()
-            .forEach(
-                key ->
-                    config
-                        .getOptionalValue(key, String.class)
-                        .ifPresent(value -> expected.put(key, value)));
+            .forEach(key ->
+                config
+                    .getOptionalValue(key, String.class)
+                    .ifPresent(value -> expected.put(key, value)));
         Map<String, String> actual = new TreeMap<>();
         shop.effective("cart", profiles.toArray(String[]::new))
             .values()

@@ -101,13 +101,12 @@ class SpringDifferentialTest {
 
   private static Map<String, Object> observe(ConfigurableEnvironment environment, boolean resolve) {
     Map<String, Object> seen = new TreeMap<>();
-    KEYS.forEach(
-        key ->
-            seen.put(
-                key,
-                resolve
-                    ? environment.getProperty(key)
-                    : environment.getPropertySources().get("given").getProperty(key)));
+    KEYS.forEach(key ->
+        seen.put(
+            key,
+            resolve
+                ? environment.getProperty(key)
+                : environment.getPropertySources().get("given").getProperty(key)));
     seen.put(
         "hosts",
         Binder.get(environment).bind("hosts", Bindable.listOf(String.class)).orElse(List.of()));

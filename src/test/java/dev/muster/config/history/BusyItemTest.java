@@ -85,16 +85,15 @@ class BusyItemTest {
     store.stall();
     var edits =
         IntStream.range(0, WRITERS)
-            .mapToObj(
-                i ->
-                    writer.setProperty(
-                        "n",
-                        "a.properties",
-                        "key" + i,
-                        "1",
-                        DocumentChoice.ANY,
-                        Publication.ANONYMOUS,
-                        ANY))
+            .mapToObj(i ->
+                writer.setProperty(
+                    "n",
+                    "a.properties",
+                    "key" + i,
+                    "1",
+                    DocumentChoice.ANY,
+                    Publication.ANONYMOUS,
+                    ANY))
             .toList();
     store.resume();
 

@@ -27,11 +27,8 @@ class AudienceTest {
   private static Set<String> targetedClients(int percent, long seed) {
     return IntStream.range(0, CLIENTS)
         .mapToObj(i -> "web-" + i)
-        .filter(
-            client ->
-                percentage(percent)
-                    .evaluate(new Recipient(client, "", Map.of()), seed)
-                    .isTargeted())
+        .filter(client ->
+            percentage(percent).evaluate(new Recipient(client, "", Map.of()), seed).isTargeted())
         .collect(Collectors.toSet());
   }
 

@@ -154,12 +154,10 @@ class KeyCommandTest {
     assertThrows(SecretException.class, () -> key.unwrap(wrapped, CONTEXT));
     List<CompletableFuture<Void>> callers =
         IntStream.range(0, 40)
-            .mapToObj(
-                i ->
-                    CompletableFuture.runAsync(
-                        () ->
-                            assertThrows(SecretException.class, () -> key.unwrap(wrapped, CONTEXT)),
-                        task -> new Thread(task).start()))
+            .mapToObj(i ->
+                CompletableFuture.runAsync(
+                    () -> assertThrows(SecretException.class, () -> key.unwrap(wrapped, CONTEXT)),
+                    task -> new Thread(task).start()))
             .toList();
     callers.forEach(CompletableFuture::join);
     int runs = TestMasterKeys.runs(folder).size();

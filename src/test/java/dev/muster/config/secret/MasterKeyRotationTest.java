@@ -51,13 +51,10 @@ class MasterKeyRotationTest {
           List.of("wraps 1 of generation 1", "holds 0 of generation 0"),
           new MasterKeyCheck(masterKeys, Runnable::run)
               .findUses(store.local()).stream()
-                  .map(
-                      key ->
-                          "%s %d of generation %d"
-                              .formatted(
-                                  key.wraps() ? "wraps" : "holds",
-                                  key.dataKeys(),
-                                  key.generation()))
+                  .map(key ->
+                      "%s %d of generation %d"
+                          .formatted(
+                              key.wraps() ? "wraps" : "holds", key.dataKeys(), key.generation()))
                   .toList());
       file.set(newKey);
       assertEquals("hunter2", secrets.decrypt(store.local(), "n", "item", ciphertext).utf8());

@@ -16,11 +16,10 @@ public final class TestMasterKeys {
   /** Returns keys in the configuration syntax. Each key is derived from its id. */
   public static String text(String... ids) {
     return Arrays.stream(ids)
-        .map(
-            id -> {
-              byte[] key = Arrays.copyOf(id.getBytes(StandardCharsets.UTF_8), 32);
-              return id + ':' + Base64.getEncoder().encodeToString(key);
-            })
+        .map(id -> {
+          byte[] key = Arrays.copyOf(id.getBytes(StandardCharsets.UTF_8), 32);
+          return id + ':' + Base64.getEncoder().encodeToString(key);
+        })
         .collect(Collectors.joining(","));
   }
 

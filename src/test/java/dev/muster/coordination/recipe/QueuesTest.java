@@ -234,11 +234,10 @@ class QueuesTest extends RecipeFixture {
   private CompletableFuture<Void> consumeAll(
       Queues node, long session, List<Queues.ClaimedItem> done) {
     return node.take(mails, session)
-        .thenCompose(
-            taken -> {
-              done.add(taken);
-              return node.acknowledge(mails, session, taken.token());
-            })
+        .thenCompose(taken -> {
+          done.add(taken);
+          return node.acknowledge(mails, session, taken.token());
+        })
         .thenCompose(revision -> consumeAll(node, session, done));
   }
 }

@@ -90,11 +90,10 @@ class StoredInstanceTest {
     var data = new WeakReference<>(decodeAllParts(encode(INSTANCE)));
 
     Awaitility.await()
-        .until(
-            () -> {
-              System.gc();
-              return data.refersTo(null);
-            });
+        .until(() -> {
+          System.gc();
+          return data.refersTo(null);
+        });
   }
 
   private static Bytes decodeAllParts(Bytes data) {

@@ -84,11 +84,10 @@ class InstanceStatusWriterTest {
   @Test
   void dropsResultForReplacedRegistration() throws Exception {
     HealthResult result = result(WEB, Health.CRITICAL);
-    store.beforeNextCommand(
-        () -> {
-          registry.deregister(KEY, Requester.ANYONE).join();
-          registry.register(KEY, Registration.of("10.0.0.1", 8080)).join();
-        });
+    store.beforeNextCommand(() -> {
+      registry.deregister(KEY, Requester.ANYONE).join();
+      registry.register(KEY, Registration.of("10.0.0.1", 8080)).join();
+    });
     assertEquals(UpdateOutcome.GONE, get(statusWriter.report(result)));
     assertEquals(Health.PASSING, InstanceStatus.health(node()));
     assertEquals(UpdateOutcome.GONE, get(statusWriter.report(result)));
@@ -122,10 +121,9 @@ class InstanceStatusWriterTest {
     assertEquals(300, changes);
     long transactions = local.local().revision() - before;
     assertEquals((300 + Limits.BATCH_CHANGES_MAX - 1) / Limits.BATCH_CHANGES_MAX, transactions);
-    results.forEach(
-        result ->
-            assertEquals(
-                Health.CRITICAL, InstanceStatus.health(find(result.key())), result.toString()));
+    results.forEach(result ->
+        assertEquals(
+            Health.CRITICAL, InstanceStatus.health(find(result.key())), result.toString()));
     assertEquals(0, get(statusWriter.reportAll(List.of(), List.of(), results, null)));
   }
 

@@ -141,15 +141,14 @@ abstract class HistoryFixture {
   /** Returns each entry as its instances or its count, its summary and its actor. */
   List<String> history() {
     return record().entries().stream()
-        .map(
-            entry ->
-                ((entry.count() > 3
-                            ? entry.count() + "x"
-                            : String.join(",", entry.instances().keySet()))
-                        + " "
-                        + HistoryWording.summary(entry)
-                        + (entry.actor().isEmpty() ? "" : " by " + entry.actor()))
-                    .strip())
+        .map(entry ->
+            ((entry.count() > 3
+                        ? entry.count() + "x"
+                        : String.join(",", entry.instances().keySet()))
+                    + " "
+                    + HistoryWording.summary(entry)
+                    + (entry.actor().isEmpty() ? "" : " by " + entry.actor()))
+                .strip())
         .toList();
   }
 

@@ -85,15 +85,14 @@ class RegistrationRacesTest extends RegistryFixture {
 
   @Test
   void doesNotRecreateConcurrentlyDeletedNamespace() {
-    store.beforeNextCommand(
-        () ->
-            get(
-                local.submit(
-                    new Command.Transact(
-                        List.of(),
-                        List.of(
-                            new Change.DeleteSubtree(NamespaceNodes.services("shop")),
-                            new Change.Delete(NamespaceNodes.path("shop")))))));
+    store.beforeNextCommand(() ->
+        get(
+            local.submit(
+                new Command.Transact(
+                    List.of(),
+                    List.of(
+                        new Change.DeleteSubtree(NamespaceNodes.services("shop")),
+                        new Change.Delete(NamespaceNodes.path("shop")))))));
 
     assertEquals(ErrorCode.UNKNOWN_NAMESPACE, errorCode(registry.register(KEY, REGISTRATION)));
     assertNull(state().tree().find(Path.of("/services/shop")));

@@ -93,12 +93,11 @@ class DiscoverySimulationTest {
   private static void assertHolds(Options options) {
     Map<String, Integer> counts = new TreeMap<>();
     seeds()
-        .forEach(
-            seed -> {
-              World world = new World(seed, options).run();
-              assertEquals(Map.of(), world.violations, "seed " + seed);
-              world.counts.forEach((event, count) -> counts.merge(event, count, Integer::sum));
-            });
+        .forEach(seed -> {
+          World world = new World(seed, options).run();
+          assertEquals(Map.of(), world.violations, "seed " + seed);
+          world.counts.forEach((event, count) -> counts.merge(event, count, Integer::sum));
+        });
     for (String event :
         List.of(
             "takeovers",
@@ -123,9 +122,8 @@ class DiscoverySimulationTest {
   private static void assertViolates(Fault fault, String checker) {
     assertTrue(
         seeds()
-            .anyMatch(
-                seed ->
-                    new ServiceLives(seed, fault).run().checker.violations.containsKey(checker)),
+            .anyMatch(seed ->
+                new ServiceLives(seed, fault).run().checker.violations.containsKey(checker)),
         () -> "no seed violates: " + checker);
   }
 }

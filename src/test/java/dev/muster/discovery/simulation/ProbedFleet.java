@@ -302,12 +302,11 @@ final class ProbedFleet {
     public ClusterStatus status() {
       var members =
           nodes.stream()
-              .map(
-                  each ->
-                      new ClusterStatus.Member(
-                          each.name,
-                          each.equals(this) || (node.hasLeader() && each.node.hasLeader()),
-                          null))
+              .map(each ->
+                  new ClusterStatus.Member(
+                      each.name,
+                      each.equals(this) || (node.hasLeader() && each.node.hasLeader()),
+                      null))
               .toList();
       return new ClusterStatus(name, node.hasLeader() ? name : null, 1, 0, 0, 0, 0, true, members);
     }

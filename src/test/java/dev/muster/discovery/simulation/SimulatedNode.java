@@ -81,11 +81,10 @@ final class SimulatedNode extends ForwardingStore implements Heartbeats {
 
   @Override
   public CompletableFuture<Void> renew(Session session) {
-    return askLeader(
-        () -> {
-          cluster.recordHeartbeat(session.id());
-          return CompletableFuture.completedFuture(null);
-        });
+    return askLeader(() -> {
+      cluster.recordHeartbeat(session.id());
+      return CompletableFuture.completedFuture(null);
+    });
   }
 
   @Override

@@ -44,15 +44,14 @@ class DiffTest {
             Documents.parse(oldFormat, before.getBytes(UTF_8)),
             Documents.parse(newFormat, after.getBytes(UTF_8)))
         .stream()
-        .map(
-            change ->
-                change.kind()
-                    + " "
-                    + change.key()
-                    + " "
-                    + (change.before() == null ? "" : change.before().value())
-                    + "->"
-                    + (change.after() == null ? "" : change.after().value()))
+        .map(change ->
+            change.kind()
+                + " "
+                + change.key()
+                + " "
+                + (change.before() == null ? "" : change.before().value())
+                + "->"
+                + (change.after() == null ? "" : change.after().value()))
         .collect(Collectors.joining(", "));
   }
 

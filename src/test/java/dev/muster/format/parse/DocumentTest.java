@@ -51,11 +51,10 @@ class DocumentTest {
 
   private static List<List<String>> keys(Format format, String text) {
     return Document.parseAll(format, text.getBytes(UTF_8)).stream()
-        .map(
-            document ->
-                PropertyView.of(document).values().stream()
-                    .map(property -> property.key() + "@" + property.line())
-                    .toList())
+        .map(document ->
+            PropertyView.of(document).values().stream()
+                .map(property -> property.key() + "@" + property.line())
+                .toList())
         .toList();
   }
 }

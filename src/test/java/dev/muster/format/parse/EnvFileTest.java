@@ -30,21 +30,21 @@ class EnvFileTest {
       quoteCharacter = '`',
       textBlock =
           """
-      A="Corner Shop" # title         | Corner Shop
-      A=5 # per host                  | 5
-      A=a#b                           | a#b
-      A= # empty                      | # empty
-      export A = north                | north
-      A: b=c                          | b=c
-      A=C:\\new                       | C:\\new
-      A="a\\tb\\"\\\\\\$SET\\q\\0101" | a\tb"\\$SET\\qA
-      A='${SET} \\n it\\'s'           | ${SET} \\n it's
-      A=$SET/${SET}$$SET$1$NONE.      | x/x$SET$1.
-      A=${EMPTY-a}${EMPTY:-b}${NO-c}  | bc
-      A=${EMPTY+a}${EMPTY:+b}${NO+c}  | a
-      A=${NO:-${SET:?why}{y}}${EMPTY?} | x{y}
-      A=${A:-first}                   | first
-      """)
+          A="Corner Shop" # title         | Corner Shop
+          A=5 # per host                  | 5
+          A=a#b                           | a#b
+          A= # empty                      | # empty
+          export A = north                | north
+          A: b=c                          | b=c
+          A=C:\\new                       | C:\\new
+          A="a\\tb\\"\\\\\\$SET\\q\\0101" | a\tb"\\$SET\\qA
+          A='${SET} \\n it\\'s'           | ${SET} \\n it's
+          A=$SET/${SET}$$SET$1$NONE.      | x/x$SET$1.
+          A=${EMPTY-a}${EMPTY:-b}${NO-c}  | bc
+          A=${EMPTY+a}${EMPTY:+b}${NO+c}  | a
+          A=${NO:-${SET:?why}{y}}${EMPTY?} | x{y}
+          A=${A:-first}                   | first
+          """)
   void givesTheValuesOfCompose(String line, String value) {
     String text = "SET=x\n\n  # A comment\nEMPTY=\nINHERITED\n" + line + "\n";
     var expected = Map.of("SET", "x", "EMPTY", "", "A", value);

@@ -33,7 +33,8 @@ class PropertyViewTest {
         two
          STRING 12
         none= EMPTY_MAPPING 15
-        nobody= EMPTY_SEQUENCE 16""",
+        nobody= EMPTY_SEQUENCE 16\
+        """,
         flatten(
             Format.YAML,
             """
@@ -65,7 +66,8 @@ class PropertyViewTest {
         app.b=3 INTEGER 6
         app.a=1 INTEGER 2
         copy.a=1 INTEGER 2
-        copy.b=2 INTEGER 3""",
+        copy.b=2 INTEGER 3\
+        """,
         flatten(
             Format.YAML,
             """
@@ -110,7 +112,8 @@ class PropertyViewTest {
         a[0].b=x STRING 2
         a[1]=1.50 DECIMAL 3
         a[2]= NULL 3
-        é=\uD83D\uDE00 STRING 4""",
+        é=\uD83D\uDE00 STRING 4\
+        """,
         flatten(
             Format.JSON,
             """
@@ -118,7 +121,8 @@ class PropertyViewTest {
                {"b": "x"},
                1.50, null],
              "\\u00e9": "\\ud83d\\ude00"
-            }"""));
+            }\
+            """));
   }
 
   @Test
@@ -140,7 +144,8 @@ class PropertyViewTest {
         b=1979-05-27T07:32:00-07:00 DATE_TIME 2
         c=1979-05-27T07:32:00.5 DATE_TIME 3
         d=07:32:00 DATE_TIME 4
-        e=1979-05-27 DATE_TIME 5""",
+        e=1979-05-27 DATE_TIME 5\
+        """,
         flatten(
             Format.TOML,
             """
@@ -164,7 +169,8 @@ class PropertyViewTest {
         server.tags[1]=b STRING 6
         server.tls.on=true BOOLEAN 7
         hosts[0].name=a STRING 9
-        hosts[1].name=b STRING 11""",
+        hosts[1].name=b STRING 11\
+        """,
         flatten(
             Format.TOML,
             """
@@ -191,7 +197,8 @@ class PropertyViewTest {
         config.server.#text=main STRING 3
         config.host[0]=a STRING 4
         config.host[1]=b & c STRING 5
-        config.empty= STRING 7""",
+        config.empty= STRING 7\
+        """,
         flatten(
             Format.XML,
             """
@@ -216,7 +223,8 @@ class PropertyViewTest {
         server.timeout=10 s STRING 5
         server.away=${elsewhere} REFERENCE 6
         list[0]=1 INTEGER 8
-        list[1]=2 INTEGER 9""",
+        list[1]=2 INTEGER 9\
+        """,
         flatten(
             Format.HOCON,
             """
@@ -268,7 +276,8 @@ class PropertyViewTest {
         """
         server.port=8080 STRING 2
         path=a b STRING 3
-        tab\t=x STRING 6""",
+        tab\t=x STRING 6\
+        """,
         flatten(
             Format.PROPERTIES, "# comment\nserver.port = 8080\npath: a \\\n    b\n\ntab\\t x\n"));
   }
@@ -283,15 +292,8 @@ class PropertyViewTest {
 
   private static String flatten(Format format, String text) {
     return PropertyView.of(Document.parse(format, text.getBytes(UTF_8))).values().stream()
-        .map(
-            property ->
-                property.key()
-                    + "="
-                    + property.value()
-                    + " "
-                    + property.kind()
-                    + " "
-                    + property.line())
+        .map(property ->
+            property.key() + "=" + property.value() + " " + property.kind() + " " + property.line())
         .collect(Collectors.joining("\n"));
   }
 }

@@ -84,7 +84,8 @@ class SchemaCheckTest {
         /server/port 2
         /server/name 3
         /hosts/1 5
-         6""",
+         6\
+        """,
         check(
             Format.YAML,
             """

@@ -72,26 +72,26 @@ class SelectorTest {
       delimiter = '|',
       textBlock =
           """
-      version | 2.1.0-SNAPSHOT                             | true
-      version | v2.1.0                                     | true
-      version | V2.1                                       | true
-      version | v2                                         | true
-      version | 2.10-SNAPSHOT                              | true
-      version | 2.1.0.RELEASE                              | true
-      version | 2.1.0rc1                                   | true
-      version | 2.1.0_371                                  | true
-      version | 2.0.0-rc.1                                 | true
-      version | 2.1.0+0123456789abcdef0123456789abcdef0123 | true
-      version | v1.10.0-SNAPSHOT                           | false
-      version | v11.0                                      | false
-      version | 3f2a1bc                                    | false
-      version | 3-2024                                     | false
-      version | latest                                     | false
-      chart   | v2.1                                       | true
-      chart   | 2.1.0-SNAPSHOT                             | true
-      memory  | 2.5GB                                      | false
-      id      | 2.0.0.1:8080                               | false
-      """)
+          version | 2.1.0-SNAPSHOT                             | true
+          version | v2.1.0                                     | true
+          version | V2.1                                       | true
+          version | v2                                         | true
+          version | 2.10-SNAPSHOT                              | true
+          version | 2.1.0.RELEASE                              | true
+          version | 2.1.0rc1                                   | true
+          version | 2.1.0_371                                  | true
+          version | 2.0.0-rc.1                                 | true
+          version | 2.1.0+0123456789abcdef0123456789abcdef0123 | true
+          version | v1.10.0-SNAPSHOT                           | false
+          version | v11.0                                      | false
+          version | 3f2a1bc                                    | false
+          version | 3-2024                                     | false
+          version | latest                                     | false
+          chart   | v2.1                                       | true
+          chart   | 2.1.0-SNAPSHOT                             | true
+          memory  | 2.5GB                                      | false
+          id      | 2.0.0.1:8080                               | false
+          """)
   void comparesVersionsByTheirNumbers(String label, String value, boolean matches) {
     Selector selector = Selector.parse(label + " >= 2.0, " + label + " <= 2.10");
     assertEquals(matches, selector.matches(Labels.of(Map.of(label, value))));

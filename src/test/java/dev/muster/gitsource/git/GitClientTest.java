@@ -93,12 +93,11 @@ class GitClientTest {
   }
 
   private Checkout fetch(Remote remote, String ref, String folder) throws IOException {
-    return Heap.FETCHES.call(
-        () -> {
-          try (var download = client.fetch(remote, ref, "", null)) {
-            return download.checkout(folder, Exclusions.NONE);
-          }
-        });
+    return Heap.FETCHES.call(() -> {
+      try (var download = client.fetch(remote, ref, "", null)) {
+        return download.checkout(folder, Exclusions.NONE);
+      }
+    });
   }
 
   private void assertFetches(Remote remote) throws IOException {
@@ -311,13 +310,12 @@ class GitClientTest {
             vertx, LOOPBACK, new GitLimits(1 << 20, 500_000, 100, MINUTE, MINUTE), permits);
     assertFails("more than 500000 bytes", remote, "large");
     assertEquals(1, acquired.get());
-    Heap.FETCHES.run(
-        () -> {
-          try (var download = client.fetch(remote, "main", "", null)) {
-            assertEquals(Set.of("zeros"), download.checkout("", Exclusions.NONE).files().keySet());
-            assertEquals(0, permits.availablePermits());
-          }
-        });
+    Heap.FETCHES.run(() -> {
+      try (var download = client.fetch(remote, "main", "", null)) {
+        assertEquals(Set.of("zeros"), download.checkout("", Exclusions.NONE).files().keySet());
+        assertEquals(0, permits.availablePermits());
+      }
+    });
     assertEquals(1, permits.availablePermits());
   }
 

@@ -36,11 +36,10 @@ public final class GitHttpServer implements AutoCloseable {
     this.server =
         vertx
             .createHttpServer(options)
-            .requestHandler(
-                request ->
-                    request
-                        .body()
-                        .onSuccess(body -> vertx.executeBlocking(() -> respond(request, body))))
+            .requestHandler(request ->
+                request
+                    .body()
+                    .onSuccess(body -> vertx.executeBlocking(() -> respond(request, body))))
             .listen(0, "127.0.0.1")
             .toCompletionStage()
             .toCompletableFuture()

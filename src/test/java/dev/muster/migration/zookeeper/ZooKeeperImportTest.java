@@ -315,11 +315,9 @@ class ZooKeeperImportTest {
     assertEquals(
         source.tree().getACL(expected),
         Acl.of(actual).rules().stream()
-            .map(
-                rule ->
-                    new ACL(
-                        rule.permissions(),
-                        new Id(rule.principal().scheme(), rule.principal().id())))
+            .map(rule ->
+                new ACL(
+                    rule.permissions(), new Id(rule.principal().scheme(), rule.principal().id())))
             .toList(),
         path);
     Set<String> children = new TreeSet<>(expected.getChildren());

@@ -215,7 +215,8 @@ class ConsulDiscoveryTest {
     String service =
         """
         {'Name':'web','SocketPath':'/run/web','Locality':{'Region':'eu','Zone':'eu-1'},'Connect':{'Native':true},
-         'Ports':[{'Name':'Admin_UI','Port':9090},{'Name':'http','Port':8080,'Default':true}]}""";
+         'Ports':[{'Name':'Admin_UI','Port':9090},{'Name':'http','Port':8080,'Default':true}]}\
+        """;
     if (catalog) {
       put(
           "catalog/register",
@@ -347,19 +348,19 @@ class ConsulDiscoveryTest {
       quoteCharacter = '"',
       textBlock =
           """
-      'Check':{'Args':['true'],'Interval':'1s'} | not supported
-      'Check':{'HTTP':'/'}                      | Interval
-      'Check':{'TTL':'5'}                       | TTL
-      'Check':{'TTL':'5s','Status':'fine'}      | Status
-      'Meta':{'consul.node':'other'}            | Meta
-      'Kind':'connect-proxy'                    | not supported
-      'Port':70000                              | port
-      'Ports':[{'Name':'a','Port':1}]           | Default
-      'Ports':[{'Port':1,'Default':true}]       | Name
-      'Port':2,'Ports':[{'Name':'a','Port':1,'Default':true}] | Port
-      'Namespace':'other'                       | Namespace
-      'Partition':'other'                       | Partition
-      """)
+          'Check':{'Args':['true'],'Interval':'1s'} | not supported
+          'Check':{'HTTP':'/'}                      | Interval
+          'Check':{'TTL':'5'}                       | TTL
+          'Check':{'TTL':'5s','Status':'fine'}      | Status
+          'Meta':{'consul.node':'other'}            | Meta
+          'Kind':'connect-proxy'                    | not supported
+          'Port':70000                              | port
+          'Ports':[{'Name':'a','Port':1}]           | Default
+          'Ports':[{'Port':1,'Default':true}]       | Name
+          'Port':2,'Ports':[{'Name':'a','Port':1,'Default':true}] | Port
+          'Namespace':'other'                       | Namespace
+          'Partition':'other'                       | Partition
+          """)
   void rejectsInvalidServices(String fields, String cause) {
     var response = send("PUT", path(REGISTER), "{'Name':'web'," + fields + "}");
     assertEquals(4, response.statusCode() / 100, response.body());

@@ -111,19 +111,17 @@ class ForeignCredentialsTest {
     Mac mac = Mac.getInstance("HmacSHA1");
     mac.init(new SecretKeySpec(key, "HmacSHA1"));
     Map.of(base + path, 200, path, 200, path + "0", 401)
-        .forEach(
-            (signed, status) -> {
-              long now = System.currentTimeMillis();
-              byte[] signature = mac.doFinal((now + "\n" + signed).getBytes(UTF_8));
-              given()
-                  .header("Timestamp", now)
-                  .header(
-                      "Authorization",
-                      "Apollo cart:" + Base64.getEncoder().encodeToString(signature))
-                  .get(base + path)
-                  .then()
-                  .statusCode(status);
-            });
+        .forEach((signed, status) -> {
+          long now = System.currentTimeMillis();
+          byte[] signature = mac.doFinal((now + "\n" + signed).getBytes(UTF_8));
+          given()
+              .header("Timestamp", now)
+              .header(
+                  "Authorization", "Apollo cart:" + Base64.getEncoder().encodeToString(signature))
+              .get(base + path)
+              .then()
+              .statusCode(status);
+        });
   }
 
   private static Response publish(String tenant, String password) {

@@ -217,7 +217,7 @@ class PlantedPasswordIT {
     List<String> numbers = IntStream.rangeClosed(1, 7).mapToObj(Integer::toString).toList();
     List<String> revisions =
         story.inShop("GET", "/changes", "").getList("changes.revision", String.class);
-    
+
     return new RouteSweep(
         Map.ofEntries(
             Map.entry("*", List.of("cart", "cart.yaml")),
@@ -241,7 +241,11 @@ class PlantedPasswordIT {
             Map.entry("to", revisions),
             Map.entry("revision:integer", revisions)),
         Map.of(
-            "pollConfigs", "{\"content\":true,\"items\":" + "[{\"namespace\":\"%s\",\"name\":\"cart.yaml\",\"revision\":0}]".formatted(story.shop) + "}",
+            "pollConfigs",
+                "{\"content\":true,\"items\":"
+                    + "[{\"namespace\":\"%s\",\"name\":\"cart.yaml\",\"revision\":0}]"
+                        .formatted(story.shop)
+                    + "}",
             "previewEffective",
                 "{\"changes\":[{\"item\":\"application.yaml\",\"content\":\"a: ${db.password}\"}]}",
             "promoteConfigs", "{\"items\":[{\"name\":\"cart.yaml\",\"keys\":[\"db.password\"]}]}",

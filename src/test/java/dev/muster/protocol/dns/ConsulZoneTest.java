@@ -70,31 +70,31 @@ class ConsulZoneTest {
       delimiter = '|',
       textBlock =
           """
-      web.service.consul               | A    | NOERROR 10.0.0.1, 10.0.0.2
-      WEB.service.dc1.consul           | A    | NOERROR 10.0.0.1, 10.0.0.2
-      primary.web.service.consul       | A    | NOERROR 10.0.0.1
-      v1.2.web.service.dc1.consul      | A    | NOERROR 10.0.0.1
-      web.service.consul               | AAAA | NOERROR
-      _web._tcp.service.consul         | SRV  | NOERROR 1 1 80 0a000001.addr.dc1.consul., 1 5 81 0a000002.addr.dc1.consul.
-      _web._primary.consul             | SRV  | NOERROR 1 1 80 0a000001.addr.dc1.consul.
-      0a000001.addr.dc1.consul         | A    | NOERROR 10.0.0.1
-      db.service.consul                | SRV  | NOERROR 1 1 5432 db1.node.dc1.consul.
-      admin.port.db.service.consul     | SRV  | NOERROR 1 1 9187 db1.node.dc1.consul.
-      other.port.db.service.consul     | SRV  | NXDOMAIN
-      db1.node.dc1.consul              | A    | NOERROR 10.0.0.9
-      db1.node.consul                  | TXT  | NOERROR "rack=r1"
-      saas.service.consul              | A    | NOERROR db.example.com.
-      saas.service.consul              | CNAME | NOERROR db.example.com.
-      saas.service.consul              | TXT  | NOERROR db.example.com.
-      web.service.consul               | TXT  | NOERROR
-      saas.shop.muster                 | A    | NOERROR db.example.com.
-      service.consul                   | A    | NOERROR
-      replica.web.service.consul       | A    | NXDOMAIN
-      web.service.dc2.consul           | A    | NXDOMAIN
-      db2.node.consul                  | A    | NXDOMAIN
-      nearest.query.consul             | A    | NOTIMP
-      web.shop.muster                  | A    | NOERROR 10.0.0.1, 10.0.0.2
-      """)
+          web.service.consul               | A    | NOERROR 10.0.0.1, 10.0.0.2
+          WEB.service.dc1.consul           | A    | NOERROR 10.0.0.1, 10.0.0.2
+          primary.web.service.consul       | A    | NOERROR 10.0.0.1
+          v1.2.web.service.dc1.consul      | A    | NOERROR 10.0.0.1
+          web.service.consul               | AAAA | NOERROR
+          _web._tcp.service.consul         | SRV  | NOERROR 1 1 80 0a000001.addr.dc1.consul., 1 5 81 0a000002.addr.dc1.consul.
+          _web._primary.consul             | SRV  | NOERROR 1 1 80 0a000001.addr.dc1.consul.
+          0a000001.addr.dc1.consul         | A    | NOERROR 10.0.0.1
+          db.service.consul                | SRV  | NOERROR 1 1 5432 db1.node.dc1.consul.
+          admin.port.db.service.consul     | SRV  | NOERROR 1 1 9187 db1.node.dc1.consul.
+          other.port.db.service.consul     | SRV  | NXDOMAIN
+          db1.node.dc1.consul              | A    | NOERROR 10.0.0.9
+          db1.node.consul                  | TXT  | NOERROR "rack=r1"
+          saas.service.consul              | A    | NOERROR db.example.com.
+          saas.service.consul              | CNAME | NOERROR db.example.com.
+          saas.service.consul              | TXT  | NOERROR db.example.com.
+          web.service.consul               | TXT  | NOERROR
+          saas.shop.muster                 | A    | NOERROR db.example.com.
+          service.consul                   | A    | NOERROR
+          replica.web.service.consul       | A    | NXDOMAIN
+          web.service.dc2.consul           | A    | NXDOMAIN
+          db2.node.consul                  | A    | NXDOMAIN
+          nearest.query.consul             | A    | NOTIMP
+          web.shop.muster                  | A    | NOERROR 10.0.0.1, 10.0.0.2
+          """)
   void resolvesConsulNames(String name, String type, String expected) throws IOException {
     assertEquals(expected, resolve(name, type));
   }

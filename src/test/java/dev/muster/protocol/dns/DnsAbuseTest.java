@@ -189,14 +189,13 @@ class DnsAbuseTest extends DnsServerTestBase {
   private void awaitFreeSlot(List<Socket> sockets) {
     Await.that("a connection slot is freed")
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(
-            () -> {
-              Socket next = new Socket(InetAddress.getLoopbackAddress(), port);
-              sockets.add(next);
-              next.setSoTimeout(30_000);
-              assertEquals(Rcode.NXDOMAIN, sendTcp(next).getRcode());
-              return true;
-            });
+        .until(() -> {
+          Socket next = new Socket(InetAddress.getLoopbackAddress(), port);
+          sockets.add(next);
+          next.setSoTimeout(30_000);
+          assertEquals(Rcode.NXDOMAIN, sendTcp(next).getRcode());
+          return true;
+        });
   }
 
   private static Message sendTcp(Socket socket) throws IOException {

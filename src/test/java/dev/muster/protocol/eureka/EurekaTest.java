@@ -243,12 +243,11 @@ class EurekaTest {
             "metadata",
             "'lastDirtyTimestamp':-1",
             "lastDirtyTimestamp")
-        .forEach(
-            (members, cause) -> {
-              String error =
-                  eureka.send(400, "POST", "apps/CART", EurekaApi.registration("a", members));
-              assertTrue(error.contains(cause), error);
-            });
+        .forEach((members, cause) -> {
+          String error =
+              eureka.send(400, "POST", "apps/CART", EurekaApi.registration("a", members));
+          assertTrue(error.contains(cause), error);
+        });
     for (String xml :
         List.of(
             "",

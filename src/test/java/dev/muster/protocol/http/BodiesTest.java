@@ -98,15 +98,14 @@ class BodiesTest {
       Router router = Router.router(vertx);
       router
           .put()
-          .handler(
-              context ->
-                  Bodies.bytes(context, MAX, 50)
-                      .subscribe()
-                      .with(
-                          body -> context.response().end("read"),
-                          failure ->
-                              HttpResultWriter.write(
-                                  context, ProblemDetails.result(Errors.of(failure)))));
+          .handler(context ->
+              Bodies.bytes(context, MAX, 50)
+                  .subscribe()
+                  .with(
+                      body -> context.response().end("read"),
+                      failure ->
+                          HttpResultWriter.write(
+                              context, ProblemDetails.result(Errors.of(failure)))));
       HttpServer server =
           vertx
               .createHttpServer()

@@ -75,25 +75,23 @@ class EventStreamTest {
     Router router = Router.router(vertx);
     router
         .get()
-        .handler(
-            context -> {
-              Call call =
-                  new Call(null, Caller.unauthenticated("", ""))
-                      .authenticate(
-                          () -> {
-                            onReauthenticate.run();
-                            return Identity.ANYONE;
-                          });
-              new ChangeStream(
-                      new BlockingQueries(store, watchers, vertx),
-                      call,
-                      new WatchPoint(scope, PATH),
-                      describe)
-                  .open(ReadOptions.LOCAL, after, state -> {})
-                  .plug(Workers::resumeOnEventLoop)
-                  .subscribe()
-                  .with(stream -> new EventStream(context, stream.get(), timeouts).begin());
-            });
+        .handler(context -> {
+          Call call =
+              new Call(null, Caller.unauthenticated("", ""))
+                  .authenticate(() -> {
+                    onReauthenticate.run();
+                    return Identity.ANYONE;
+                  });
+          new ChangeStream(
+                  new BlockingQueries(store, watchers, vertx),
+                  call,
+                  new WatchPoint(scope, PATH),
+                  describe)
+              .open(ReadOptions.LOCAL, after, state -> {})
+              .plug(Workers::resumeOnEventLoop)
+              .subscribe()
+              .with(stream -> new EventStream(context, stream.get(), timeouts).begin());
+        });
     HttpServer server =
         vertx
             .createHttpServer()

@@ -27,11 +27,10 @@ class NextRequestDelayTest {
 
   /** Runs a batch that answers the connection's poll, and leaves the other tasks for later ones. */
   private void answerBefore(int others) {
-    tasks.execute(
-        () -> {
-          NextRequestDelay.afterResponse(connection.pipeline());
-          nowNanos += 1_000_000_000;
-        });
+    tasks.execute(() -> {
+      NextRequestDelay.afterResponse(connection.pipeline());
+      nowNanos += 1_000_000_000;
+    });
     for (int i = 0; i < others; i++) {
       tasks.execute(() -> nowNanos += 1_000_000_000);
     }

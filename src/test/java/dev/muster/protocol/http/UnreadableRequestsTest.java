@@ -74,15 +74,14 @@ public class UnreadableRequestsTest {
     router.route("/ping").handler(context -> context.response().end("pong"));
     router
         .put("/body")
-        .handler(
-            context ->
-                Bodies.bytes(context, 9, context.request().getParam("slow") == null ? 30_000 : 1)
-                    .subscribe()
-                    .with(
-                        body -> context.response().end("read"),
-                        failure ->
-                            HttpResultWriter.write(
-                                context, ProblemDetails.result(Errors.of(failure)))));
+        .handler(context ->
+            Bodies.bytes(context, 9, context.request().getParam("slow") == null ? 30_000 : 1)
+                .subscribe()
+                .with(
+                    body -> context.response().end("read"),
+                    failure ->
+                        HttpResultWriter.write(
+                            context, ProblemDetails.result(Errors.of(failure)))));
     router
         .delete("/x")
         .handler(context -> context.response().end("" + servedDeletes.incrementAndGet()));

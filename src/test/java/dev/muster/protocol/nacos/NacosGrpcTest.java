@@ -288,12 +288,11 @@ class NacosGrpcTest {
 
   /** Runs the connection's timer ticks for slightly longer than the given time. */
   private void advanceTime(long millis, boolean nodeReady) {
-    server.forEachConnection(
-        connection -> {
-          for (long elapsed = 0; elapsed <= millis; elapsed += NacosConnection.TICK_MILLIS) {
-            connection.tick(nodeReady);
-          }
-        });
+    server.forEachConnection(connection -> {
+      for (long elapsed = 0; elapsed <= millis; elapsed += NacosConnection.TICK_MILLIS) {
+        connection.tick(nodeReady);
+      }
+    });
   }
 
   private JsonNode fuzzyWatch(String pattern, String type, String... received) {

@@ -96,12 +96,11 @@ class NacosHttpTest {
     Http.put(namespace, "n", "0");
     var writes =
         IntStream.rangeClosed(1, 4)
-            .mapToObj(
-                n ->
-                    send(
-                        "POST",
-                        "v1/cs/configs",
-                        "dataId=n&content=" + n + "&casMd5=" + ContentHashService.md5("0")))
+            .mapToObj(n ->
+                send(
+                    "POST",
+                    "v1/cs/configs",
+                    "dataId=n&content=" + n + "&casMd5=" + ContentHashService.md5("0")))
             .toList();
     assertEquals(
         List.of(200, 412, 412, 412),

@@ -81,13 +81,11 @@ class ApiDocumentTest {
         long declaredInPath =
             all.stream()
                 .map(parameter -> (Map<?, ?>) parameter)
-                .map(
-                    parameter ->
-                        parameter.containsKey("$ref")
-                            ? (Map<?, ?>)
-                                parameters.get(
-                                    parameter.get("$ref").toString().replaceAll(".*/", ""))
-                            : parameter)
+                .map(parameter ->
+                    parameter.containsKey("$ref")
+                        ? (Map<?, ?>)
+                            parameters.get(parameter.get("$ref").toString().replaceAll(".*/", ""))
+                        : parameter)
                 .filter(parameter -> "path".equals(parameter.get("in")))
                 .count();
         assertEquals(inPath, declaredInPath, name + " declares its path parameters");
@@ -366,15 +364,14 @@ class ApiDocumentTest {
     Map<String, Map<String, Map<String, ?>>> paths =
         given().get("/q/openapi?format=json").jsonPath().getMap("paths");
     List<Map<String, ?>> operations = new ArrayList<>();
-    paths.forEach(
-        (path, item) -> {
-          for (String method : methods) {
-            Map<String, ?> operation = item.get(method);
-            if (operation != null && path.startsWith("/api/v1/") && !path.endsWith("/ping")) {
-              operations.add(operation);
-            }
-          }
-        });
+    paths.forEach((path, item) -> {
+      for (String method : methods) {
+        Map<String, ?> operation = item.get(method);
+        if (operation != null && path.startsWith("/api/v1/") && !path.endsWith("/ping")) {
+          operations.add(operation);
+        }
+      }
+    });
     return operations;
   }
 

@@ -49,41 +49,38 @@ class ApiSchemasTest {
     document
         .path("paths")
         .properties()
-        .forEach(
-            path ->
-                path.getValue()
-                    .properties()
-                    .forEach(
-                        method -> {
-                          if (METHODS.contains(method.getKey())) {
-                            check.accept(method.getKey() + " " + path.getKey(), method.getValue());
-                          }
-                        }));
+        .forEach(path ->
+            path.getValue()
+                .properties()
+                .forEach(method -> {
+                  if (METHODS.contains(method.getKey())) {
+                    check.accept(method.getKey() + " " + path.getKey(), method.getValue());
+                  }
+                }));
   }
 
   @Test
   void everySuccessResponseHasASchema() {
     Set<String> streaming = new TreeSet<>();
-    eachOperation(
-        (name, operation) -> {
-          for (Map.Entry<String, JsonNode> response : operation.path("responses").properties()) {
-            if (!response.getKey().startsWith("2")) {
-              continue;
-            }
-            JsonNode content = response.getValue().path("content");
-            assertFalse(content.isEmpty(), name + " has no response content");
-            for (Map.Entry<String, JsonNode> type : content.properties()) {
-              JsonNode schema = type.getValue().path("schema");
-              assertFalse(schema.isEmpty(), name + " has no schema for " + type.getKey());
-              assertFalse(schema.path("$ref").asText().endsWith("/HttpResult"), name);
-            }
-            if (content.has("text/event-stream")) {
-              streaming.add(operation.path("operationId").asText());
-              JsonNode events = content.path("text/event-stream").path("schema");
-              assertTrue(events.path("description").asText().startsWith("Events: `"), name);
-            }
-          }
-        });
+    eachOperation((name, operation) -> {
+      for (Map.Entry<String, JsonNode> response : operation.path("responses").properties()) {
+        if (!response.getKey().startsWith("2")) {
+          continue;
+        }
+        JsonNode content = response.getValue().path("content");
+        assertFalse(content.isEmpty(), name + " has no response content");
+        for (Map.Entry<String, JsonNode> type : content.properties()) {
+          JsonNode schema = type.getValue().path("schema");
+          assertFalse(schema.isEmpty(), name + " has no schema for " + type.getKey());
+          assertFalse(schema.path("$ref").asText().endsWith("/HttpResult"), name);
+        }
+        if (content.has("text/event-stream")) {
+          streaming.add(operation.path("operationId").asText());
+          JsonNode events = content.path("text/event-stream").path("schema");
+          assertTrue(events.path("description").asText().startsWith("Events: `"), name);
+        }
+      }
+    });
     assertEquals(new TreeSet<>(STREAMS), streaming);
   }
 

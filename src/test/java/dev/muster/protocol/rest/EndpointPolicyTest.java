@@ -186,13 +186,12 @@ class EndpointPolicyTest {
         "/api/v1"
             + VARIABLE
                 .matcher(target)
-                .replaceAll(
-                    name ->
-                        switch (name.group(1)) {
-                          case "session" -> "0000000000000001";
-                          case "number" -> "1";
-                          default -> "some-" + name.group(1);
-                        }));
+                .replaceAll(name ->
+                    switch (name.group(1)) {
+                      case "session" -> "0000000000000001";
+                      case "number" -> "1";
+                      default -> "some-" + name.group(1);
+                    }));
   }
 
   private ServiceOperation call(String method, String template, String sample) {
@@ -216,12 +215,11 @@ class EndpointPolicyTest {
     return operation.permissions().isEmpty()
         ? "a token"
         : operation.permissions().stream()
-            .map(
-                each ->
-                    (each.verb() == null ? "anything" : each.verb().text())
-                        + (each.verb() != null && each.orBelow() ? " within `" : " on `")
-                        + each.resource()
-                        + "`")
+            .map(each ->
+                (each.verb() == null ? "anything" : each.verb().text())
+                    + (each.verb() != null && each.orBelow() ? " within `" : " on `")
+                    + each.resource()
+                    + "`")
             .collect(joining(", "))
             .replaceAll("some-(\\w+)", "{$1}");
   }
@@ -233,17 +231,15 @@ class EndpointPolicyTest {
     assertAll(endpoints.all().stream().map(endpoint -> () -> check(endpoint, policies)));
     List<String> general = new ArrayList<>();
     List<String> inNamespace = new ArrayList<>();
-    policies.forEach(
-        (path, groups) ->
-            groups.forEach(
-                (required, actions) -> {
-                  String row = row(path, required, actions);
-                  if (path.startsWith(NAMESPACE + "/")) {
-                    inNamespace.add(row.replace(NAMESPACE + "/", ""));
-                  } else {
-                    general.add(row);
-                  }
-                }));
+    policies.forEach((path, groups) ->
+        groups.forEach((required, actions) -> {
+          String row = row(path, required, actions);
+          if (path.startsWith(NAMESPACE + "/")) {
+            inNamespace.add(row.replace(NAMESPACE + "/", ""));
+          } else {
+            general.add(row);
+          }
+        }));
     assertTable("Endpoint", general);
     assertTable("Endpoint in a namespace", inNamespace);
   }

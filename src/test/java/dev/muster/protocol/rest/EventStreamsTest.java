@@ -63,8 +63,12 @@ class EventStreamsTest extends LongPollTestBase {
   void headReturnsHeadersOfPlainResponse() throws IOException {
     String namespace = Http.createNamespace();
     try (Socket socket = Http.connect()) {
-      
-      Http.write(socket, "HEAD %s HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n".formatted(listPath(namespace)).repeat(2));
+
+      Http.write(
+          socket,
+          "HEAD %s HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n"
+              .formatted(listPath(namespace))
+              .repeat(2));
       for (int i = 0; i < 2; i++) {
         String response = Http.readUntil(socket, "\r\n\r\n");
         assertTrue(response.startsWith("HTTP/1.1 200"), response);

@@ -145,14 +145,13 @@ class CuratorTest {
   void supportsBarriersQueuesAndGroups() throws Exception {
     DistributedDoubleBarrier firstRecipe = new DistributedDoubleBarrier(first, "/barrier", 2);
     CompletableFuture<Boolean> entered =
-        CompletableFuture.supplyAsync(
-            () -> {
-              try {
-                return firstRecipe.enter(60, SECONDS);
-              } catch (Exception e) {
-                throw new AssertionError(e);
-              }
-            });
+        CompletableFuture.supplyAsync(() -> {
+          try {
+            return firstRecipe.enter(60, SECONDS);
+          } catch (Exception e) {
+            throw new AssertionError(e);
+          }
+        });
     assertTrue(new DistributedDoubleBarrier(second, "/barrier", 2).enter(60, SECONDS));
     assertTrue(entered.get(60, SECONDS));
 

@@ -64,10 +64,10 @@ final class SaslRealm {
 
   private static String digest(String section, String user, String password) {
     return """
-        %s {
-          org.apache.zookeeper.server.auth.DigestLoginModule required username="%s" password="%s";
-        };
-        """
+    %s {
+      org.apache.zookeeper.server.auth.DigestLoginModule required username="%s" password="%s";
+    };
+    """
         .formatted(section, user, password);
   }
 
@@ -76,11 +76,11 @@ final class SaslRealm {
     kdc.createPrincipal(principal);
     kdc.exportPrincipal(principal, keytab.toFile());
     return """
-        %s {
-          com.sun.security.auth.module.Krb5LoginModule required
-          useKeyTab=true storeKey=true refreshKrb5Config=true keyTab="%s" principal="%s";
-        };
-        """
+    %s {
+      com.sun.security.auth.module.Krb5LoginModule required
+      useKeyTab=true storeKey=true refreshKrb5Config=true keyTab="%s" principal="%s";
+    };
+    """
         .formatted(section, keytab, principal);
   }
 

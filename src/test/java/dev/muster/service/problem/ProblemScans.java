@@ -62,12 +62,11 @@ public final class ProblemScans {
   public static List<String> alerting(List<Finding> found) {
     return found.stream()
         .filter(at -> at.kind().severity.compareTo(ProblemKind.Severity.WARNING) <= 0)
-        .map(
-            at ->
-                (at.kind()
-                        + " "
-                        + (at.subject().isEmpty() ? String.join(",", at.items()) : at.subject()))
-                    .strip())
+        .map(at ->
+            (at.kind()
+                    + " "
+                    + (at.subject().isEmpty() ? String.join(",", at.items()) : at.subject()))
+                .strip())
         .toList();
   }
 }

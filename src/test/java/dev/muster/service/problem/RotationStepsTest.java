@@ -39,13 +39,8 @@ class RotationStepsTest {
     byNode.put("n2", second);
     return RotationSteps.next(new ClusterReport(byNode, "n1", new TreeSet<>(List.of(silent))))
         .stream()
-        .map(
-            at ->
-                at.kind().name().replace("MASTER_KEY_", "")
-                    + " "
-                    + at.detail()
-                    + " "
-                    + at.subject())
+        .map(at ->
+            at.kind().name().replace("MASTER_KEY_", "") + " " + at.detail() + " " + at.subject())
         .map(String::strip)
         .toList();
   }

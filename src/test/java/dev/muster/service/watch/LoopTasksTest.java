@@ -21,11 +21,10 @@ class LoopTasksTest {
   void runsInOrderAndYieldsToIoBetweenBatches() {
     List<Integer> all = IntStream.range(0, 60).boxed().toList();
     for (int each : all) {
-      tasks.execute(
-          () -> {
-            done.add(each);
-            nowNanos += 1_000_000;
-          });
+      tasks.execute(() -> {
+        done.add(each);
+        nowNanos += 1_000_000;
+      });
     }
     loop.remove().run();
     assertEquals(0, loop.size());
@@ -42,10 +41,9 @@ class LoopTasksTest {
 
   @Test
   void continuesAfterATaskFails() {
-    tasks.execute(
-        () -> {
-          throw new IllegalStateException();
-        });
+    tasks.execute(() -> {
+      throw new IllegalStateException();
+    });
     tasks.execute(() -> done.add(1));
     assertThrows(IllegalStateException.class, loop.remove()::run);
     loop.remove().run();

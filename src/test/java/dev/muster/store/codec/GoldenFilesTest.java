@@ -201,26 +201,25 @@ class GoldenFilesTest {
 
   private static <T> Stream<DynamicTest> rows(String kind, OneOf<T> table, List<T> samples) {
     return table.typesByNumber().entrySet().stream()
-        .map(
-            row -> {
-              String name = name(kind, row.getKey(), row.getValue());
-              return DynamicTest.dynamicTest(
-                  name,
-                  () -> {
-                    T sample = sampleOf(row.getValue(), samples);
-                    Output out = new Output(64);
-                    table.write(out, sample);
-                    boolean isLegacy = table.isLegacy(row.getKey());
-                    byte[] golden = golden(name, isLegacy ? new byte[0] : out.toByteArray());
-                    Input in = new Input(name, WRITER, golden, 0, golden.length);
-                    T read = table.read(in);
-                    in.expectEnd();
-                    assertEquals(sample, read);
-                    if (!isLegacy) {
-                      assertArrayEquals(golden, out.toByteArray(), name);
-                    }
-                  });
-            });
+        .map(row -> {
+          String name = name(kind, row.getKey(), row.getValue());
+          return DynamicTest.dynamicTest(
+              name,
+              () -> {
+                T sample = sampleOf(row.getValue(), samples);
+                Output out = new Output(64);
+                table.write(out, sample);
+                boolean isLegacy = table.isLegacy(row.getKey());
+                byte[] golden = golden(name, isLegacy ? new byte[0] : out.toByteArray());
+                Input in = new Input(name, WRITER, golden, 0, golden.length);
+                T read = table.read(in);
+                in.expectEnd();
+                assertEquals(sample, read);
+                if (!isLegacy) {
+                  assertArrayEquals(golden, out.toByteArray(), name);
+                }
+              });
+        });
   }
 
   /** Sums are newer than the sample snapshots, so they have their own golden file. */
@@ -324,11 +323,8 @@ class GoldenFilesTest {
     tables.put("change", CommandWire.CHANGE);
     tables.put("command", CommandWire.COMMAND);
     tables.put("reply", ReplyWire.REPLY);
-    tables.forEach(
-        (kind, table) ->
-            table
-                .typesByNumber()
-                .forEach((number, type) -> expected.add(name(kind, number, type))));
+    tables.forEach((kind, table) ->
+        table.typesByNumber().forEach((number, type) -> expected.add(name(kind, number, type))));
     expected.add("reply-001-Done-sum");
     expected.add("settings-timeline");
     expected.add("entry-format-1");

@@ -37,10 +37,8 @@ class TimelineTest {
         Arrays.stream(steps.split(" "))
             .filter(step -> !step.isEmpty())
             .map(step -> step.split(">"))
-            .map(
-                ends ->
-                    new Timeline.Step(
-                        Long.parseLong(ends[0]) * HOUR, Long.parseLong(ends[1]) * HOUR))
+            .map(ends ->
+                new Timeline.Step(Long.parseLong(ends[0]) * HOUR, Long.parseLong(ends[1]) * HOUR))
             .toList();
     assertEquals(age * HOUR, new Timeline(0, parsed).ageMillis(then * HOUR, now * HOUR));
   }

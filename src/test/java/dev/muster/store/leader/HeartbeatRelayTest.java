@@ -337,11 +337,10 @@ class HeartbeatRelayTest {
       batchSizes.add(request.length / Long.BYTES);
       var delivery = new CompletableFuture<Void>();
       inFlight.add(delivery);
-      return delivery.thenCompose(
-          delivered ->
-              failure == null
-                  ? super.request(node, topic, request, timeout)
-                  : CompletableFuture.failedFuture(new PeerRequestException(node, failure)));
+      return delivery.thenCompose(delivered ->
+          failure == null
+              ? super.request(node, topic, request, timeout)
+              : CompletableFuture.failedFuture(new PeerRequestException(node, failure)));
     }
   }
 }

@@ -33,16 +33,14 @@ class JobSupervisorTest {
   void eachLeaderThatDoesNotSurviveAJobDoublesItsPause() {
     // To a successor, a run that is still in progress looks like one that ended the process.
     nextLeader(7)
-        .run(
-            () -> {
-              JobSupervisor second = nextLeader(7);
-              assertPause(second, 15_000);
-              second.run(
-                  () -> {
-                    assertPause(nextLeader(7), 30_000);
-                    assertFalse(nextLeader(8).isPaused(0), "new settings run at once");
-                  });
-            });
+        .run(() -> {
+          JobSupervisor second = nextLeader(7);
+          assertPause(second, 15_000);
+          second.run(() -> {
+            assertPause(nextLeader(7), 30_000);
+            assertFalse(nextLeader(8).isPaused(0), "new settings run at once");
+          });
+        });
     assertFalse(nextLeader(7).isPaused(0));
   }
 
@@ -50,11 +48,10 @@ class JobSupervisorTest {
   void aLaterRunOnNewInputPausesTheFirstSuccessor() {
     JobSupervisor supervisor = nextLeader(7);
     supervisor.run(() -> supervisor.announce("a"));
-    supervisor.run(
-        () -> {
-          supervisor.announce("b");
-          assertPause(nextLeader(7), 15_000);
-        });
+    supervisor.run(() -> {
+      supervisor.announce("b");
+      assertPause(nextLeader(7), 15_000);
+    });
     assertFalse(nextLeader(7).isPaused(0));
   }
 
@@ -76,10 +73,9 @@ class JobSupervisorTest {
             assertThrows(
                 IllegalStateException.class,
                 () ->
-                    supervisor.run(
-                        () -> {
-                          throw new IllegalStateException("on purpose");
-                        }));
+                    supervisor.run(() -> {
+                      throw new IllegalStateException("on purpose");
+                    }));
     fail.run();
     assertFalse(supervisor.isPaused(0));
     for (long seconds : new long[] {1, 2, 4, 8, 16, 32, 60, 60}) {

@@ -29,22 +29,19 @@ class FetchMemoryTest {
     var attempts = new AtomicInteger();
     var finished = new AtomicBoolean();
     var second =
-        new Thread(
-            () ->
-                memory.run(
-                    () -> {
-                      attempts.incrementAndGet();
-                      memory.current().charge(21 * MIB);
-                      finished.set(true);
-                    }));
-    memory.run(
-        () -> {
-          memory.current().charge(21 * MIB);
-          second.start();
-          Await.until("the second fetch waits", () -> second.getState() == Thread.State.WAITING);
-          CompletableFuture.runAsync(() -> fetch(3), Threads.perTask("small")).join();
-          assertFalse(finished.get());
-        });
+        new Thread(() ->
+            memory.run(() -> {
+              attempts.incrementAndGet();
+              memory.current().charge(21 * MIB);
+              finished.set(true);
+            }));
+    memory.run(() -> {
+      memory.current().charge(21 * MIB);
+      second.start();
+      Await.until("the second fetch waits", () -> second.getState() == Thread.State.WAITING);
+      CompletableFuture.runAsync(() -> fetch(3), Threads.perTask("small")).join();
+      assertFalse(finished.get());
+    });
     second.join();
     assertTrue(finished.get());
     assertEquals(2, attempts.get());
@@ -56,14 +53,13 @@ class FetchMemoryTest {
         assertThrows(
             TooLargeException.class,
             () ->
-                memory.run(
-                    () -> {
-                      try {
-                        memory.current().charge(22 * MIB);
-                      } catch (TooLargeException rejected) {
-                        throw new IOException("A library's own message");
-                      }
-                    }));
+                memory.run(() -> {
+                  try {
+                    memory.current().charge(22 * MIB);
+                  } catch (TooLargeException rejected) {
+                    throw new IOException("A library's own message");
+                  }
+                }));
     assertTrue(failure.getMessage().contains("21 MiB"), failure::getMessage);
     fetch(21);
   }

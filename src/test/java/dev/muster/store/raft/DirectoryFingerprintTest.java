@@ -19,19 +19,19 @@ class DirectoryFingerprintTest {
   @CsvSource(
       textBlock =
           """
-      false, true
-      false, cp -a raft copy
-      false, mv raft moved && ln -s moved raft
-      false, chmod -R g+rw raft
-      false, rm raft/fingerprint*
-      true,  cp -a raft copy && rm -r raft && mv copy raft
-      true,  cp -a raft copy && rm -r raft && cp -a copy raft
-      true,  cp -a raft copy && cp -a copy/. raft
-      true,  cp -r raft copy && cp -r copy/. raft
-      true,  tar cf copy.tar raft && tar xf copy.tar
-      true,  cp -a raft/log copy && rm -r raft/log && mv copy raft/log
-      true,  cp -a raft copy && rm -r raft && mv copy raft && chmod -R g+rw raft
-      """)
+          false, true
+          false, cp -a raft copy
+          false, mv raft moved && ln -s moved raft
+          false, chmod -R g+rw raft
+          false, rm raft/fingerprint*
+          true,  cp -a raft copy && rm -r raft && mv copy raft
+          true,  cp -a raft copy && rm -r raft && cp -a copy raft
+          true,  cp -a raft copy && cp -a copy/. raft
+          true,  cp -r raft copy && cp -r copy/. raft
+          true,  tar cf copy.tar raft && tar xf copy.tar
+          true,  cp -a raft/log copy && rm -r raft/log && mv copy raft/log
+          true,  cp -a raft copy && rm -r raft && mv copy raft && chmod -R g+rw raft
+          """)
   void detectsOnlyCopies(boolean copy, String command) throws Exception {
     Path raft = parent.resolve("raft");
     DurableLog.open(

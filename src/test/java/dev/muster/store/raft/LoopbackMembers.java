@@ -49,10 +49,9 @@ public final class LoopbackMembers {
   public static void start(Collection<RaftConfig> configs, Consumer<RaftConfig> start) {
     CompletableFuture.allOf(
             configs.stream()
-                .map(
-                    config ->
-                        CompletableFuture.runAsync(
-                            () -> start.accept(config), task -> new Thread(task).start()))
+                .map(config ->
+                    CompletableFuture.runAsync(
+                        () -> start.accept(config), task -> new Thread(task).start()))
                 .toArray(CompletableFuture<?>[]::new))
         .join();
   }

@@ -198,12 +198,11 @@ class OnlineMembershipTest {
               dev.muster.store.core.Path.of(key), Bytes.utf8("v"), Change.attributes(Map.of()));
       var unused =
           node.submit(new Command.Transact(List.of(), List.of(put)))
-              .thenAccept(
-                  reply -> {
-                    if (reply instanceof Reply.Done) {
-                      acknowledged.add(key);
-                    }
-                  });
+              .thenAccept(reply -> {
+                if (reply instanceof Reply.Done) {
+                  acknowledged.add(key);
+                }
+              });
     }
   }
 

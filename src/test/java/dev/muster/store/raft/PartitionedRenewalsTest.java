@@ -87,12 +87,11 @@ class PartitionedRenewalsTest {
         .sessions
         .renew(session)
         .exceptionally(unavailable -> false)
-        .whenComplete(
-            (renewed, failure) -> {
-              if (renewed) {
-                checker.recordRenewal("" + session, sentAtNanos);
-              }
-            });
+        .whenComplete((renewed, failure) -> {
+          if (renewed) {
+            checker.recordRenewal("" + session, sentAtNanos);
+          }
+        });
   }
 
   private void start(RaftConfig config) {

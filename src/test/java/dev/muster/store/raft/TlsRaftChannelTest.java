@@ -36,10 +36,9 @@ class TlsRaftChannelTest {
   @BeforeEach
   void start() throws Exception {
     LoopbackMembers.three(directory)
-        .forEach(
-            (name, config) ->
-                configs.put(
-                    name, with(config, CA.issue(directory.resolve("certificates").resolve(name)))));
+        .forEach((name, config) ->
+            configs.put(
+                name, with(config, CA.issue(directory.resolve("certificates").resolve(name)))));
     for (String name : configs.keySet()) {
       open(name);
     }

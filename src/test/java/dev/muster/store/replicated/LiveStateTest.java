@@ -224,23 +224,20 @@ class LiveStateTest {
           System.nanoTime() + TimeUnit.SECONDS.toNanos(10); // A busy machine runs fewer rounds.
       AtomicLong requested = new AtomicLong();
       Future<?> reader =
-          threads.submit(
-              () -> {
-                for (long revision = 1; revision <= rounds && System.nanoTime() < end; revision++) {
-                  requested.set(revision);
-                  State state = racing.at(revision).get(100, TimeUnit.SECONDS);
-                  assertTrue(state.revision() >= revision);
-                  for (Event event :
-                      ((Changes.Batch)
-                              racing
-                                  .changes(Scope.NODE, A, revision - 1)
-                                  .get(100, TimeUnit.SECONDS))
-                          .events()) {
-                    assertTrue(racing.local().revision() >= event.revision());
-                  }
-                }
-                return null;
-              });
+          threads.submit(() -> {
+            for (long revision = 1; revision <= rounds && System.nanoTime() < end; revision++) {
+              requested.set(revision);
+              State state = racing.at(revision).get(100, TimeUnit.SECONDS);
+              assertTrue(state.revision() >= revision);
+              for (Event event :
+                  ((Changes.Batch)
+                          racing.changes(Scope.NODE, A, revision - 1).get(100, TimeUnit.SECONDS))
+                      .events()) {
+                assertTrue(racing.local().revision() >= event.revision());
+              }
+            }
+            return null;
+          });
       while (!reader.isDone()) {
         if (requested.get() > committed.revision()) {
           racing.publish(applyChanges(put(A)));

@@ -256,13 +256,12 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
 
   /** Fails the blocked calls. With UNKNOWN, {@link #resume} still applies their commands. */
   public void failStalled(UnavailableException.Outcome outcome) {
-    locked(
-        () -> {
-          List.copyOf(stalledCommands).forEach(entry -> fail(entry.reply, outcome));
-          if (outcome == UnavailableException.Outcome.NOT_DONE) {
-            stalledCommands.clear();
-          }
-        });
+    locked(() -> {
+      List.copyOf(stalledCommands).forEach(entry -> fail(entry.reply, outcome));
+      if (outcome == UnavailableException.Outcome.NOT_DONE) {
+        stalledCommands.clear();
+      }
+    });
   }
 
   private void fail(CompletableFuture<Applied> reply, UnavailableException.Outcome outcome) {
@@ -272,13 +271,12 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
 
   /** Restores the quorum, and applies the blocked commands in order. */
   public void resume() {
-    locked(
-        () -> {
-          stalled = false;
-          List<Stalled> waiting = new ArrayList<>(stalledCommands);
-          stalledCommands.clear();
-          waiting.forEach(entry -> apply(entry.command, entry.reply));
-        });
+    locked(() -> {
+      stalled = false;
+      List<Stalled> waiting = new ArrayList<>(stalledCommands);
+      stalledCommands.clear();
+      waiting.forEach(entry -> apply(entry.command, entry.reply));
+    });
   }
 
   /** Stops applying entries on this node. Writes are committed but do not complete. */
@@ -288,16 +286,15 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
 
   /** Applies all entries that were held back. */
   public void catchUp() {
-    locked(
-        () -> {
-          heldBack = false;
-          for (HeldBack committedEntry = heldBackEntries.poll();
-              committedEntry != null;
-              committedEntry = heldBackEntries.poll()) {
-            live.publish(committedEntry.step);
-            complete(committedEntry);
-          }
-        });
+    locked(() -> {
+      heldBack = false;
+      for (HeldBack committedEntry = heldBackEntries.poll();
+          committedEntry != null;
+          committedEntry = heldBackEntries.poll()) {
+        live.publish(committedEntry.step);
+        complete(committedEntry);
+      }
+    });
   }
 
   /** Commits a write from another node. This node applies it unless it is held back. */
@@ -310,23 +307,21 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
 
   /** Catches up by installing a snapshot instead of applying the entries. */
   public void restoreFromSnapshot() {
-    locked(
-        () -> {
-          heldBack = false;
-          live.restore(committed);
-          heldBackEntries.forEach(this::complete);
-          heldBackEntries.clear();
-        });
+    locked(() -> {
+      heldBack = false;
+      live.restore(committed);
+      heldBackEntries.forEach(this::complete);
+      heldBackEntries.clear();
+    });
   }
 
   /** Continues as a cluster that was restored from a backup of the committed state. */
   public void restoreFromBackup() {
-    locked(
-        () -> {
-          restoredPosition = committed.applied();
-          committed = committed.restoredAt(restoredPosition, committed.revision() + 1_000);
-          live.restore(committed);
-        });
+    locked(() -> {
+      restoredPosition = committed.applied();
+      committed = committed.restoredAt(restoredPosition, committed.revision() + 1_000);
+      live.restore(committed);
+    });
   }
 
   /** Returns the committed state, which this node may not have applied yet. */
@@ -343,18 +338,17 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
 
   @Override
   public void close() {
-    locked(
-        () -> {
-          closed = true;
-          stalledCommands.forEach(entry -> fail(entry.reply, UnavailableException.Outcome.UNKNOWN));
-          stalledCommands.clear();
-          for (HeldBack committedEntry : heldBackEntries) {
-            if (committedEntry.reply != null) {
-              fail(committedEntry.reply, UnavailableException.Outcome.UNKNOWN);
-            }
-          }
-          heldBackEntries.clear();
-          live.close();
-        });
+    locked(() -> {
+      closed = true;
+      stalledCommands.forEach(entry -> fail(entry.reply, UnavailableException.Outcome.UNKNOWN));
+      stalledCommands.clear();
+      for (HeldBack committedEntry : heldBackEntries) {
+        if (committedEntry.reply != null) {
+          fail(committedEntry.reply, UnavailableException.Outcome.UNKNOWN);
+        }
+      }
+      heldBackEntries.clear();
+      live.close();
+    });
   }
 }

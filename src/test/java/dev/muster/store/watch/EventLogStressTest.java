@@ -156,15 +156,13 @@ class EventLogStressTest {
         System.nanoTime() + TimeUnit.SECONDS.toNanos(10); // A busy machine runs fewer rounds.
     ConcurrentLinkedQueue<Long> requests = new ConcurrentLinkedQueue<>();
     Future<?> reader =
-        threads.submit(
-            () -> {
-              for (long revision = 1; revision <= rounds && System.nanoTime() < end; revision++) {
-                requests.add(revision);
-                log.changes(Scope.SUBTREE, END, revision - 1)
-                    .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-              }
-              return null;
-            });
+        threads.submit(() -> {
+          for (long revision = 1; revision <= rounds && System.nanoTime() < end; revision++) {
+            requests.add(revision);
+            log.changes(Scope.SUBTREE, END, revision - 1).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+          }
+          return null;
+        });
     while (!reader.isDone()) {
       Long requested = requests.poll();
       if (requested != null) {

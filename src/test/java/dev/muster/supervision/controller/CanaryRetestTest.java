@@ -167,10 +167,9 @@ class CanaryRetestTest {
     canary.startupMillis = 10 * SECOND;
     fleet.start(canary);
     fleet.run(10 * SECOND);
-    fleet.author.update(
-        plan ->
-            plan.withSettings(
-                plan.audience(), RolloutSteps.parse("10:1s,100"), 0, "cart", plan.checks()));
+    fleet.author.update(plan ->
+        plan.withSettings(
+            plan.audience(), RolloutSteps.parse("10:1s,100"), 0, "cart", plan.checks()));
     fleet.run(20 * SECOND);
     assertOutcome("published");
   }

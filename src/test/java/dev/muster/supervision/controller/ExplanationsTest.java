@@ -25,42 +25,38 @@ class ExplanationsTest {
 
   enum Scenario {
     /** The rollout asks Muster for a start without the change. */
-    RETEST_OF_A_SINGLE_PROCESS(
-        world -> {
-          world.template = pod -> pod.isSingle = true;
-          world.deploy(1, "cart");
-          world.isUnready = world.commit("cart.yml");
-          world.run(8 * MINUTE);
-        }),
+    RETEST_OF_A_SINGLE_PROCESS(world -> {
+      world.template = pod -> pod.isSingle = true;
+      world.deploy(1, "cart");
+      world.isUnready = world.commit("cart.yml");
+      world.run(8 * MINUTE);
+    }),
     /** The restarts tell the rollout that their doubt is inconclusive. */
-    LOST_TRAFFIC(
-        world -> {
-          world.deploy(2, "cart");
-          world.getsNoTraffic = world.commit("cart.yml");
-          world.run(10 * MINUTE);
-        }),
+    LOST_TRAFFIC(world -> {
+      world.deploy(2, "cart");
+      world.getsNoTraffic = world.commit("cart.yml");
+      world.run(10 * MINUTE);
+    }),
     /** Only the failing application has a problem. */
-    FAILURE_ELSEWHERE(
-        world -> {
-          world.deploy(2, "cart", "d", "e", "f", "stock");
-          world.isUnready = world.write("application.yml").and(pod -> pod.slot < 2);
-          world.run(6 * MINUTE);
-        }),
+    FAILURE_ELSEWHERE(world -> {
+      world.deploy(2, "cart", "d", "e", "f", "stock");
+      world.isUnready = world.write("application.yml").and(pod -> pod.slot < 2);
+      world.run(6 * MINUTE);
+    }),
     /** Commits queue for a process, and one cannot overtake the other. */
-    OVERTAKING(
-        world -> {
-          world.template = pod -> pod.optsIn = false;
-          world.deploy(1, "cart", "stock");
-          world.fleet.author.configure(ChangeRule.Update.NONE, Fleet.plan("50:2m,100"));
-          var source = new SimulatedSource(world.fleet, true);
-          source.commit("application.yml", world.fleet.author.content(Effect.GOOD));
-          source.commit("stock.yml", world.fleet.author.content(Effect.GOOD));
-          source.commit("cart.yml", world.fleet.author.content(Effect.RESTART));
-          for (int i = 0; i < 120; i++) {
-            world.run(5 * SECOND);
-            source.syncIfNeeded();
-          }
-        });
+    OVERTAKING(world -> {
+      world.template = pod -> pod.optsIn = false;
+      world.deploy(1, "cart", "stock");
+      world.fleet.author.configure(ChangeRule.Update.NONE, Fleet.plan("50:2m,100"));
+      var source = new SimulatedSource(world.fleet, true);
+      source.commit("application.yml", world.fleet.author.content(Effect.GOOD));
+      source.commit("stock.yml", world.fleet.author.content(Effect.GOOD));
+      source.commit("cart.yml", world.fleet.author.content(Effect.RESTART));
+      for (int i = 0; i < 120; i++) {
+        world.run(5 * SECOND);
+        source.syncIfNeeded();
+      }
+    });
 
     @SuppressWarnings("ImmutableEnumChecker") // The steps capture nothing.
     final Consumer<SupervisedFleet> steps;
@@ -102,14 +98,13 @@ class ExplanationsTest {
                 .map(each -> each.progress().stage())
                 .toList(),
             ChangeRollout.list(fleet.store.local(), Fleet.NS).stream()
-                .map(
-                    each ->
-                        List.of(
-                            each.itemNames(),
-                            each.plan().status(),
-                            each.plan().audience().percent(),
-                            each.first().roster().canaries().keySet(),
-                            Overtaking.awaitsItsTurn(each.plan())))
+                .map(each ->
+                    List.of(
+                        each.itemNames(),
+                        each.plan().status(),
+                        each.plan().audience().percent(),
+                        each.first().roster().canaries().keySet(),
+                        Overtaking.awaitsItsTurn(each.plan())))
                 .toList())
         .toString();
   }

@@ -89,10 +89,9 @@ final class Fleet implements AutoCloseable {
           CompletableFuture.completedFuture(
               OptionalDouble.of(
                   pods.stream()
-                          .anyMatch(
-                              pod ->
-                                  pod.effects.contains(Effect.ERRORS)
-                                      && query.replace("\\", "").contains(pod.address + ":80"))
+                          .anyMatch(pod ->
+                              pod.effects.contains(Effect.ERRORS)
+                                  && query.replace("\\", "").contains(pod.address + ":80"))
                       ? 1
                       : 0));
 

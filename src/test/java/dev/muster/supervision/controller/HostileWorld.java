@@ -161,10 +161,9 @@ final class HostileWorld {
     long window = RolloutSteps.parseDuration(fields[2]);
     long failing =
         deployment.errorPeriods.entrySet().stream()
-            .mapToLong(
-                each ->
-                    Math.min(fleet.now(), each.getValue())
-                        - Math.max(fleet.now() - window, each.getKey()))
+            .mapToLong(each ->
+                Math.min(fleet.now(), each.getValue())
+                    - Math.max(fleet.now() - window, each.getKey()))
             .filter(overlap -> overlap > 0)
             .sum();
     double background = (double) failing / window + 0.003;

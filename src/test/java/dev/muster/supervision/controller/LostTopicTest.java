@@ -86,10 +86,8 @@ class LostTopicTest extends SupervisedFleet {
 
   private void accept(boolean hasCanary) {
     if (hasCanary) {
-      fleet.author.update(
-          plan ->
-              plan.withChecks(plan.checks().ignoringRequests())
-                  .withStatus(RolloutStatus.RUNNING, ""));
+      fleet.author.update(plan ->
+          plan.withChecks(plan.checks().ignoringRequests()).withStatus(RolloutStatus.RUNNING, ""));
     } else {
       runNamedCommand();
     }

@@ -223,13 +223,10 @@ class OvertakingTest {
 
   static Stream<Arguments> outages() {
     return Stream.of(Style.values())
-        .flatMap(
-            style ->
-                Stream.of(Effect.GOOD, Effect.RESTART)
-                    .flatMap(
-                        effect ->
-                            Stream.of(
-                                Arguments.of(style, effect, 1), Arguments.of(style, effect, 3))));
+        .flatMap(style ->
+            Stream.of(Effect.GOOD, Effect.RESTART)
+                .flatMap(effect ->
+                    Stream.of(Arguments.of(style, effect, 1), Arguments.of(style, effect, 3))));
   }
 
   @ParameterizedTest

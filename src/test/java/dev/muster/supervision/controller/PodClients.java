@@ -71,10 +71,9 @@ final class PodClients {
     boolean losesStartupValue = pod.isUp && losesStartupValue(pod, files);
     List<File> news =
         files.stream()
-            .filter(
-                file ->
-                    file.revision() != pod.revisions.getOrDefault(file.item, 0L)
-                        || (losesStartupValue && files.size() < pod.revisions.size()))
+            .filter(file ->
+                file.revision() != pod.revisions.getOrDefault(file.item, 0L)
+                    || (losesStartupValue && files.size() < pod.revisions.size()))
             .sorted(Comparator.comparing(File::item))
             .toList();
     if (news.isEmpty() && files.size() == pod.revisions.size()) {

@@ -114,10 +114,8 @@ class RequestSignalTest {
     RolloutPlan halted = Rollouts.find(fleet.store.local(), Fleet.NS, "cart.yml").plan();
     assertTrue(halted.has(RolloutCondition.MAY_BE_INTENDED));
 
-    fleet.author.update(
-        plan ->
-            plan.withChecks(plan.checks().ignoringRequests())
-                .withStatus(RolloutStatus.RUNNING, ""));
+    fleet.author.update(plan ->
+        plan.withChecks(plan.checks().ignoringRequests()).withStatus(RolloutStatus.RUNNING, ""));
     assertOutcome(130 * SECOND, "published");
     assertTrue(basis().endsWith("rests only on their status in the registry."), basis());
   }

@@ -21,23 +21,23 @@ import org.pcollections.TreePMap;
 class RestartUpgradeTest extends SupervisedFleet {
 
   /** A record as release 0.7.0 writes it. */
-  
-
   private void migratePermit(Pod holder) {
     State state = fleet.store.local();
     String json =
         """
-      {"application":"cart","profiles":"prod",
-       "progress":{"stage":"RUNNING","account":"Muster is restarting it.","evidence":null,"left":2,"revisions":[%3$d]},
-       "permit":{"holders":[{"client":"%s","run":"%s","name":"it"}],
-         "target":{"purpose":"PUBLICATION","revision":%3$d,"revisions":[%3$d],"millis":%5$d},
-         "ground":"WELL","revision":%4$d,"millis":%5$d,"wellBefore":3,"needsInstance":true},
-       "past":null,"misses":[],"confirmedRevision":0,"excusedMillis":0}""".formatted(
-            holder.client(),
-            Long.toHexString(holder.readyMillis),
-            Releases.latest(state, Fleet.NS, "cart.yml").revision(),
-            state.revision(),
-            fleet.now());
+        {"application":"cart","profiles":"prod",
+         "progress":{"stage":"RUNNING","account":"Muster is restarting it.","evidence":null,"left":2,"revisions":[%3$d]},
+         "permit":{"holders":[{"client":"%s","run":"%s","name":"it"}],
+           "target":{"purpose":"PUBLICATION","revision":%3$d,"revisions":[%3$d],"millis":%5$d},
+           "ground":"WELL","revision":%4$d,"millis":%5$d,"wellBefore":3,"needsInstance":true},
+         "past":null,"misses":[],"confirmedRevision":0,"excusedMillis":0}\
+        """
+            .formatted(
+                holder.client(),
+                Long.toHexString(holder.readyMillis),
+                Releases.latest(state, Fleet.NS, "cart.yml").revision(),
+                state.revision(),
+                fleet.now());
     fleet.put(path(), Bytes.utf8(json), TreePMap.empty());
     SupervisionSteps.run(fleet.store);
   }

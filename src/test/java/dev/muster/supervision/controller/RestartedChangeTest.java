@@ -108,10 +108,8 @@ class RestartedChangeTest extends SupervisedFleet {
     assertRestarts(2);
     assertFalse(fleet.events().toString().contains("restarts continue"), fleet.events()::toString);
 
-    fleet.author.update(
-        plan ->
-            plan.withChecks(plan.checks().ignoringRequests())
-                .withStatus(RolloutStatus.RUNNING, ""));
+    fleet.author.update(plan ->
+        plan.withChecks(plan.checks().ignoringRequests()).withStatus(RolloutStatus.RUNNING, ""));
     awaitAll(15, getsNoTraffic);
   }
 

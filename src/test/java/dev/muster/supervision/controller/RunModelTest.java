@@ -218,11 +218,9 @@ class RunModelTest extends SupervisedFleet {
     if (effect == Effect.GOOD) {
       // A bad build that gets the canary fails to start for its own reasons.
       Pod build = fleet.create("cart", Style.OWN);
-      fleet.author.update(
-          plan ->
-              plan.withAudience(
-                  new Audience(
-                      10, Selector.all(), new TreeSet<>(Set.of(build.client())), List.of())));
+      fleet.author.update(plan ->
+          plan.withAudience(
+              new Audience(10, Selector.all(), new TreeSet<>(Set.of(build.client())), List.of())));
       fleet.failToStart(build);
       run(10 * SECOND);
     }

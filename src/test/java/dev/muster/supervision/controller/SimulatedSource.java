@@ -127,10 +127,9 @@ final class SimulatedSource implements ChangeSource {
     var edits = plan.changedSteps().stream().map(PlanReaders::edit).toList();
     ChangeAnalysis.of(plan.state(), Fleet.NS, edits)
         .regressions()
-        .forEach(
-            failure -> {
-              throw failure.error();
-            });
+        .forEach(failure -> {
+          throw failure.error();
+        });
   }
 
   @Override

@@ -80,10 +80,8 @@ class SourceSignalTest {
         seconds * SECOND,
         "halted: cart .prod.: pod-\\S+ logged \\d+ errors from `PaymentAdvice` with the change,"
             + " and none in the 10 minutes before.*resume --requests ignore cart.yml'.");
-    fleet.author.update(
-        plan ->
-            plan.withChecks(plan.checks().ignoringRequests())
-                .withStatus(RolloutStatus.RUNNING, ""));
+    fleet.author.update(plan ->
+        plan.withChecks(plan.checks().ignoringRequests()).withStatus(RolloutStatus.RUNNING, ""));
     assertOutcome(150 * SECOND, "published");
   }
 

@@ -181,10 +181,9 @@ final class TeamsSimulation implements AutoCloseable {
                 : file.pending.stream().map(Map.Entry::getKey).toList().indexOf(latest.content())
                     + 1;
         var arrived = file.pending.subList(0, count);
-        arrived.forEach(
-            commit ->
-                (file.owner == null ? sharedDurations : teamDurations)
-                    .add((double) (file.clockMillis() - commit.getValue()) / planMillis));
+        arrived.forEach(commit ->
+            (file.owner == null ? sharedDurations : teamDurations)
+                .add((double) (file.clockMillis() - commit.getValue()) / planMillis));
         arrived.clear();
       }
     }
@@ -213,20 +212,16 @@ final class TeamsSimulation implements AutoCloseable {
           .matcher(reason)
           .results()
           .map(request -> files.get(request.group(1) + ".yml").owner)
-          .filter(
-              team ->
-                  (file.owner == null || file.owner == team) && fleet.pods.containsAll(team.pods))
+          .filter(team ->
+              (file.owner == null || file.owner == team) && fleet.pods.containsAll(team.pods))
           .distinct()
-          .forEach(
-              team -> {
-                file.actedMillis = fleet.now();
-                Comparator<Pod> isAskedFor =
-                    Comparator.comparing(
-                        pod ->
-                            reason.contains("until then") ? pod.uses(file.head) : !pod.hasCanary);
-                world.after(
-                    MINUTE, () -> world.replace(team, Collections.max(team.pods, isAskedFor)));
-              });
+          .forEach(team -> {
+            file.actedMillis = fleet.now();
+            Comparator<Pod> isAskedFor =
+                Comparator.comparing(
+                    pod -> reason.contains("until then") ? pod.uses(file.head) : !pod.hasCanary);
+            world.after(MINUTE, () -> world.replace(team, Collections.max(team.pods, isAskedFor)));
+          });
     }
     File culprit = culprit(file, change, all);
     if (culprit == null
@@ -252,9 +247,8 @@ final class TeamsSimulation implements AutoCloseable {
             .map(other -> other.items() + reason(other))
             .collect(Collectors.joining("", own, ""));
     return files.values().stream()
-        .filter(
-            other ->
-                other != file && other.owner != null && other.isBad() && named.contains(other.name))
+        .filter(other ->
+            other != file && other.owner != null && other.isBad() && named.contains(other.name))
         .findFirst()
         .orElse(null);
   }
@@ -262,11 +256,10 @@ final class TeamsSimulation implements AutoCloseable {
   private boolean canTry(Deployment team) {
     return team.style != Style.READS_ONCE
         && team.pods.stream()
-            .anyMatch(
-                pod ->
-                    fleet.pods.contains(pod)
-                        && !pod.isUnready
-                        && Collections.disjoint(pod.effects, TrialSimulation.HARMS));
+            .anyMatch(pod ->
+                fleet.pods.contains(pod)
+                    && !pod.isUnready
+                    && Collections.disjoint(pod.effects, TrialSimulation.HARMS));
   }
 
   private String reason(PendingChange change) {

@@ -369,11 +369,10 @@ final class TrialSimulation implements AutoCloseable {
       this.needsRestarts =
           hasStartupValues
               && readers.stream()
-                  .anyMatch(
-                      each ->
-                          each.style == Style.READS_ONCE
-                              || (each.style != Style.WATCHER
-                                  && Effect.of(this.content).actsAtStart()));
+                  .anyMatch(each ->
+                      each.style == Style.READS_ONCE
+                          || (each.style != Style.WATCHER
+                              && Effect.of(this.content).actsAtStart()));
       if (isDirect) {
         fleet.author.publish(item, content);
       } else {
@@ -420,12 +419,11 @@ final class TrialSimulation implements AutoCloseable {
                   roster.canaries().keySet(),
                   roster.seats().keySet().stream().map(Cohort::application).toList(),
                   roster.retests().entrySet().stream()
-                      .map(
-                          each ->
-                              List.of(
-                                  each.getKey().application(),
-                                  each.getValue().cause(),
-                                  each.getValue().phase()))
+                      .map(each ->
+                          List.of(
+                              each.getKey().application(),
+                              each.getValue().cause(),
+                              each.getValue().phase()))
                       .toList());
       if (!latest.equals(decisions)) {
         decisions = latest;
@@ -492,11 +490,10 @@ final class TrialSimulation implements AutoCloseable {
       List<Pod> pods = harm.victim.pods;
       Pod next =
           pods.stream()
-              .filter(
-                  pod ->
-                      harm.failsStarts()
-                          ? harm.isHeldBy(pod) && !pod.isUp
-                          : harm.causes(harm.effect, pod) && harm.isHeldBy(pod))
+              .filter(pod ->
+                  harm.failsStarts()
+                      ? harm.isHeldBy(pod) && !pod.isUp
+                      : harm.causes(harm.effect, pod) && harm.isHeldBy(pod))
               .findFirst()
               .orElse(pods.get(0));
       long sinceMillis = Math.max(restartedMillis, harm.failsStarts() ? 0 : next.readyMillis);

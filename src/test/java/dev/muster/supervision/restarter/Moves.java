@@ -129,11 +129,9 @@ record Moves(int batch, boolean isSingle, UnaryOperator<World> view) {
     }
     IntStream.range(0, world.contents.size())
         .filter(each -> world.contents.get(each) == Content.GOOD)
-        .forEach(
-            each ->
-                add.accept(
-                    each == 0 ? "revocation" : "fails late",
-                    w -> w.contents.set(each, Content.BAD)));
+        .forEach(each ->
+            add.accept(
+                each == 0 ? "revocation" : "fails late", w -> w.contents.set(each, Content.BAD)));
     add.accept("outage", w -> w.isOutage = true);
     add.accept(
         "scale up",

@@ -92,13 +92,12 @@ class RollingUpdateTest {
   private String violation(int eventsMax, int pods, Trait trait, Moves rules) {
     World first =
         new World()
-            .after(
-                world -> {
-                  Pod steady = Pod.NEW.in(Phase.STEADY);
-                  world.pods.addAll(Collections.nCopies(pods, steady));
-                  world.swap(steady, steady.with(trait));
-                  world.desired = pods;
-                });
+            .after(world -> {
+              Pod steady = Pod.NEW.in(Phase.STEADY);
+              world.pods.addAll(Collections.nCopies(pods, steady));
+              world.swap(steady, steady.with(trait));
+              world.desired = pods;
+            });
     traces.put(first, "");
     for (var queue = new ArrayDeque<>(List.of(first)); !queue.isEmpty(); ) {
       World world = queue.remove();
@@ -112,11 +111,10 @@ class RollingUpdateTest {
         moves.add(
             new Move(
                 "outage ends",
-                world.after(
-                    w -> {
-                      w.isOutage = false;
-                      w.wasted = 0;
-                    })));
+                world.after(w -> {
+                  w.isOutage = false;
+                  w.wasted = 0;
+                })));
       }
       if (moves.isEmpty() && hasRestartsLeft(world, rules.isSingle())) {
         World continued = world.after(World::accept);
@@ -155,11 +153,9 @@ class RollingUpdateTest {
   private static boolean hasRestartsLeft(World world, boolean isSingle) {
     int working = world.count(world::works);
     return world.contents.get(world.intended) == Content.GOOD
-        && world.count(
-                pod ->
-                    world.isOutdated(pod)
-                        && (isSingle
-                            || (world.count(Pod::runs) > 1 && (!world.works(pod) || working > 1))))
+        && world.count(pod ->
+            world.isOutdated(pod)
+                && (isSingle || (world.count(Pod::runs) > 1 && (!world.works(pod) || working > 1))))
             > 0;
   }
 

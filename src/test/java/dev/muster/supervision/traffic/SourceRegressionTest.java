@@ -67,11 +67,10 @@ class SourceRegressionTest {
   void aNoisyLoggerHidesNoQuietOne() {
     assertEquals(
         "cart-2 logged 12 errors from `PaymentAdvice` with the change, and none in the 10 minutes before.",
-        run.judge(
-            i -> {
-              sources.log("noisy", 500);
-              sources.log(LOGGER, i < 0 ? 0 : 2);
-            }));
+        run.judge(i -> {
+          sources.log("noisy", 500);
+          sources.log(LOGGER, i < 0 ? 0 : 2);
+        }));
   }
 
   @Test
@@ -105,11 +104,10 @@ class SourceRegressionTest {
   void errorsMustOutgrowTheLoad(
       int errors, int load, int laterErrors, int laterLoad, boolean isWorse) {
     String found =
-        run.judge(
-            i -> {
-              sources.log(LOGGER, i < 0 ? errors : laterErrors);
-              run.process.serve(i < 0 ? load : laterLoad, 0);
-            });
+        run.judge(i -> {
+          sources.log(LOGGER, i < 0 ? errors : laterErrors);
+          run.process.serve(i < 0 ? load : laterLoad, 0);
+        });
     assertEquals(isWorse, found != null, found);
   }
 
@@ -129,11 +127,10 @@ class SourceRegressionTest {
   })
   void aLoggerThatIsTurnedOnIsSkipped(String turnedOn, String logger, boolean isWorse) {
     String found =
-        run.judge(
-            i -> {
-              sources.setOff(turnedOn, i < 0);
-              sources.log(logger, i < 0 ? 0 : 9);
-            });
+        run.judge(i -> {
+          sources.setOff(turnedOn, i < 0);
+          sources.log(logger, i < 0 ? 0 : 9);
+        });
     assertEquals(isWorse, found != null, found);
   }
 

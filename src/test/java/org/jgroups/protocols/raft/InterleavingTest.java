@@ -42,11 +42,10 @@ class InterleavingTest {
   @Test
   void aLeaderThatIsReelectedWithinAnIterationDropsTheProposalsOfItsOldTerm() {
     elect(1);
-    node.inOneIteration(
-        () -> {
-          assertTrue(node.guarded().propose(new byte[1], 1));
-          elect(2);
-        });
+    node.inOneIteration(() -> {
+      assertTrue(node.guarded().propose(new byte[1], 1));
+      elect(2);
+    });
     assertTrue(node.raft.isLeader());
     assertEquals(List.of(1L, 2L), logTerms());
   }
@@ -64,22 +63,20 @@ class InterleavingTest {
 
   @Test
   void aSnapshotIsDroppedIfItsEntriesCommitWhileItIsWritten() {
-    node.inOneIteration(
-        () -> {
-          snapshot(1, 1);
-          append(b, 1, 0, 2, entry(1), entry(1));
-        });
+    node.inOneIteration(() -> {
+      snapshot(1, 1);
+      append(b, 1, 0, 2, entry(1), entry(1));
+    });
     assertEquals(2, node.machine.size());
     assertFalse(node.guarded().receiver.isReceiving());
   }
 
   @Test
   void aSnapshotIsDroppedIfTheTermChangesWhileItIsWritten() {
-    node.inOneIteration(
-        () -> {
-          snapshot(1, 5);
-          append(c, 2, 0, 0, entry(1));
-        });
+    node.inOneIteration(() -> {
+      snapshot(1, 5);
+      append(c, 2, 0, 0, entry(1));
+    });
     assertEquals(List.of(1L), logTerms());
   }
 
@@ -101,14 +98,13 @@ class InterleavingTest {
 
   @Test
   void queuedRequestsAreMergedUpToAGapOrANewTerm() {
-    node.inOneIteration(
-        () -> {
-          append(b, 1, 0, 0, entry(1));
-          signal(new RaftSignal(SignalType.PING, 1));
-          append(b, 1, 1, 1, entry(1));
-          append(b, 1, 3, 4, entry(1));
-          append(b, 2, 4, 5, entry(2));
-        });
+    node.inOneIteration(() -> {
+      append(b, 1, 0, 0, entry(1));
+      signal(new RaftSignal(SignalType.PING, 1));
+      append(b, 1, 1, 1, entry(1));
+      append(b, 1, 3, 4, entry(1));
+      append(b, 2, 4, 5, entry(2));
+    });
     assertEquals(List.of(1L, 1L), logTerms());
     assertEquals(1, node.raft.num_successful_append_requests);
     assertEquals(1, node.raft.commitIndex());

@@ -139,11 +139,10 @@ final class RaftHarness extends Protocol implements AutoCloseable {
         };
     RaftHarness node = new RaftHarness(raft, address);
     raft.machine(node.machine).clock(clock).tailBytes(64).listener(listener).abstention(abstention);
-    raft.halt(
-        (reason, message, cause) -> {
-          node.halts.add(reason);
-          node.causes.add(cause);
-        });
+    raft.halt((reason, message, cause) -> {
+      node.halts.add(reason);
+      node.causes.add(cause);
+    });
     raft.configuration(members, store).raftId(id).log(log);
     raft.maxLogSize(64 << 20);
     raft.init();

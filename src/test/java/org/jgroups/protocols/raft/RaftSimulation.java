@@ -312,9 +312,8 @@ final class RaftSimulation implements AutoCloseable {
     boolean healthy =
         Arrays.stream(partition).allMatch(g -> g >= 0)
             && members()
-                .allMatch(
-                    node ->
-                        !node.guarded().status().abstaining() && node.raft.members().size() >= 3);
+                .allMatch(node ->
+                    !node.guarded().status().abstaining() && node.raft.members().size() >= 3);
     if (healthy) {
       erase(i);
     }

@@ -146,11 +146,10 @@ class ReconfigurationTest {
     acknowledge(b);
     assertFalse(
         node.sent.stream()
-            .anyMatch(
-                message ->
-                    d.equals(message.dest())
-                        && message instanceof ObjectMessage
-                        && message.getObject() != null));
+            .anyMatch(message ->
+                d.equals(message.dest())
+                    && message instanceof ObjectMessage
+                    && message.getObject() != null));
     signal(d, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, 9));
     assertTrue(node.raft.isLeader());
     node.sent.clear();

@@ -51,9 +51,8 @@ abstract class ScriptedCluster {
     runUntil(
         () ->
             Arrays.stream(group)
-                .anyMatch(
-                    node ->
-                        node.harness.guarded().propose(text.getBytes(UTF_8), node.status().term())),
+                .anyMatch(node ->
+                    node.harness.guarded().propose(text.getBytes(UTF_8), node.status().term())),
         group);
     runUntil(
         () -> Arrays.stream(group).allMatch(node -> node.harness.machine.texts().contains(text)),

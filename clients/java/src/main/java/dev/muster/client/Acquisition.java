@@ -129,19 +129,17 @@ final class Acquisition {
         calls.tryEachServer(
             session.withSecret(claim.acquire(session.id(), waits ? waitSeconds() : 0, waits)));
     var unused =
-        round.whenComplete(
-            (response, failure) -> {
-              if (round.isCancelled()) {
-                calls.advanceEpoch(); // Before the withdrawal that follows.
-              }
-              if (response != null) {
-                pending.complete(response);
-              } else {
-                pending.completeExceptionally(
-                    failure == null ? new IllegalStateException() : failure);
-              }
-              onResponse(response, failure);
-            });
+        round.whenComplete((response, failure) -> {
+          if (round.isCancelled()) {
+            calls.advanceEpoch(); // Before the withdrawal that follows.
+          }
+          if (response != null) {
+            pending.complete(response);
+          } else {
+            pending.completeExceptionally(failure == null ? new IllegalStateException() : failure);
+          }
+          onResponse(response, failure);
+        });
     var unusedAfter = HttpTransport.cancelling(round, abort);
   }
 
@@ -291,27 +289,25 @@ final class Acquisition {
     var unused =
         session
             .withdraw(claim)
-            .whenComplete(
-                (done, sessionEnded) -> {
-                  if (done != null && mayArriveLate && withdrawals < WITHDRAWALS_MAX) {
-                    awaitLastResponse(last, withdrawals);
-                  } else {
-                    turn.done().run();
-                  }
-                });
+            .whenComplete((done, sessionEnded) -> {
+              if (done != null && mayArriveLate && withdrawals < WITHDRAWALS_MAX) {
+                awaitLastResponse(last, withdrawals);
+              } else {
+                turn.done().run();
+              }
+            });
   }
 
   private void awaitLastResponse(CompletableFuture<ApiResponse> last, int withdrawals) {
     Timer.Task timeout = timer.after(Limits.CLAIM_SETTLE_MILLIS, this::abortRequest);
     var unused =
-        last.whenComplete(
-            (response, failure) -> {
-              timeout.cancel();
-              if (response != null && !response.isSuccess()) {
-                turn.done().run();
-              } else {
-                withdraw(last, false, withdrawals + 1);
-              }
-            });
+        last.whenComplete((response, failure) -> {
+          timeout.cancel();
+          if (response != null && !response.isSuccess()) {
+            turn.done().run();
+          } else {
+            withdraw(last, false, withdrawals + 1);
+          }
+        });
   }
 }

@@ -173,13 +173,12 @@ final class BatchPoll {
     if (isObsolete) {
       response.cancel(true);
     }
-    return response.thenApply(
-        received -> {
-          if (options.calls.cluster().invalidates(call, received) && beginDelivery(whileCurrent)) {
-            poll();
-          }
-          return received;
-        });
+    return response.thenApply(received -> {
+      if (options.calls.cluster().invalidates(call, received) && beginDelivery(whileCurrent)) {
+        poll();
+      }
+      return received;
+    });
   }
 
   /**
@@ -235,11 +234,10 @@ final class BatchPoll {
     var unused =
         CompletableFuture.allOf(updates.toArray(new CompletableFuture<?>[0]))
             .thenRun(() -> then.accept(updates.stream().anyMatch(CompletableFuture::join)))
-            .exceptionally(
-                e -> {
-                  onUnusableResponse(request, Futures.toMusterException(e));
-                  return null;
-                });
+            .exceptionally(e -> {
+              onUnusableResponse(request, Futures.toMusterException(e));
+              return null;
+            });
   }
 
   private static boolean deliver(
@@ -298,28 +296,26 @@ final class BatchPoll {
     BatchPollRequest single = newRequest(List.of(watched), 0);
     var unused =
         send(single, request)
-            .whenComplete(
-                (response, error) -> {
-                  if (!beginDelivery(request)) {
-                    return;
-                  }
-                  try {
-                    if (response == null) {
-                      onFailure(request, Futures.toMusterException(error));
-                    } else if (response.status() == 200) {
-                      deliver(
-                          single,
-                          response,
-                          hasChanges ->
-                              pollIndividually(request, index + 1, foundRejected, rejection));
-                    } else {
-                      owner.onRejected(watched, this, toRejection(response));
-                      pollIndividually(request, index + 1, true, rejection);
-                    }
-                  } catch (Throwable e) {
-                    onUnusableResponse(request, Futures.toMusterException(e));
-                  }
-                });
+            .whenComplete((response, error) -> {
+              if (!beginDelivery(request)) {
+                return;
+              }
+              try {
+                if (response == null) {
+                  onFailure(request, Futures.toMusterException(error));
+                } else if (response.status() == 200) {
+                  deliver(
+                      single,
+                      response,
+                      hasChanges -> pollIndividually(request, index + 1, foundRejected, rejection));
+                } else {
+                  owner.onRejected(watched, this, toRejection(response));
+                  pollIndividually(request, index + 1, true, rejection);
+                }
+              } catch (Throwable e) {
+                onUnusableResponse(request, Futures.toMusterException(e));
+              }
+            });
   }
 
   private void onFailure(BatchPollRequest request, MusterException failure) {

@@ -65,13 +65,12 @@ record BatchPollRequest(
   String itemsJson() {
     String head = "{\"namespace\":" + Json.quote(namespace) + ",\"name\":";
     return items.stream()
-        .map(
-            item ->
-                head
-                    + Json.quote(item.watched().resource().item())
-                    + ",\"revision\":"
-                    + Math.max(0, item.cursor().etag())
-                    + "}")
+        .map(item ->
+            head
+                + Json.quote(item.watched().resource().item())
+                + ",\"revision\":"
+                + Math.max(0, item.cursor().etag())
+                + "}")
         .collect(Collectors.joining(","));
   }
 

@@ -441,21 +441,19 @@ final class CallExecutor {
       }
       CompletableFuture<ApiResponse> round = tryEachServer(call, leftMillis());
       var unused =
-          round.whenComplete(
-              (response, failure) -> {
-                if (response != null) {
-                  result.complete(mayBeApplied ? response.withUncertainEarlierAttempt() : response);
-                } else {
-                  onFailure(Futures.toMusterException(failure));
-                }
-              });
+          round.whenComplete((response, failure) -> {
+            if (response != null) {
+              result.complete(mayBeApplied ? response.withUncertainEarlierAttempt() : response);
+            } else {
+              onFailure(Futures.toMusterException(failure));
+            }
+          });
       var unusedAfter =
-          result.whenComplete(
-              (ignored, failure) -> {
-                if (failure != null) {
-                  round.cancel(true);
-                }
-              });
+          result.whenComplete((ignored, failure) -> {
+            if (failure != null) {
+              round.cancel(true);
+            }
+          });
     }
 
     private void onFailure(MusterException failure) {

@@ -40,9 +40,8 @@ enum CallOutcome {
       return TIMED_OUT;
     }
     if (causes.stream()
-        .anyMatch(
-            cause ->
-                cause instanceof InterruptedException || cause instanceof InterruptedIOException)) {
+        .anyMatch(cause ->
+            cause instanceof InterruptedException || cause instanceof InterruptedIOException)) {
       return UNRELATED;
     }
     return causes.stream().anyMatch(IOException.class::isInstance) ? BROKEN : UNRELATED;

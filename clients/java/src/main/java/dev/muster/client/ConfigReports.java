@@ -125,15 +125,14 @@ final class ConfigReports {
             heartbeat
                 .withHeader("Muster-Client", context.clientName())
                 .withHeader("Muster-Applied", applied))
-        .whenComplete(
-            (response, error) -> {
-              if (response != null
-                  && response.headers().firstValue("Muster-Applied-Recorded").isPresent()) {
-                finish(List.of(report), Map.of());
-              } else {
-                retry(List.of(report));
-              }
-            });
+        .whenComplete((response, error) -> {
+          if (response != null
+              && response.headers().firstValue("Muster-Applied-Recorded").isPresent()) {
+            finish(List.of(report), Map.of());
+          } else {
+            retry(List.of(report));
+          }
+        });
   }
 
   /** Takes the only queued report, if it is a plain success. Several need a request anyway. */

@@ -40,7 +40,8 @@ final class ConsentRequests implements RestartConsent.Server {
     // Each changed body is a replicated write, so locks are mentioned only when they matter.
     boolean holdsLocks = facts.isNeeded() && sessions.holdsLocks();
     return """
-        {"run":"%s","single":%b,"ready":%b,"holdsLocks":%b,"startedWithCanary":%b,"losesKeys":%b,"exiting":%b}"""
+    {"run":"%s","single":%b,"ready":%b,"holdsLocks":%b,"startedWithCanary":%b,"losesKeys":%b,"exiting":%b}\
+    """
         .formatted(
             run, single, ready, holdsLocks, facts.startedWithCanary(), facts.losesKeys(), exiting);
   }
@@ -56,15 +57,14 @@ final class ConsentRequests implements RestartConsent.Server {
     return context
         .calls()
         .tryEachServer(withCheckOutput(call), TIMEOUT_MILLIS)
-        .thenApply(
-            response -> {
-              if (!response.isSuccess()) {
-                throw MusterException.from(response, Outcome.NOT_DONE);
-              }
-              JsonBody decision = JsonBody.of(response);
-              mayBeQuiet = decision.has("quiet") && decision.flag("quiet");
-              return decision.flag("restart");
-            });
+        .thenApply(response -> {
+          if (!response.isSuccess()) {
+            throw MusterException.from(response, Outcome.NOT_DONE);
+          }
+          JsonBody decision = JsonBody.of(response);
+          mayBeQuiet = decision.has("quiet") && decision.flag("quiet");
+          return decision.flag("restart");
+        });
   }
 
   /**

@@ -103,14 +103,13 @@ final class DefaultCampaign implements Campaign {
     }
     var unused =
         next.result()
-            .whenComplete(
-                (acquired, failure) -> {
-                  if (acquired != null && acquired.isPresent()) {
-                    onElected(acquired.get(), published);
-                  } else if (failure != null) {
-                    onRejected(Futures.toMusterException(failure));
-                  }
-                });
+            .whenComplete((acquired, failure) -> {
+              if (acquired != null && acquired.isPresent()) {
+                onElected(acquired.get(), published);
+              } else if (failure != null) {
+                onRejected(Futures.toMusterException(failure));
+              }
+            });
   }
 
   private void onRejected(MusterException cause) {

@@ -302,12 +302,11 @@ final class DefaultSession implements Session {
       return future;
     }
     var unused =
-        future.whenComplete(
-            (done, failure) -> {
-              synchronized (this) {
-                pendingOperations.remove(abort);
-              }
-            });
+        future.whenComplete((done, failure) -> {
+          synchronized (this) {
+            pendingOperations.remove(abort);
+          }
+        });
     return future;
   }
 
@@ -406,12 +405,11 @@ final class DefaultSession implements Session {
     }
     // Returning a queue item requires its token, so repeat the claim to learn it.
     return sendUntilAcknowledged(claim.acquire(id, 0, false))
-        .thenCompose(
-            response ->
-                response.isSuccess()
-                    ? sendUntilAcknowledged(
-                        claim.release(claim.names(), id, JsonBody.of(response).number("token")))
-                    : CompletableFuture.completedFuture(response));
+        .thenCompose(response ->
+            response.isSuccess()
+                ? sendUntilAcknowledged(
+                    claim.release(claim.names(), id, JsonBody.of(response).number("token")))
+                : CompletableFuture.completedFuture(response));
   }
 
   private void sendUntilAcknowledged(Call call, CompletableFuture<ApiResponse> result) {
@@ -422,18 +420,17 @@ final class DefaultSession implements Session {
         context
             .calls()
             .callWithRetries(call, context.timeoutMillis(call))
-            .whenComplete(
-                (response, failure) -> {
-                  if (response == null) {
-                    var unusedPause =
-                        timer.after(
-                            Limits.BACKOFF_BASE_MILLIS, () -> sendUntilAcknowledged(call, result));
-                  } else if (indicatesLoss(response)) {
-                    markLost(MusterException.from(response, Outcome.NOT_DONE));
-                  } else {
-                    result.complete(response);
-                  }
-                });
+            .whenComplete((response, failure) -> {
+              if (response == null) {
+                var unusedPause =
+                    timer.after(
+                        Limits.BACKOFF_BASE_MILLIS, () -> sendUntilAcknowledged(call, result));
+              } else if (indicatesLoss(response)) {
+                markLost(MusterException.from(response, Outcome.NOT_DONE));
+              } else {
+                result.complete(response);
+              }
+            });
   }
 
   private CompletableFuture<ApiResponse> delete() {
@@ -463,14 +460,12 @@ final class DefaultSession implements Session {
     endOperations(cause);
     var unused =
         delete()
-            .whenComplete(
-                (response, failure) -> {
-                  if (response == null) {
-                    LOG.log(
-                        Level.WARNING, this + " could not be closed and will expire after its TTL");
-                  }
-                  closed.complete(null);
-                });
+            .whenComplete((response, failure) -> {
+              if (response == null) {
+                LOG.log(Level.WARNING, this + " could not be closed and will expire after its TTL");
+              }
+              closed.complete(null);
+            });
     return closed;
   }
 

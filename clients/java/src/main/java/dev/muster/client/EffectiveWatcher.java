@@ -111,11 +111,10 @@ final class EffectiveWatcher implements EffectiveWatch {
   void start() {
     var unusedStart = started.thenRun(this::runDeferred);
     if (listener instanceof FrameworkApplier framework) {
-      framework.onReread(
-          () -> {
-            hasReread.set(true);
-            poll.repeat();
-          });
+      framework.onReread(() -> {
+        hasReread.set(true);
+        poll.repeat();
+      });
     }
     ResourceSnapshot cached =
         cache.newestFirst().stream().findFirst().map(Version::raw).orElse(null);
@@ -425,17 +424,16 @@ final class EffectiveWatcher implements EffectiveWatch {
    */
   private void reportIfStartFails(Version version) {
     var unused =
-        started.whenComplete(
-            (done, failure) -> {
-              if (failure instanceof ConfigRejectedException) {
-                Verdict verdict = Verdict.failed(String.valueOf(failure.getMessage()));
-                for (Layer layer : version.config().layers()) {
-                  reports.report(
-                      this, version.raw().cluster(), layer.item(), layer.revision(), verdict);
-                }
-                reports.awaitSent();
-              }
-            });
+        started.whenComplete((done, failure) -> {
+          if (failure instanceof ConfigRejectedException) {
+            Verdict verdict = Verdict.failed(String.valueOf(failure.getMessage()));
+            for (Layer layer : version.config().layers()) {
+              reports.report(
+                  this, version.raw().cluster(), layer.item(), layer.revision(), verdict);
+            }
+            reports.awaitSent();
+          }
+        });
   }
 
   /** Runs a step now or, unless one with the same key replaces it, when the application starts. */

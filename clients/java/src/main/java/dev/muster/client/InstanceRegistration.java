@@ -165,9 +165,8 @@ final class InstanceRegistration implements Registration {
               .take(
                   Math.min(Turns.PATIENCE_MILLIS, leaseMillis / 15),
                   () -> mayReport ? reports.sendWith(call, sender) : sender.apply(call))
-              .whenComplete(
-                  (response, failure) ->
-                      onResponse(isRenewal ? sentHealth : null, response, failure));
+              .whenComplete((response, failure) ->
+                  onResponse(isRenewal ? sentHealth : null, response, failure));
     } catch (RuntimeException e) {
       retry(Futures.toMusterException(e));
     }
@@ -353,10 +352,9 @@ final class InstanceRegistration implements Registration {
       last = inFlight;
     }
     var unused =
-        last.whenComplete(
-            (response, failure) -> {
-              var unusedToo = deregister().whenComplete((done, error) -> closed.complete(null));
-            });
+        last.whenComplete((response, failure) -> {
+          var unusedToo = deregister().whenComplete((done, error) -> closed.complete(null));
+        });
     return closed;
   }
 
@@ -376,11 +374,10 @@ final class InstanceRegistration implements Registration {
       ownCluster = cluster;
     }
     return delete(ownCluster, ownRevision)
-        .thenCompose(
-            response ->
-                response.code().equals(MusterException.REVISION_CONFLICT)
-                    ? deleteIfStillOurs()
-                    : CompletableFuture.completedFuture(response))
+        .thenCompose(response ->
+            response.code().equals(MusterException.REVISION_CONFLICT)
+                ? deleteIfStillOurs()
+                : CompletableFuture.completedFuture(response))
         .whenComplete(this::logDeregistration);
   }
 
@@ -397,11 +394,10 @@ final class InstanceRegistration implements Registration {
   private CompletableFuture<ApiResponse> deleteIfStillOurs() {
     return calls
         .callWithRetries(Call.linearizableGet(path), closeTimeoutMillis)
-        .thenCompose(
-            response ->
-                response.status() == 200 && sessionIn(response).equals(session)
-                    ? delete(response.cluster(), response.etag())
-                    : CompletableFuture.completedFuture(response));
+        .thenCompose(response ->
+            response.status() == 200 && sessionIn(response).equals(session)
+                ? delete(response.cluster(), response.etag())
+                : CompletableFuture.completedFuture(response));
   }
 
   private void logDeregistration(@Nullable ApiResponse response, @Nullable Throwable failure) {

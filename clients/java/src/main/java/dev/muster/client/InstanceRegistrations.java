@@ -62,14 +62,13 @@ final class InstanceRegistrations {
     var unused =
         registration
             .firstResult()
-            .whenComplete(
-                (state, failure) -> {
-                  if (failure == null) {
-                    first.complete(state);
-                  } else {
-                    first.completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((state, failure) -> {
+              if (failure == null) {
+                first.complete(state);
+              } else {
+                first.completeExceptionally(failure);
+              }
+            });
     registration.start();
     try {
       if (Futures.join(first) == Registration.State.PENDING) {

@@ -1,9 +1,9 @@
 package dev.muster.client;
 
-import java.util.Collections;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;

@@ -160,11 +160,10 @@ public final class Muster implements AutoCloseable {
    */
   public Config get(String item) {
     return find(item)
-        .orElseThrow(
-            () ->
-                new MusterException(
-                    MusterException.UNKNOWN_ITEM,
-                    "item '" + item + "' does not exist in namespace '" + namespace() + "'"));
+        .orElseThrow(() ->
+            new MusterException(
+                MusterException.UNKNOWN_ITEM,
+                "item '" + item + "' does not exist in namespace '" + namespace() + "'"));
   }
 
   /** Reads an item, or returns empty if it does not exist. */

@@ -100,14 +100,13 @@ final class Polls {
   /** Sends parts that do not wait, and completes them. */
   private CompletableFuture<?> read(List<Part> parts) {
     return exchange(parts)
-        .whenComplete(
-            (shares, failure) -> {
-              if (shares == null) {
-                parts.forEach(part -> part.response.completeExceptionally(failure));
-              } else {
-                shares.forEach(Share::deliver);
-              }
-            });
+        .whenComplete((shares, failure) -> {
+          if (shares == null) {
+            parts.forEach(part -> part.response.completeExceptionally(failure));
+          } else {
+            shares.forEach(Share::deliver);
+          }
+        });
   }
 
   /** Sends one request for the parts. A part whose share has no response is sent again alone. */

@@ -106,19 +106,18 @@ public final class QueueItem implements AutoCloseable {
         .releases()
         .releaseWith(
             held.claim(), held.tokensByKey(), held.claim().acknowledge(session.id(), held.token()))
-        .handle(
-            (response, sessionEnded) -> {
-              if (response == null) {
-                throw Futures.toMusterException(sessionEnded)
-                    .withUnknownOutcome("the item was either acknowledged or will be redelivered");
-              }
-              // A stale token means that an earlier attempt succeeded and its response was lost,
-              // because no other consumer can get the item while the session is alive.
-              if (!response.isSuccess() && !response.code().equals(MusterException.STALE_TOKEN)) {
-                throw MusterException.from(response, Outcome.NOT_DONE);
-              }
-              return response;
-            });
+        .handle((response, sessionEnded) -> {
+          if (response == null) {
+            throw Futures.toMusterException(sessionEnded)
+                .withUnknownOutcome("the item was either acknowledged or will be redelivered");
+          }
+          // A stale token means that an earlier attempt succeeded and its response was lost,
+          // because no other consumer can get the item while the session is alive.
+          if (!response.isSuccess() && !response.code().equals(MusterException.STALE_TOKEN)) {
+            throw MusterException.from(response, Outcome.NOT_DONE);
+          }
+          return response;
+        });
   }
 
   /**

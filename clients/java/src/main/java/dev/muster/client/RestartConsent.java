@@ -102,14 +102,13 @@ final class RestartConsent {
     var unused =
         CompletableFuture.supplyAsync(handler::isReady, executor)
             .exceptionally(failure -> false)
-            .thenAccept(
-                isReady -> {
-                  unreadySinceMillis =
-                      isReady
-                          ? OptionalLong.empty()
-                          : OptionalLong.of(unreadySinceMillis.orElse(timer.nowMillis()));
-                  schedule(READINESS_MILLIS, this::checkReadiness);
-                });
+            .thenAccept(isReady -> {
+              unreadySinceMillis =
+                  isReady
+                      ? OptionalLong.empty()
+                      : OptionalLong.of(unreadySinceMillis.orElse(timer.nowMillis()));
+              schedule(READINESS_MILLIS, this::checkReadiness);
+            });
   }
 
   private void step() {
@@ -126,17 +125,16 @@ final class RestartConsent {
     var unused =
         server
             .send(body)
-            .whenComplete(
-                (restart, failure) -> {
-                  if (isClosed) {
-                    return;
-                  }
-                  if (failure == null) {
-                    onAnswer(restart, isExiting);
-                  } else {
-                    onFailure(Futures.toMusterException(failure));
-                  }
-                });
+            .whenComplete((restart, failure) -> {
+              if (isClosed) {
+                return;
+              }
+              if (failure == null) {
+                onAnswer(restart, isExiting);
+              } else {
+                onFailure(Futures.toMusterException(failure));
+              }
+            });
   }
 
   private boolean isPollDue(long nowMillis) {
@@ -191,11 +189,10 @@ final class RestartConsent {
     handled =
         handled
             .thenRunAsync(method, executor)
-            .exceptionally(
-                failure -> {
-                  LOG.log(Level.WARNING, "The restart handler failed", failure);
-                  return null;
-                });
+            .exceptionally(failure -> {
+              LOG.log(Level.WARNING, "The restart handler failed", failure);
+              return null;
+            });
   }
 
   private void schedule(long delayMillis, Runnable task) {

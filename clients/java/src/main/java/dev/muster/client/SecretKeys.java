@@ -26,12 +26,11 @@ final class SecretKeys {
   void addFrom(EffectiveConfig config) {
     config
         .properties()
-        .forEach(
-            (key, property) -> {
-              if (property.layer().isSecret()) {
-                keys.add(canonical(key));
-              }
-            });
+        .forEach((key, property) -> {
+          if (property.layer().isSecret()) {
+            keys.add(canonical(key));
+          }
+        });
   }
 
   Verdict removeFrom(Verdict verdict) {
@@ -64,11 +63,10 @@ final class SecretKeys {
   /** Replaces the secret keys in the reason for a rejection. */
   String redact(String reason) {
     return WORD.matcher(reason)
-        .replaceAll(
-            word ->
-                contains(word.group())
-                    ? "(a key in a secret item)"
-                    : Matcher.quoteReplacement(word.group()));
+        .replaceAll(word ->
+            contains(word.group())
+                ? "(a key in a secret item)"
+                : Matcher.quoteReplacement(word.group()));
   }
 
   private boolean contains(String key) {

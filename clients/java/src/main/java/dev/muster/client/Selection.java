@@ -93,9 +93,8 @@ public final class Selection {
   /** Returns the query string. It is never empty, so callers can append {@code &}. */
   String query() {
     StringBuilder query = new StringBuilder();
-    parameters.forEach(
-        (name, value) ->
-            query.append(name).append('=').append(ApiPaths.encode(value, "")).append('&'));
+    parameters.forEach((name, value) ->
+        query.append(name).append('=').append(ApiPaths.encode(value, "")).append('&'));
     return query.append("limit=").append(Limits.INSTANCE_PAGE_SIZE).toString();
   }
 

@@ -123,13 +123,11 @@ final class SessionHoldings {
         return false;
       }
     }
-    granted.forEach(
-        (key, token) -> {
-          Holding held = holdings.get(key);
-          holdings.put(
-              key,
-              held != null && held.token() == token ? held.plus(1) : new Holding(token, claim, 1));
-        });
+    granted.forEach((key, token) -> {
+      Holding held = holdings.get(key);
+      holdings.put(
+          key, held != null && held.token() == token ? held.plus(1) : new Holding(token, claim, 1));
+    });
     return true;
   }
 
@@ -158,21 +156,20 @@ final class SessionHoldings {
    */
   synchronized Map<String, Long> release(Map<String, Long> held) {
     Map<String, Long> freed = new HashMap<>();
-    held.forEach(
-        (key, token) -> {
-          Holding holding = holdings.get(key);
-          if (holding == null || holding.token() != token) {
-            return;
-          }
-          if (holding.holdCount() > 1) {
-            holdings.put(key, holding.plus(-1));
-            return;
-          }
-          holdings.remove(key);
-          releasedTokens.merge(key, token, Math::max);
-          pendingReleases.merge(key, 1, Integer::sum);
-          freed.put(key, token);
-        });
+    held.forEach((key, token) -> {
+      Holding holding = holdings.get(key);
+      if (holding == null || holding.token() != token) {
+        return;
+      }
+      if (holding.holdCount() > 1) {
+        holdings.put(key, holding.plus(-1));
+        return;
+      }
+      holdings.remove(key);
+      releasedTokens.merge(key, token, Math::max);
+      pendingReleases.merge(key, 1, Integer::sum);
+      freed.put(key, token);
+    });
     return freed;
   }
 
@@ -186,11 +183,10 @@ final class SessionHoldings {
 
   /** Drops tokens that the servers reported as stale. */
   synchronized void markLost(Map<String, Long> held) {
-    held.forEach(
-        (key, token) -> {
-          if (isHeld(key, token)) {
-            holdings.remove(key);
-          }
-        });
+    held.forEach((key, token) -> {
+      if (isHeld(key, token)) {
+        holdings.remove(key);
+      }
+    });
   }
 }

@@ -41,11 +41,10 @@ final class SessionReleases {
   private CompletableFuture<@Nullable Void> release(Claim claim, List<String> keys, long token) {
     List<String> names = keys.stream().map(Claim::name).sorted().toList();
     return releaseAll(claim, names, token)
-        .handle(
-            (done, sessionEnded) -> {
-              session.holdings().onReleased(keys);
-              return null;
-            });
+        .handle((done, sessionEnded) -> {
+          session.holdings().onReleased(keys);
+          return null;
+        });
   }
 
   /**
@@ -56,14 +55,11 @@ final class SessionReleases {
       Claim claim, List<String> names, long token) {
     return session
         .sendUntilAcknowledged(claim.release(names, session.id(), token))
-        .thenCompose(
-            response ->
-                response.isSuccess() || names.size() == 1
-                    ? CompletableFuture.completedFuture(null)
-                    : all(
-                        names.stream()
-                            .map(name -> releaseAll(claim, List.of(name), token))
-                            .toList()));
+        .thenCompose(response ->
+            response.isSuccess() || names.size() == 1
+                ? CompletableFuture.completedFuture(null)
+                : all(
+                    names.stream().map(name -> releaseAll(claim, List.of(name), token)).toList()));
   }
 
   private static CompletableFuture<@Nullable Void> all(List<? extends CompletableFuture<?>> each) {
@@ -89,11 +85,10 @@ final class SessionReleases {
     Set<String> keys = holdings.release(tokens).keySet();
     return session
         .sendUntilAcknowledged(call)
-        .whenComplete(
-            (done, sessionEnded) -> {
-              holdings.onReleased(keys);
-              unblock.run();
-            });
+        .whenComplete((done, sessionEnded) -> {
+          holdings.onReleased(keys);
+          unblock.run();
+        });
   }
 
   /**

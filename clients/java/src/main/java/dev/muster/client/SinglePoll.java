@@ -62,14 +62,13 @@ final class SinglePoll {
       }
     }
     var unused =
-        poll.whenComplete(
-            (response, failure) -> {
-              if (response != null && calls.cluster().invalidates(call, response)) {
-                poll();
-              } else {
-                onResponse(cursor, response, failure);
-              }
-            });
+        poll.whenComplete((response, failure) -> {
+          if (response != null && calls.cluster().invalidates(call, response)) {
+            poll();
+          } else {
+            onResponse(cursor, response, failure);
+          }
+        });
   }
 
   private Call toCall(WatchedResource.Cursor cursor) {
@@ -99,11 +98,10 @@ final class SinglePoll {
               .reader()
               .read(response, () -> Long.MAX_VALUE)
               .thenAccept(snapshot -> onSnapshot(cursor, response, snapshot, true))
-              .exceptionally(
-                  error -> {
-                    onResponse(cursor, null, error);
-                    return null;
-                  });
+              .exceptionally(error -> {
+                onResponse(cursor, null, error);
+                return null;
+              });
     } else if (response.status() == 304) {
       CallExecutor.requireNotOlder(response.revision(), cursor.asOf());
       boolean hasChanges = watched.confirmUnchanged(cursor.etag(), response.etag(), response);

@@ -201,11 +201,10 @@ public final class SourceCounter {
 
     Map<String, SourceSnapshot.Total> totals() {
       Map<String, SourceSnapshot.Total> totals = new TreeMap<>();
-      rows.forEach(
-          (name, row) -> {
-            long failed = row.failed.sum();
-            totals.put(name, new SourceSnapshot.Total(failed, failed + row.succeeded.sum()));
-          });
+      rows.forEach((name, row) -> {
+        long failed = row.failed.sum();
+        totals.put(name, new SourceSnapshot.Total(failed, failed + row.succeeded.sum()));
+      });
       return totals;
     }
   }

@@ -53,16 +53,15 @@ record SourceSnapshot(
       header.add(
           entry("log:" + name, snapshots, at -> at.loggers.getOrDefault(name, Total.NONE).failed));
     }
-    now.clients.forEach(
-        (name, total) -> {
-          if (total.all > 0) {
-            header.add(
-                entry(
-                    "call:" + name,
-                    snapshots,
-                    at -> at.clients.getOrDefault(name, Total.NONE).fraction()));
-          }
-        });
+    now.clients.forEach((name, total) -> {
+      if (total.all > 0) {
+        header.add(
+            entry(
+                "call:" + name,
+                snapshots,
+                at -> at.clients.getOrDefault(name, Total.NONE).fraction()));
+      }
+    });
     offEntries(snapshots.stream().map(at -> Objects.requireNonNullElse(at.levels, first)).toList())
         .forEach(header::add);
     return header.toString();

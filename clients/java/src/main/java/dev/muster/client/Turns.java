@@ -74,11 +74,10 @@ final class Turns {
       sent = CompletableFuture.failedFuture(e);
     }
     var unused =
-        sent.whenComplete(
-            (value, failure) -> {
-              onEnd();
-              Futures.complete(result, value, failure);
-            });
+        sent.whenComplete((value, failure) -> {
+          onEnd();
+          Futures.complete(result, value, failure);
+        });
   }
 
   /** Loops instead of recursing, because a long queue of requests may all fail at once. */

@@ -369,10 +369,9 @@ final class WatchedResource {
     }
     CompletableFuture<?>[] all =
         current.stream()
-            .map(
-                mailbox ->
-                    CompletableFuture.runAsync(mailbox::signal, executor)
-                        .thenCompose(signalled -> mailbox.whenIdle()))
+            .map(mailbox ->
+                CompletableFuture.runAsync(mailbox::signal, executor)
+                    .thenCompose(signalled -> mailbox.whenIdle()))
             .toArray(CompletableFuture<?>[]::new);
     return CompletableFuture.allOf(all);
   }

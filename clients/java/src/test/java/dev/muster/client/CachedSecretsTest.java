@@ -52,8 +52,9 @@ class CachedSecretsTest extends ClientFixture {
 
   private static String configuration(long revision, boolean isSecret, String password) {
     return """
-        {"layers":[{"item":"db.yaml","revision":%d,"secret":%b}],"ignored":[],\
-        "properties":[{"key":"password","value":"%s","item":"db.yaml"}]}"""
+    {"layers":[{"item":"db.yaml","revision":%d,"secret":%b}],"ignored":[],\
+    "properties":[{"key":"password","value":"%s","item":"db.yaml"}]}\
+    """
         .formatted(revision, isSecret, password);
   }
 

@@ -163,13 +163,12 @@ class ClusterChangeIT {
   void followsAClusterWithEqualRevisionsAndOtherContent() throws Exception {
     inEast.createNamespace();
     inWest.createNamespace();
-    atEqualRevisions(
-        () -> {
-          // The first writes keep the others from being unchanged in a second attempt.
-          inEast.put(ITEM, "v=").put("other", "").put(ITEM, "v=east").put("other", "east");
-          inWest.put(ITEM, "v=").put("other", "").put(ITEM, "v=west").put("other", "west");
-          return direct(east).get(ITEM).revision() == direct(west).get(ITEM).revision();
-        });
+    atEqualRevisions(() -> {
+      // The first writes keep the others from being unchanged in a second attempt.
+      inEast.put(ITEM, "v=").put("other", "").put(ITEM, "v=east").put("other", "east");
+      inWest.put(ITEM, "v=").put("other", "").put(ITEM, "v=west").put("other", "west");
+      return direct(east).get(ITEM).revision() == direct(west).get(ITEM).revision();
+    });
     direct(east).register("stock", Instance.of("east-1", "10.0.0.1", 80));
     direct(west).register("stock", Instance.of("west-1", "10.0.0.2", 80));
     Application application = new Application();
@@ -238,14 +237,12 @@ class ClusterChangeIT {
     List<MusterException> losses = new CopyOnWriteArrayList<>();
     session.onLost(losses::add);
     List<Held> attempts = new ArrayList<>();
-    atEqualRevisions(
-        () -> {
-          String name = "orders-" + attempts.size();
-          Held own = session.lock(name).acquire(Duration.ofSeconds(30)).orElseThrow();
-          attempts.add(0, own);
-          return own.token()
-              == rival.lock(name).acquire(Duration.ofSeconds(30)).orElseThrow().token();
-        });
+    atEqualRevisions(() -> {
+      String name = "orders-" + attempts.size();
+      Held own = session.lock(name).acquire(Duration.ofSeconds(30)).orElseThrow();
+      attempts.add(0, own);
+      return own.token() == rival.lock(name).acquire(Duration.ofSeconds(30)).orElseThrow().token();
+    });
     Held held = attempts.get(0);
 
     address.switchTo(west.uri());

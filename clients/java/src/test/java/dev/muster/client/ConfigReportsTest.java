@@ -84,7 +84,8 @@ class ConfigReportsTest {
       assertEquals(
           """
           {"reports":[{"name":"a","revision":7},\
-          {"name":"b","revision":7,"failed":"java.lang.IllegalStateException: no pool"}]}""",
+          {"name":"b","revision":7,"failed":"java.lang.IllegalStateException: no pool"}]}\
+          """,
           server.requests().stream().filter(isReports).findAny().orElseThrow().body());
     }
   }

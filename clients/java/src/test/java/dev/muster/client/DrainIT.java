@@ -89,9 +89,8 @@ class DrainIT {
             ((List<?>) operator.get("/services/web/subscribers").get("subscribers"))
                 .stream()
                     .map(each -> (Map<?, ?>) each)
-                    .anyMatch(
-                        each ->
-                            each.containsKey("confirmed") && each.get("connected").equals(true)));
+                    .anyMatch(each ->
+                        each.containsKey("confirmed") && each.get("connected").equals(true)));
 
     watcher.close();
     assertFalse(provider.drain("web", "a", Duration.ZERO), "the reader may still call");
@@ -209,11 +208,10 @@ class DrainIT {
             exchange.close();
           });
       server.start();
-      toClose.add(
-          () -> {
-            server.stop(0);
-            threads.shutdownNow();
-          });
+      toClose.add(() -> {
+        server.stop(0);
+        threads.shutdownNow();
+      });
     }
 
     int port() {

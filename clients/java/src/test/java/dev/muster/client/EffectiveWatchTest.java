@@ -39,7 +39,8 @@ class EffectiveWatchTest extends ClientFixture {
     String json =
         """
         {"layers":[{"item":"a.yaml","revision":%d}],"ignored":[],
-         "properties":[{"key":"retries","value":"%s","item":"a.yaml"}]}""";
+         "properties":[{"key":"retries","value":"%s","item":"a.yaml"}]}\
+        """;
     return FakeServer.json(200, clusterRevision, json.formatted(itemRevision, retries))
         .with("ETag", "\"v" + itemRevision + "\"");
   }
@@ -143,7 +144,8 @@ class EffectiveWatchTest extends ClientFixture {
     String both =
         """
         {"layers":[{"item":"a.yaml","revision":7},{"item":"b.yaml","revision":8}],"ignored":[],
-         "properties":[{"key":"retries","value":"3","item":"b.yaml"}]}""";
+         "properties":[{"key":"retries","value":"3","item":"b.yaml"}]}\
+        """;
     respond(null, FakeServer.json(200, 8, both).with("ETag", "\"v8\""));
     Response recorded = FakeServer.json(200, 1, "{}");
     Await.until(
@@ -368,7 +370,8 @@ class EffectiveWatchTest extends ClientFixture {
     String json =
         """
         {"layers":[{"item":"a.yaml","revision":%d,"secret":true}],"ignored":[],
-         "properties":[{"key":"%s","value":"","item":"a.yaml"}]}""";
+         "properties":[{"key":"%s","value":"","item":"a.yaml"}]}\
+        """;
     respond(expectedEtag, FakeServer.json(200, revision, json.formatted(revision, key)));
   }
 

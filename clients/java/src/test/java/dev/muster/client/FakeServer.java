@@ -64,12 +64,11 @@ final class FakeServer implements AutoCloseable {
       List<String> changed = new ArrayList<>();
       request
           .items()
-          .forEach(
-              (name, revision) -> {
-                if (status != 304 && revision != Long.parseLong(tag)) {
-                  changed.add(status == 404 ? deletedItem(name) : changed(name, tag, type(), body));
-                }
-              });
+          .forEach((name, revision) -> {
+            if (status != 304 && revision != Long.parseLong(tag)) {
+              changed.add(status == 404 ? deletedItem(name) : changed(name, tag, type(), body));
+            }
+          });
       return batch(Long.parseLong(headers.get("Muster-Revision")), false, changed);
     }
 

@@ -185,14 +185,13 @@ class LockTest extends SessionFixture {
   void leavesTheQueueWhenItsThreadIsInterrupted() throws Exception {
     AtomicReference<MusterException> failure = new AtomicReference<>();
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                session.lock("orders").acquire(Duration.ofSeconds(30));
-              } catch (MusterException e) {
-                failure.set(e);
-              }
-            });
+        new Thread(() -> {
+          try {
+            session.lock("orders").acquire(Duration.ofSeconds(30));
+          } catch (MusterException e) {
+            failure.set(e);
+          }
+        });
     thread.start();
     awaitRequests("PUT", "claims", 1);
     thread.interrupt();

@@ -87,11 +87,9 @@ class LocksIT extends TwoClientFixture {
     awaitWaiters("locks/orders", 0);
 
     Thread thread =
-        new Thread(
-            () ->
-                assertThrows(
-                    MusterException.class,
-                    () -> theirs.lock("orders").acquire(Duration.ofMinutes(1))));
+        new Thread(() ->
+            assertThrows(
+                MusterException.class, () -> theirs.lock("orders").acquire(Duration.ofMinutes(1))));
     thread.start();
     awaitWaiters("locks/orders", 1);
     thread.interrupt();

@@ -69,10 +69,9 @@ public record Operator(URI uri, String namespace) {
           return ((List<?>) page.get("reports"))
               .stream()
                   .map(report -> (Map<?, ?>) report)
-                  .anyMatch(
-                      report ->
-                          report.get("revision").equals(page.get("current"))
-                              && report.get("result").equals(result));
+                  .anyMatch(report ->
+                      report.get("revision").equals(page.get("current"))
+                          && report.get("result").equals(result));
         });
   }
 

@@ -281,11 +281,10 @@ class OutageTest {
         "a",
         config -> {
           Thread another =
-              new Thread(
-                  () -> {
-                    client.listen("a", same -> {}).close();
-                    listened.countDown();
-                  });
+              new Thread(() -> {
+                client.listen("a", same -> {}).close();
+                listened.countDown();
+              });
           another.start();
           try {
             events.add(listened.await(30, TimeUnit.SECONDS) ? "free" : "locked");

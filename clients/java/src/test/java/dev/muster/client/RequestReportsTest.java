@@ -146,10 +146,9 @@ class RequestReportsTest extends ClientFixture {
     client
         .requestCounter()
         .sources()
-        .start(
-            () -> {
-              throw new NoSuchMethodError("another version");
-            });
+        .start(() -> {
+          throw new NoSuchMethodError("another version");
+        });
     apply(2);
     assertEquals(2, snapshots(respond(2)).size());
   }

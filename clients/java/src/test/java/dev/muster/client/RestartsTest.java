@@ -146,7 +146,8 @@ class RestartsTest extends ClientFixture {
     assertEquals("DOWN: Z?rich?", consent.header("Muster-Check-Output"));
     assertEquals(
         """
-        {"run":"RUN","single":true,"ready":false,"holdsLocks":false,"startedWithCanary":true,"losesKeys":true,"exiting":false}""",
+        {"run":"RUN","single":true,"ready":false,"holdsLocks":false,"startedWithCanary":true,"losesKeys":true,"exiting":false}\
+        """,
         consent.body().replaceFirst("\"[0-9a-f]{1,16}\"", "\"RUN\""));
   }
 

@@ -36,11 +36,8 @@ class SourceCounterTest {
 
   @Test
   void generatedNamesShareOneBucket() {
-    counter.start(
-        () ->
-            IntStream.range(0, 100)
-                .boxed()
-                .collect(Collectors.toMap(i -> "quiet" + i, i -> false)));
+    counter.start(() ->
+        IntStream.range(0, 100).boxed().collect(Collectors.toMap(i -> "quiet" + i, i -> false)));
     for (int i = 0; i < 10_000; i++) {
       counter.errorLogged("tenant " + i);
       counter.startCall("tenant" + i).fail();
@@ -72,12 +69,11 @@ class SourceCounterTest {
   @Test
   void aSlowRefreshIsRare() {
     AtomicInteger refreshes = new AtomicInteger();
-    counter.start(
-        () -> {
-          refreshes.incrementAndGet();
-          clockMillis.addAndGet(200);
-          return Map.of();
-        });
+    counter.start(() -> {
+      refreshes.incrementAndGet();
+      clockMillis.addAndGet(200);
+      return Map.of();
+    });
     refreshes.set(0);
     for (int heartbeat = 0; heartbeat < 12; heartbeat++) {
       counter.refreshLoggingIfDue();

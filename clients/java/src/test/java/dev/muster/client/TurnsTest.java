@@ -52,10 +52,9 @@ class TurnsTest {
     take("first", 1_000);
     var failing =
         IntStream.range(0, 5_000)
-            .mapToObj(
-                i ->
-                    turns.take(
-                        1_000, () -> CompletableFuture.failedFuture(new IllegalStateException())))
+            .mapToObj(i ->
+                turns.take(
+                    1_000, () -> CompletableFuture.failedFuture(new IllegalStateException())))
             .toList();
     started.get("first").complete("done");
     assertTrue(failing.stream().allMatch(CompletableFuture::isCompletedExceptionally));

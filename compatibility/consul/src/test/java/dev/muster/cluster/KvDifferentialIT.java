@@ -199,15 +199,14 @@ class KvDifferentialIT {
         return anonymize(json.toString());
       }
       Map<String, Object> fields = new TreeMap<>();
-      json.forEachEntry(
-          (name, value) ->
-              fields.put(
-                  name,
-                  switch (name) {
-                    case "ID" -> position(ids, value.asText());
-                    case "CreateIndex", "ModifyIndex" -> position(indexes, value.asLong());
-                    default -> normalize(value);
-                  }));
+      json.forEachEntry((name, value) ->
+          fields.put(
+              name,
+              switch (name) {
+                case "ID" -> position(ids, value.asText());
+                case "CreateIndex", "ModifyIndex" -> position(indexes, value.asLong());
+                default -> normalize(value);
+              }));
       fields.keySet().removeAll(IGNORED);
       return fields;
     }

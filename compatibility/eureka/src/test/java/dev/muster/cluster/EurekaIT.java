@@ -113,9 +113,8 @@ class EurekaIT {
       var addresses =
           Uni.createFrom()
               .deferred(() -> discovery.fetchNewServiceInstances(List.of()))
-              .map(
-                  found ->
-                      found.stream().map(each -> each.getHost() + ":" + each.getPort()).toList())
+              .map(found ->
+                  found.stream().map(each -> each.getHost() + ":" + each.getPort()).toList())
               .await();
       assertEquals(List.of(), addresses.atMost(TIMEOUT));
       registrar
@@ -140,11 +139,11 @@ class EurekaIT {
         Files.writeString(
             data.resolve("prometheus.yml"),
             """
-        scrape_configs:
-          - job_name: eureka
-            eureka_sd_configs: [{server: "%s", %s}]
-            relabel_configs: [{action: drop, source_labels: [job]}]
-        """
+            scrape_configs:
+              - job_name: eureka
+                eureka_sd_configs: [{server: "%s", %s}]
+                relabel_configs: [{action: drop, source_labels: [job]}]
+            """
                 .formatted(
                     node.resolve("/eureka"), String.join("", Tuning.of("refresh_interval: 1s"))));
     Process prometheus =
@@ -168,15 +167,14 @@ class EurekaIT {
                       .readTree(HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body())
                       .findValues("discoveredLabels")
                       .stream()
-                      .map(
-                          labels ->
-                              Stream.of(
-                                      "__address__",
-                                      "__meta_eureka_app_name",
-                                      "__meta_eureka_app_instance_status",
-                                      "__meta_eureka_app_instance_metadata_team")
-                                  .map(name -> labels.path(name).asText())
-                                  .toList())
+                      .map(labels ->
+                          Stream.of(
+                                  "__address__",
+                                  "__meta_eureka_app_name",
+                                  "__meta_eureka_app_instance_status",
+                                  "__meta_eureka_app_instance_metadata_team")
+                              .map(name -> labels.path(name).asText())
+                              .toList())
                       .anyMatch(List.of("127.0.0.1:8080", "PAY", "UP", "shop")::equals));
     } finally {
       prometheus.destroyForcibly().waitFor();

@@ -272,21 +272,20 @@ class KubernetesRolloutIT {
    */
   private void observe(EurekaClient client) {
     AtomicLong lastFetchMillis = new AtomicLong(nowMillis());
-    client.registerEventListener(
-        event -> {
-          // While the application shuts down, its proxy would create a new client with an empty
-          // cache.
-          if (event instanceof CacheRefreshedEvent && !isDone) {
-            long since = lastFetchMillis.getAndSet(nowMillis());
-            for (String service : SERVICES) {
-              var instances = client.getInstancesByVipAddress(service, false);
-              note(
-                  "Eureka client " + service,
-                  instances.stream().map(InstanceInfo::getIPAddr).toList(),
-                  since);
-            }
-          }
-        });
+    client.registerEventListener(event -> {
+      // While the application shuts down, its proxy would create a new client with an empty
+      // cache.
+      if (event instanceof CacheRefreshedEvent && !isDone) {
+        long since = lastFetchMillis.getAndSet(nowMillis());
+        for (String service : SERVICES) {
+          var instances = client.getInstancesByVipAddress(service, false);
+          note(
+              "Eureka client " + service,
+              instances.stream().map(InstanceInfo::getIPAddr).toList(),
+              since);
+        }
+      }
+    });
   }
 
   private void readEveryNode() throws Exception {

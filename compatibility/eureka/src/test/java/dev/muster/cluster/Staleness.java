@@ -36,14 +36,13 @@ final class Staleness {
    */
   synchronized Map<String, Long> worstMillis(boolean subtractsStalls) {
     Map<String, Long> worst = new TreeMap<>();
-    lastSightings.forEach(
-        (sighting, last) -> {
-          Long first = terminations.get(sighting.address);
-          if (first != null) {
-            long millis = last - first - (subtractsStalls ? stalledMillis(first, last) : 0);
-            worst.merge(sighting.reader, Math.max(0, millis), Math::max);
-          }
-        });
+    lastSightings.forEach((sighting, last) -> {
+      Long first = terminations.get(sighting.address);
+      if (first != null) {
+        long millis = last - first - (subtractsStalls ? stalledMillis(first, last) : 0);
+        worst.merge(sighting.reader, Math.max(0, millis), Math::max);
+      }
+    });
     return worst;
   }
 

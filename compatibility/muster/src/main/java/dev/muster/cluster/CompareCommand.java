@@ -36,14 +36,13 @@ record CompareCommand(int exit, JsonNode report) {
     return report
         .path("differences")
         .valueStream()
-        .map(
-            each ->
-                "%s %s: %s, %s"
-                    .formatted(
-                        each.path("subject").asText(),
-                        each.path("key").asText("-"),
-                        each.path("old").asText("-"),
-                        each.path("muster").asText("-")))
+        .map(each ->
+            "%s %s: %s, %s"
+                .formatted(
+                    each.path("subject").asText(),
+                    each.path("key").asText("-"),
+                    each.path("old").asText("-"),
+                    each.path("muster").asText("-")))
         .toList();
   }
 }

@@ -131,14 +131,13 @@ class Nacos3IT {
     assertEquals(
         List.of("cart 1/2 true"),
         get(list + "&ignoreEmptyService=true", pageOfViews).getPageItems().stream()
-            .map(
-                view ->
-                    "%s %d/%d %s"
-                        .formatted(
-                            view.getName(),
-                            view.getHealthyInstanceCount(),
-                            view.getIpCount(),
-                            view.getTriggerFlag()))
+            .map(view ->
+                "%s %d/%d %s"
+                    .formatted(
+                        view.getName(),
+                        view.getHealthyInstanceCount(),
+                        view.getIpCount(),
+                        view.getTriggerFlag()))
             .toList());
     var details =
         get(

@@ -120,12 +120,11 @@ class GitRepositoriesIT {
     Map<String, Object> settings = new HashMap<>(Map.of("spring.profiles.active", "composite"));
     String composite = "spring.cloud.config.server.composite";
     Map.of("[0].", "shop", "[0].repos.pay.", "pay", "[1].", "company")
-        .forEach(
-            (place, name) -> {
-              settings.put(composite + place + "uri", daemon.url(name));
-              settings.put(composite + place + "basedir", root.resolve(name + "-clone").toString());
-              settings.put(composite + place + "search-paths", "{application}");
-            });
+        .forEach((place, name) -> {
+          settings.put(composite + place + "uri", daemon.url(name));
+          settings.put(composite + place + "basedir", root.resolve(name + "-clone").toString());
+          settings.put(composite + place + "search-paths", "{application}");
+        });
     settings.put(composite + "[0].type", "git");
     settings.put(composite + "[1].type", "git");
     settings.put(composite + "[0].repos.pay.pattern", String.join(",", PATTERNS));

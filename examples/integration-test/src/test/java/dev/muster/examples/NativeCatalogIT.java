@@ -132,11 +132,10 @@ class NativeCatalogIT {
     String key = "quarkus.http.root-path";
     String published = SecuredShop.example("tutorial/new-price.yml");
     shop.put(ITEM, key + ": /api\n" + published);
-    eventually(
-        () ->
-            assertEquals(
-                List.of(List.of(key), List.of(key)),
-                shop.get("reports/catalog.yml").getList("reports.buildKeys")));
+    eventually(() ->
+        assertEquals(
+            List.of(List.of(key), List.of(key)),
+            shop.get("reports/catalog.yml").getList("reports.buildKeys")));
     shop.put(ITEM, published);
     awaitCurrent();
   }
@@ -185,15 +184,14 @@ class NativeCatalogIT {
   }
 
   private void awaitCurrent() {
-    eventually(
-        () -> {
-          JsonPath application = shop.get("applications/catalog");
-          assertEquals(List.of("one", "two"), application.getList("processes.instance.sort()"));
-          assertThat(application.getList("processes.status"), everyItem(equalTo("current")));
-          assertEquals(
-              List.of("passing", "passing"),
-              shop.get("services/catalog/instances").getList("instances.health"));
-        });
+    eventually(() -> {
+      JsonPath application = shop.get("applications/catalog");
+      assertEquals(List.of("one", "two"), application.getList("processes.instance.sort()"));
+      assertThat(application.getList("processes.status"), everyItem(equalTo("current")));
+      assertEquals(
+          List.of("passing", "passing"),
+          shop.get("services/catalog/instances").getList("instances.health"));
+    });
   }
 
   /** Waits for an assertion. Meanwhile, it acts as the processes' supervisor and their callers. */
@@ -203,13 +201,12 @@ class NativeCatalogIT {
         .pollInterval(Duration.ofMillis(200))
         .atMost(Duration.ofMinutes(4))
         .ignoreExceptionsInstanceOf(IOException.class)
-        .untilAsserted(
-            () -> {
-              for (Catalog catalog : catalogs) {
-                catalog.superviseAndCall();
-              }
-              assertion.run();
-            });
+        .untilAsserted(() -> {
+          for (Catalog catalog : catalogs) {
+            catalog.superviseAndCall();
+          }
+          assertion.run();
+        });
   }
 
   /** A process, with a port, an instance ID and a cache that outlast its restarts. */

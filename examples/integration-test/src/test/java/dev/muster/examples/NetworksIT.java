@@ -181,12 +181,11 @@ class NetworksIT {
           expected.warnings.stream(),
           Files.readString(log).lines().filter(line -> line.matches(".*WARN.*Registering.*")));
 
-      eventually(
-          () ->
-              assertLinesMatch(
-                  List.of("(" + name + "@)?" + Host.NAME + "-.+"),
-                  api("namespaces/" + namespace + "/applications/" + name)
-                      .getList("processes.client", String.class)));
+      eventually(() ->
+          assertLinesMatch(
+              List.of("(" + name + "@)?" + Host.NAME + "-.+"),
+              api("namespaces/" + namespace + "/applications/" + name)
+                  .getList("processes.client", String.class)));
 
       String address =
           expected.address.contains(":") ? "[" + expected.address + "]" : expected.address;

@@ -42,7 +42,8 @@ final class SecuredShop {
     node.putAsAdmin(
         "access/roles/shop",
         """
-        {"grants": [{"verbs": ["read", "reveal", "register"], "on": "/namespaces/shop"}]}""");
+        {"grants": [{"verbs": ["read", "reveal", "register"], "on": "/namespaces/shop"}]}\
+        """);
     adminToken = Files.readString(directory.resolve("data/admin-token")).strip();
     token =
         send(

@@ -118,14 +118,13 @@ class ShopIT {
   @Test
   void eachKindOfClientIsOneProcessWithItsInstance() {
     for (String application : List.of("cart", "storefront", "kiosk")) {
-      eventually(
-          () ->
-              shop.muster()
-                  .get("/applications/" + application)
-                  .then()
-                  .body("processes.instance", equalTo(List.of(application + "-1")))
-                  .body("processes[0].profiles", equalTo(List.of("prod")))
-                  .body("status", equalTo("current")));
+      eventually(() ->
+          shop.muster()
+              .get("/applications/" + application)
+              .then()
+              .body("processes.instance", equalTo(List.of(application + "-1")))
+              .body("processes[0].profiles", equalTo(List.of("prod")))
+              .body("status", equalTo("current")));
     }
   }
 
@@ -144,10 +143,9 @@ class ShopIT {
   void appliesALiveChangeAndFiresAnEvent() {
     put("/configs/cart-prod.yml", "cart.max-quantity: 20");
     eventually(() -> orderTea(20).statusCode(200));
-    eventually(
-        () ->
-            assertThat(
-                shop.log("cart-1"), containsString("Cart settings changed: [cart.max-quantity]")));
+    eventually(() ->
+        assertThat(
+            shop.log("cart-1"), containsString("Cart settings changed: [cart.max-quantity]")));
 
     put("/configs/cart-prod.yml", "cart.max-quantity: 10");
     eventually(() -> orderTea(20).statusCode(400));
@@ -159,11 +157,10 @@ class ShopIT {
     put(rollout + "?clients=cart-1", "cart: {max-quantity: banana, shipping-cents: 0}");
     await()
         .atMost(Duration.ofSeconds(30))
-        .until(
-            () -> {
-              orderTea(1).body("totalCents", equalTo(350 + 490));
-              return "halted".equals(shop.muster().get(rollout).path("rollout.state"));
-            });
+        .until(() -> {
+          orderTea(1).body("totalCents", equalTo(350 + 490));
+          return "halted".equals(shop.muster().get(rollout).path("rollout.state"));
+        });
     shop.muster().get(rollout).then().body("rollout.why", containsString("cart.max-quantity"));
     shop.muster().delete(rollout).then().statusCode(200);
   }
@@ -171,21 +168,16 @@ class ShopIT {
   @Test
   void readinessControlsTraffic() {
     put("/configs/catalog-prod.yml", "catalog.maintenance: true");
-    eventually(
-        () ->
-            shop.muster()
-                .get(CATALOGS)
-                .then()
-                .body("instances.reason", everyItem(equalTo("Not ready: maintenance"))));
+    eventually(() ->
+        shop.muster()
+            .get(CATALOGS)
+            .then()
+            .body("instances.reason", everyItem(equalTo("Not ready: maintenance"))));
     eventually(() -> orderTea(1).statusCode(greaterThanOrEqualTo(500)));
 
     shop.muster().delete("/configs/catalog-prod.yml").then().statusCode(200);
-    eventually(
-        () ->
-            shop.muster()
-                .get(CATALOGS)
-                .then()
-                .body("instances.health", everyItem(equalTo("passing"))));
+    eventually(() ->
+        shop.muster().get(CATALOGS).then().body("instances.health", everyItem(equalTo("passing"))));
     eventually(() -> orderTea(1).statusCode(200));
   }
 
@@ -196,14 +188,12 @@ class ShopIT {
 
     ProcessHandle catalog = shop.process("catalog-2");
     catalog.destroy();
-    eventually(
-        () ->
-            shop.muster()
-                .get(instance + "/drain")
-                .then()
-                .body("unconfirmed.findAll { it.kind != 'read' }.client", equalTo(List.of()))
-                .body(
-                    "unconfirmed.findAll { it.kind == 'read' }.query", equalTo(List.of("eureka"))));
+    eventually(() ->
+        shop.muster()
+            .get(instance + "/drain")
+            .then()
+            .body("unconfirmed.findAll { it.kind != 'read' }.client", equalTo(List.of()))
+            .body("unconfirmed.findAll { it.kind == 'read' }.query", equalTo(List.of("eureka"))));
     catalog.destroyForcibly(); // The drain would wait 35 seconds for the kiosk's Eureka client.
     catalog.onExit().get(60, TimeUnit.SECONDS);
     shop.muster().delete(instance);

@@ -256,11 +256,10 @@ class TakeoverIT {
 
   private void awaitServing(String... addresses) {
     String list = "namespaces/shop/services/" + direction.service + "/instances?health=passing";
-    eventually(
-        () ->
-            assertEquals(
-                Stream.of(addresses).sorted().toList(),
-                api(1, list).getList("instances.address.sort()")));
+    eventually(() ->
+        assertEquals(
+            Stream.of(addresses).sorted().toList(),
+            api(1, list).getList("instances.address.sort()")));
   }
 
   /** A drain takes its whole timeout while a node is too new to know the service's callers. */
@@ -272,12 +271,11 @@ class TakeoverIT {
   /** Only one node gets the displaced heartbeats, but each must name both hosts. */
   private void awaitProblem(String displaced, String owner) {
     for (int node : NODES) {
-      eventually(
-          () -> {
-            String problems =
-                api(node, "problems").getString("problems.findAll{it.kind=='instance-displaced'}");
-            assertTrue(problems.contains(displaced) && problems.contains(owner), problems);
-          });
+      eventually(() -> {
+        String problems =
+            api(node, "problems").getString("problems.findAll{it.kind=='instance-displaced'}");
+        assertTrue(problems.contains(displaced) && problems.contains(owner), problems);
+      });
     }
   }
 
@@ -286,11 +284,10 @@ class TakeoverIT {
     String leader = api(1, "cluster").getString("leader");
     int node = Integer.parseInt(leader.substring(1));
     Objects.requireNonNull(nodes.get(node)).destroyForcibly().onExit().join();
-    eventually(
-        () -> {
-          String next = api(node % NODES.size() + 1, "cluster").getString("leader");
-          assertNotEquals(leader, Objects.requireNonNullElse(next, leader));
-        });
+    eventually(() -> {
+      String next = api(node % NODES.size() + 1, "cluster").getString("leader");
+      assertNotEquals(leader, Objects.requireNonNullElse(next, leader));
+    });
     startNode(node);
   }
 

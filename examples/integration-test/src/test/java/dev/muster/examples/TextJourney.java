@@ -101,13 +101,8 @@ record TextJourney(Function<String, RequestSpecification> namespaces, Path direc
           .statusCode(201);
       await()
           .atMost(Duration.ofSeconds(30))
-          .untilAsserted(
-              () ->
-                  namespaces
-                      .apply(namespace)
-                      .get("/source")
-                      .then()
-                      .body("state", equalTo("synced")));
+          .untilAsserted(() ->
+              namespaces.apply(namespace).get("/source").then().body("state", equalTo("synced")));
       namespaces.apply(namespace).delete("/source").then().statusCode(200);
     } finally {
       daemon.descendants().forEach(ProcessHandle::destroy);

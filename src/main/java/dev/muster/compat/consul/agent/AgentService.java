@@ -108,16 +108,15 @@ public class AgentService {
       ReadOptions options,
       Function<NamespaceView, Observation<T>> render) {
     return call.perform(Action.READ, Addresses.service(namespace, service))
-        .run(
-            () -> {
-              Supplier<Uni<Versioned<T>>> read =
-                  () -> poll(call, namespace, Set.of(Verb.READ), options, render);
-              String path = InstanceKey.namespacePath(namespace) + "/" + service;
-              boolean waits = !options.timeout().isZero();
-              return DiscoveryLimits.isName(service)
-                  ? readers.trackInstances(call, path, waits, read)
-                  : read.get();
-            });
+        .run(() -> {
+          Supplier<Uni<Versioned<T>>> read =
+              () -> poll(call, namespace, Set.of(Verb.READ), options, render);
+          String path = InstanceKey.namespacePath(namespace) + "/" + service;
+          boolean waits = !options.timeout().isZero();
+          return DiscoveryLimits.isName(service)
+              ? readers.trackInstances(call, path, waits, read)
+              : read.get();
+        });
   }
 
   /** Returns the service names on this node that differ from the text at most in case. */
@@ -161,16 +160,15 @@ public class AgentService {
       Function<NamespaceView, T> search) {
     return call.perform(Action.INSTANCE_PUT)
         .requiring(null, Addresses.services(namespace))
-        .run(
-            () ->
-                poll(
-                    call,
-                    namespace,
-                    LOCATING_VERBS,
-                    options,
-                    view ->
-                        Observation.of(view.version(), () -> search.apply(view))
-                            .slowIf(isSlow.test(view))));
+        .run(() ->
+            poll(
+                call,
+                namespace,
+                LOCATING_VERBS,
+                options,
+                view ->
+                    Observation.of(view.version(), () -> search.apply(view))
+                        .slowIf(isSlow.test(view))));
   }
 
   /** Creates or changes a registration as {@link InstanceRegistry#upsert} does. */
@@ -253,18 +251,15 @@ public class AgentService {
    */
   public Uni<Void> removePredecessors(Call call, InstanceKey key) {
     return Uni.createFrom()
-        .deferred(
-            () -> {
-              ServiceView service = ServiceView.at(store.local(), key.namespace(), key.service());
-              return Workers.run(service.isLarge(), () -> Predecessors.of(service, key.id()))
-                  .onItem()
-                  .transformToMulti(Multi.createFrom()::iterable)
-                  .call(
-                      each ->
-                          replace(call, each, ServiceEntry.find(service, key.id()).orElseThrow()))
-                  .onItem()
-                  .ignoreAsUni();
-            })
+        .deferred(() -> {
+          ServiceView service = ServiceView.at(store.local(), key.namespace(), key.service());
+          return Workers.run(service.isLarge(), () -> Predecessors.of(service, key.id()))
+              .onItem()
+              .transformToMulti(Multi.createFrom()::iterable)
+              .call(each -> replace(call, each, ServiceEntry.find(service, key.id()).orElseThrow()))
+              .onItem()
+              .ignoreAsUni();
+        })
         .onFailure(failure -> CHANGED_MEANWHILE.contains(Errors.of(failure).code()))
         .retry()
         .atMost(DiscoveryLimits.ATTEMPTS_MAX);
@@ -283,13 +278,12 @@ public class AgentService {
                         successor.key(),
                         successor.stat().createdRevision(),
                         status -> status.presuming(predecessor.status().health()))
-                    .thenCompose(
-                        updated ->
-                            registry.deregister(
-                                predecessor.key(),
-                                Requester.ANYONE
-                                    .by(call.actor())
-                                    .expecting(predecessor.stat().modifiedRevision()))),
+                    .thenCompose(updated ->
+                        registry.deregister(
+                            predecessor.key(),
+                            Requester.ANYONE
+                                .by(call.actor())
+                                .expecting(predecessor.stat().modifiedRevision()))),
             done -> Versioned.at(done.revision(), done.key()));
   }
 

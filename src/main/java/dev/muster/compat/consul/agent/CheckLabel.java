@@ -37,15 +37,14 @@ public record CheckLabel(
         new ArrayList<>(leased ? List.of(InstanceStatus.HEARTBEAT) : List.of());
     checkIds.stream().sorted().forEach(check -> components.add(InstanceStatus.CHECK + check));
     return IntStream.range(0, components.size())
-        .mapToObj(
-            i ->
-                new CheckLabel(
-                    defaultId(serviceId, i, components.size()),
-                    defaultName(service),
-                    "",
-                    components.get(i),
-                    "",
-                    ""))
+        .mapToObj(i ->
+            new CheckLabel(
+                defaultId(serviceId, i, components.size()),
+                defaultName(service),
+                "",
+                components.get(i),
+                "",
+                ""))
         .toList();
   }
 

@@ -90,10 +90,9 @@ public class ConsulService {
     meta.computeIfAbsent("region", name -> instance.region());
     meta.computeIfAbsent("version", name -> instance.version());
     if (instance.ports().stream()
-        .anyMatch(
-            port ->
-                port.number() == instance.port()
-                    && (port.name().equals("https") || "https".equals(port.protocol())))) {
+        .anyMatch(port ->
+            port.number() == instance.port()
+                && (port.name().equals("https") || "https".equals(port.protocol())))) {
       meta.putIfAbsent("secure", "true");
     }
     return meta;
@@ -132,11 +131,10 @@ public class ConsulService {
     }
     extras
         .json(Extras.Key.TAGGED_ADDRESSES)
-        .forEachEntry(
-            (name, value) ->
-                json.putObject(name)
-                    .put("Address", value.path("Address").asText(""))
-                    .put("Port", value.path("Port").asInt()));
+        .forEachEntry((name, value) ->
+            json.putObject(name)
+                .put("Address", value.path("Address").asText(""))
+                .put("Port", value.path("Port").asInt()));
     return json;
   }
 }

@@ -97,29 +97,25 @@ public final class NodeCheckPropagation implements LeaderTask {
     upToDateAt.keySet().retainAll(all.children().keySet());
     List<CompletableFuture<?>> writes = new ArrayList<>();
     all.children()
-        .forEach(
-            (namespace, services) -> {
-              Node records = services.child(AgentOptions.NODES_SERVICE);
-              long since = upToDateAt.getOrDefault(namespace, 0L);
-              boolean recordsChanged = records != null && records.stat().subtreeRevision() > since;
-              if (records == null || !(recordsChanged || repair)) {
-                return;
-              }
-              List<Change> changes =
-                  updates(
-                      state,
-                      namespace,
-                      changedAfter(recordsChanged ? 0 : since, namespace, services));
-              if (changes.isEmpty()) {
-                upToDateAt.put(namespace, state.revision());
-              }
-              for (List<Change> batch :
-                  List.of(
-                      changes,
-                      sweep ? deleteOrphanedChecks(state, namespace) : List.<Change>of())) {
-                writes.add(submit(store, state, List.of(leaderTerm.fence()), batch));
-              }
-            });
+        .forEach((namespace, services) -> {
+          Node records = services.child(AgentOptions.NODES_SERVICE);
+          long since = upToDateAt.getOrDefault(namespace, 0L);
+          boolean recordsChanged = records != null && records.stat().subtreeRevision() > since;
+          if (records == null || !(recordsChanged || repair)) {
+            return;
+          }
+          List<Change> changes =
+              updates(
+                  state, namespace, changedAfter(recordsChanged ? 0 : since, namespace, services));
+          if (changes.isEmpty()) {
+            upToDateAt.put(namespace, state.revision());
+          }
+          for (List<Change> batch :
+              List.of(
+                  changes, sweep ? deleteOrphanedChecks(state, namespace) : List.<Change>of())) {
+            writes.add(submit(store, state, List.of(leaderTerm.fence()), batch));
+          }
+        });
     inFlight = CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
   }
 
@@ -128,13 +124,11 @@ public final class NodeCheckPropagation implements LeaderTask {
     Path parent = InstanceKey.SERVICES.trustedChild(namespace);
     return services.children().entrySet().stream()
         .filter(service -> service.getValue().stat().subtreeRevision() > revision)
-        .flatMap(
-            service ->
-                InstanceKey.instances(service.getValue()).entrySet().stream()
-                    .filter(instance -> instance.getValue().stat().modifiedRevision() > revision)
-                    .map(
-                        instance ->
-                            parent.trustedChild(service.getKey()).trustedChild(instance.getKey())));
+        .flatMap(service ->
+            InstanceKey.instances(service.getValue()).entrySet().stream()
+                .filter(instance -> instance.getValue().stat().modifiedRevision() > revision)
+                .map(instance ->
+                    parent.trustedChild(service.getKey()).trustedChild(instance.getKey())));
   }
 
   /** Returns a batch of updates for those of the instances whose stamp is outdated. */
@@ -147,20 +141,19 @@ public final class NodeCheckPropagation implements LeaderTask {
     Map<String, String> stamps = new HashMap<>();
     return instances
         .filter(path -> !path.parent().name().equals(AgentOptions.NODES_SERVICE))
-        .flatMap(
-            path -> {
-              String id = path.name();
-              String stamp =
-                  stamps.computeIfAbsent(
-                      id.substring(0, id.indexOf(':') + 1), node -> stamp(records, node));
-              Node stored = Objects.requireNonNull(state.tree().find(path));
-              return stamp.equals(stored.attributes().getOrDefault(AgentOptions.NODE_STAMP, ""))
-                  ? Stream.empty()
-                  : ServiceEntry.find(ServiceView.at(state, namespace, path.parent().name()), id)
-                      .filter(entry -> entry.extras().has(Extras.Key.NODE))
-                      .map(entry -> change(entry, stored, stamp, state.timeMillis()))
-                      .stream();
-            })
+        .flatMap(path -> {
+          String id = path.name();
+          String stamp =
+              stamps.computeIfAbsent(
+                  id.substring(0, id.indexOf(':') + 1), node -> stamp(records, node));
+          Node stored = Objects.requireNonNull(state.tree().find(path));
+          return stamp.equals(stored.attributes().getOrDefault(AgentOptions.NODE_STAMP, ""))
+              ? Stream.empty()
+              : ServiceEntry.find(ServiceView.at(state, namespace, path.parent().name()), id)
+                  .filter(entry -> entry.extras().has(Extras.Key.NODE))
+                  .map(entry -> change(entry, stored, stamp, state.timeMillis()))
+                  .stream();
+        })
         .limit(Limits.BATCH_CHANGES_MAX)
         .toList();
   }
@@ -225,12 +218,11 @@ public final class NodeCheckPropagation implements LeaderTask {
   private static List<Change> deleteOrphanedChecks(State state, String namespace) {
     Node services = Objects.requireNonNull(state.tree().find(InstanceKey.namespacePath(namespace)));
     return ServiceEntry.all(ServiceView.at(state, namespace, AgentOptions.NODES_SERVICE))
-        .filter(
-            record -> {
-              String[] owner = record.extras().text(Extras.Key.OWNER, "").split("/", 2);
-              Node service = services.child(owner[0]);
-              return owner.length == 2 && (service == null || service.child(owner[1]) == null);
-            })
+        .filter(record -> {
+          String[] owner = record.extras().text(Extras.Key.OWNER, "").split("/", 2);
+          Node service = services.child(owner[0]);
+          return owner.length == 2 && (service == null || service.child(owner[1]) == null);
+        })
         .limit(Limits.BATCH_CHANGES_MAX)
         .<Change>map(record -> new Change.Delete(record.key().path()))
         .toList();

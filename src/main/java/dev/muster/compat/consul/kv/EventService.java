@@ -99,10 +99,8 @@ public class EventService {
           }
         };
     return call.perform(Action.READ, KvNodes.EVENTS.address(namespace))
-        .run(
-            () ->
-                queries.poll(
-                    call, options, WatchPoint.subtree(KvNodes.EVENTS.path(namespace)), query));
+        .run(() ->
+            queries.poll(call, options, WatchPoint.subtree(KvNodes.EVENTS.path(namespace)), query));
   }
 
   private static WriteDecision<Long> append(

@@ -114,15 +114,14 @@ public class KvService {
       Call call, String namespace, String key, ReadOptions options) {
     ItemKey id = new ItemKey(namespace, KeyNames.item(key));
     return call.perform(Action.READ, id.address())
-        .run(
-            () -> {
-              var query = new KeyQuery(call, key, id);
-              var read = queries.poll(call, options, WatchPoint.node(query.path), query);
-              // ValueReader records a read that does not wait.
-              return options.timeout().isZero()
-                  ? read
-                  : readers.track(call, TargetType.ITEM, query.path.toString(), true, read);
-            });
+        .run(() -> {
+          var query = new KeyQuery(call, key, id);
+          var read = queries.poll(call, options, WatchPoint.node(query.path), query);
+          // ValueReader records a read that does not wait.
+          return options.timeout().isZero()
+              ? read
+              : readers.track(call, TargetType.ITEM, query.path.toString(), true, read);
+        });
   }
 
   private final class KeyQuery implements StateQuery<List<KvEntry>> {
@@ -204,11 +203,10 @@ public class KvService {
         .submit(
             () ->
                 submit(call, namespace, operations)
-                    .exceptionallyCompose(
-                        failure ->
-                            needsBatches(failure)
-                                ? deleteInBatches(call, new KeyPrefix(namespace, prefix))
-                                : CompletableFuture.failedFuture(failure)),
+                    .exceptionallyCompose(failure ->
+                        needsBatches(failure)
+                            ? deleteInBatches(call, new KeyPrefix(namespace, prefix))
+                            : CompletableFuture.failedFuture(failure)),
             Function.identity());
   }
 
@@ -381,12 +379,11 @@ public class KvService {
           }
         };
     return call.perform(Action.BROWSE, prefix.address())
-        .run(
-            () -> {
-              var read = queries.poll(call, options, WatchPoint.subtree(prefix.folder()), query);
-              return readers.track(
-                  call, TargetType.PREFIX, prefix.path(), !options.timeout().isZero(), read);
-            });
+        .run(() -> {
+          var read = queries.poll(call, options, WatchPoint.subtree(prefix.folder()), query);
+          return readers.track(
+              call, TargetType.PREFIX, prefix.path(), !options.timeout().isZero(), read);
+        });
   }
 
   /**

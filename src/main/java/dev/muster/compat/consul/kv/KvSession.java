@@ -99,10 +99,9 @@ public record KvSession(String id, Spec spec, long createIndex) {
     return (lease == 0 || state.sessions().containsKey(lease))
         && stored.stat().createdRevision() >= state.restoredRevision()
         && serviceChecks(namespace, stored).entrySet().stream()
-            .allMatch(
-                check ->
-                    isUnchanged(state, check.getValue(), since)
-                        || isHealthy(state, check.getKey(), check.getValue()));
+            .allMatch(check ->
+                isUnchanged(state, check.getValue(), since)
+                    || isHealthy(state, check.getKey(), check.getValue()));
   }
 
   private static boolean isUnchanged(State state, InstanceKey owner, long since) {
@@ -131,14 +130,13 @@ public record KvSession(String id, Spec spec, long createIndex) {
     Map<String, InstanceKey> checks = new TreeMap<>();
     stored
         .attributes()
-        .forEach(
-            (name, value) -> {
-              if (name.startsWith(CHECK)) {
-                String[] parts = value.split("/", 2);
-                checks.put(
-                    name.substring(CHECK.length()), new InstanceKey(namespace, parts[0], parts[1]));
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.startsWith(CHECK)) {
+            String[] parts = value.split("/", 2);
+            checks.put(
+                name.substring(CHECK.length()), new InstanceKey(namespace, parts[0], parts[1]));
+          }
+        });
     return checks;
   }
 }

@@ -68,11 +68,10 @@ public class KvSessionService {
               checkLimits(spec);
               // If the second write fails, the unused lease expires.
               return openLease(id, ttl)
-                  .thenCompose(
-                      lease ->
-                          writer.run(
-                              KvNodes.SESSIONS.path(namespace, id),
-                              state -> store(state, namespace, id, spec, lease)));
+                  .thenCompose(lease ->
+                      writer.run(
+                          KvNodes.SESSIONS.path(namespace, id),
+                          state -> store(state, namespace, id, spec, lease)));
             },
             revision -> Versioned.at(revision, id));
   }
@@ -108,13 +107,8 @@ public class KvSessionService {
         .submit(
             () ->
                 stateForLookup(namespace, id)
-                    .thenCompose(
-                        state ->
-                            end(
-                                state,
-                                namespace,
-                                id,
-                                SessionInvalidation.Cause.by(call, "destroyed"))),
+                    .thenCompose(state ->
+                        end(state, namespace, id, SessionInvalidation.Cause.by(call, "destroyed"))),
             revision -> Versioned.at(revision, id));
   }
 
@@ -129,16 +123,15 @@ public class KvSessionService {
                 writer
                     .store()
                     .linearizable()
-                    .thenCompose(
-                        state ->
-                            endAll(
-                                state,
-                                namespace,
-                                stored -> KvSession.isOnNode(stored, node),
-                                stored -> {
-                                  call.require(Verb.LOCK, KvNodes.SESSIONS.address(namespace));
-                                  return SessionInvalidation.Cause.by(call, "node-deregistered");
-                                })),
+                    .thenCompose(state ->
+                        endAll(
+                            state,
+                            namespace,
+                            stored -> KvSession.isOnNode(stored, node),
+                            stored -> {
+                              call.require(Verb.LOCK, KvNodes.SESSIONS.address(namespace));
+                              return SessionInvalidation.Cause.by(call, "node-deregistered");
+                            })),
             done -> Versioned.of(node))
         .replaceWithVoid();
   }
@@ -153,17 +146,16 @@ public class KvSessionService {
     }
     return Workers.resumeOnEventLoop(
         Uni.createFrom()
-            .completionStage(
-                () -> {
-                  State state = writer.store().local();
-                  return endAll(
-                      state,
-                      namespace,
-                      stored ->
-                          KvSession.isOnNode(stored, node)
-                              && !KvSession.isLive(state, namespace, stored),
-                      stored -> SessionInvalidation.Cause.of(state, stored));
-                }));
+            .completionStage(() -> {
+              State state = writer.store().local();
+              return endAll(
+                  state,
+                  namespace,
+                  stored ->
+                      KvSession.isOnNode(stored, node)
+                          && !KvSession.isLive(state, namespace, stored),
+                  stored -> SessionInvalidation.Cause.of(state, stored));
+            }));
   }
 
   private CompletableFuture<Void> endAll(
@@ -254,13 +246,12 @@ public class KvSessionService {
           "A namespace can have at most " + KvLimits.SESSIONS_MAX + " Consul sessions.");
     }
     spec.serviceChecks()
-        .forEach(
-            (check, instance) -> {
-              if (!KvSession.isHealthy(state, check, instance)) {
-                throw new MusterException(
-                    ErrorCode.INVALID_FIELD, "Check '" + check + "' is in critical state");
-              }
-            });
+        .forEach((check, instance) -> {
+          if (!KvSession.isHealthy(state, check, instance)) {
+            throw new MusterException(
+                ErrorCode.INVALID_FIELD, "Check '" + check + "' is in critical state");
+          }
+        });
     return new WriteDecision.Submit<>(
         new Command.Transact(
             List.of(new Guard.Exists(NamespaceNodes.path(namespace))),
@@ -282,11 +273,10 @@ public class KvSessionService {
     }
     long lease = KvSession.lease(stored);
     return SessionInvalidation.run(writer, namespace, id, cause, List.of())
-        .thenCompose(
-            revision ->
-                lease == 0
-                    ? CompletableFuture.completedFuture(revision)
-                    : leases.end(lease).thenApply(closed -> revision));
+        .thenCompose(revision ->
+            lease == 0
+                ? CompletableFuture.completedFuture(revision)
+                : leases.end(lease).thenApply(closed -> revision));
   }
 
   /**

@@ -66,11 +66,10 @@ final class SessionInvalidation {
         .run(
             KvNodes.SESSIONS.path(namespace, id),
             state -> planNextBatch(state, namespace, id, cause, fence))
-        .thenCompose(
-            revision ->
-                KvNodes.SESSIONS.find(writer.store().local(), namespace, id) == null
-                    ? CompletableFuture.completedFuture(revision)
-                    : run(writer, namespace, id, cause, fence));
+        .thenCompose(revision ->
+            KvNodes.SESSIONS.find(writer.store().local(), namespace, id) == null
+                ? CompletableFuture.completedFuture(revision)
+                : run(writer, namespace, id, cause, fence));
   }
 
   private static WriteDecision<Long> planNextBatch(

@@ -92,13 +92,12 @@ public final class SessionReaper implements LeaderTask {
     if (inFlight.add(path)) {
       var _ =
           SessionInvalidation.run(writer, namespace, id, cause, List.of(leaderTerm.fence()))
-              .whenComplete(
-                  (revision, failure) -> {
-                    inFlight.remove(path);
-                    if (failure != null) {
-                      LOG.debugf(failure, "Failed to invalidate %s; retrying", path);
-                    }
-                  });
+              .whenComplete((revision, failure) -> {
+                inFlight.remove(path);
+                if (failure != null) {
+                  LOG.debugf(failure, "Failed to invalidate %s; retrying", path);
+                }
+              });
     }
   }
 

@@ -142,12 +142,11 @@ public final class CuratorInstances {
   private static SortedMap<String, String> metadata(JsonNode payload) {
     JsonNode values = payload.path("metadata").isObject() ? payload.path("metadata") : payload;
     SortedMap<String, String> metadata = new TreeMap<>();
-    values.forEachEntry(
-        (name, value) -> {
-          if (value.isValueNode() && !value.isNull() && !name.equals("@class")) {
-            metadata.put(name, value.asText());
-          }
-        });
+    values.forEachEntry((name, value) -> {
+      if (value.isValueNode() && !value.isNull() && !name.equals("@class")) {
+        metadata.put(name, value.asText());
+      }
+    });
     return Collections.unmodifiableSortedMap(metadata);
   }
 

@@ -175,13 +175,12 @@ public final class ConsistentView implements AutoCloseable {
       }
       if (!next.isDone()) {
         var _ =
-            next.whenComplete(
-                (changes, failed) -> {
-                  isSubscribed.set(false);
-                  if (failed == null || failed instanceof CancellationException) {
-                    subscribe();
-                  }
-                });
+            next.whenComplete((changes, failed) -> {
+              isSubscribed.set(false);
+              if (failed == null || failed instanceof CancellationException) {
+                subscribe();
+              }
+            });
         return;
       }
       if (next.isCompletedExceptionally()) {

@@ -146,12 +146,11 @@ final class WatchTable<W> {
   private void addRecursive(String ancestor, Set<W> triggered) {
     byPath
         .getOrDefault(ancestor, Map.of())
-        .forEach(
-            (watcher, modes) -> {
-              if ((modes & WatchMode.RECURSIVE) != 0) {
-                triggered.add(watcher);
-              }
-            });
+        .forEach((watcher, modes) -> {
+          if ((modes & WatchMode.RECURSIVE) != 0) {
+            triggered.add(watcher);
+          }
+        });
   }
 
   boolean isEmpty() {

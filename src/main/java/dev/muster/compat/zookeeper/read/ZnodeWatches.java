@@ -156,11 +156,10 @@ final class ZnodeWatches {
     for (WatchTable<ZnodeClient> table : List.of(data, children)) {
       table
           .byPath()
-          .forEach(
-              (path, clients) -> {
-                Set<Long> ids = sessions.computeIfAbsent(path, first -> new TreeSet<>());
-                clients.keySet().forEach(client -> ids.add(client.sessionId()));
-              });
+          .forEach((path, clients) -> {
+            Set<Long> ids = sessions.computeIfAbsent(path, first -> new TreeSet<>());
+            clients.keySet().forEach(client -> ids.add(client.sessionId()));
+          });
     }
     return sessions;
   }

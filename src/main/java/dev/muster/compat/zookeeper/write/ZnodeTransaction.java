@@ -141,12 +141,11 @@ public final class ZnodeTransaction {
    * reserved.
    */
   private List<Result> auditDenial(List<Result> results) {
-    authorized.forEach(
-        (operation, target) -> {
-          if (results.get(operation).code == KeeperCode.NO_AUTH) {
-            var _ = caller.denyByNode(target.action, target.path);
-          }
-        });
+    authorized.forEach((operation, target) -> {
+      if (results.get(operation).code == KeeperCode.NO_AUTH) {
+        var _ = caller.denyByNode(target.action, target.path);
+      }
+    });
     return results;
   }
 

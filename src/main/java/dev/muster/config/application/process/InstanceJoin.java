@@ -292,10 +292,9 @@ final class InstanceJoin {
   /** Returns the applications that an item's file or one of its folders can be named after. */
   static Stream<String> namesakesOf(String item) {
     return Stream.of(item.split("/", -1))
-        .flatMap(
-            name ->
-                IntStream.rangeClosed(1, name.length())
-                    .filter(end -> end == name.length() || ".,-+".indexOf(name.charAt(end)) >= 0)
-                    .mapToObj(end -> name.substring(0, end)));
+        .flatMap(name ->
+            IntStream.rangeClosed(1, name.length())
+                .filter(end -> end == name.length() || ".,-+".indexOf(name.charAt(end)) >= 0)
+                .mapToObj(end -> name.substring(0, end)));
   }
 }

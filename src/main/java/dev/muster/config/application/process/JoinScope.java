@@ -103,11 +103,10 @@ final class JoinScope {
   private boolean hasOpenLink(String service) {
     return openLinks.contains(service)
         || catalog.instances(service).stream()
-            .anyMatch(
-                each ->
-                    openLinks.contains(each.client())
-                        || openLinks.contains(each.id())
-                        || openLinks.contains(each.address())
-                        || openLinks.contains(each.registeredFrom()));
+            .anyMatch(each ->
+                openLinks.contains(each.client())
+                    || openLinks.contains(each.id())
+                    || openLinks.contains(each.address())
+                    || openLinks.contains(each.registeredFrom()));
   }
 }

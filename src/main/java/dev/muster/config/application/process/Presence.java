@@ -76,15 +76,11 @@ public record Presence(Set<Integer> hashes, long salt, boolean isComplete) {
     PeerBroadcast broadcast = new PeerBroadcast(store, peers, Topic.PROCESSES);
     return broadcast
         .send(broadcast.allNodes(), request, TIMEOUT_MILLIS)
-        .thenCompose(
-            responses ->
-                ParseExecutor.run(
-                    true,
-                    () ->
-                        decode(
-                            responses.byNode().values(),
-                            salt,
-                            responses.unresponsive().isEmpty())));
+        .thenCompose(responses ->
+            ParseExecutor.run(
+                true,
+                () ->
+                    decode(responses.byNode().values(), salt, responses.unresponsive().isEmpty())));
   }
 
   static Presence decode(Collection<byte[]> responses, long salt, boolean isComplete) {

@@ -101,10 +101,9 @@ public final class ProcessReaper implements LeaderTask {
     return presence
         .get()
         .thenCompose(found -> ParseExecutor.run(true, () -> current.plan(found, nowMillis)))
-        .thenCompose(
-            commands ->
-                CompletableFuture.allOf(
-                    commands.stream().map(store::submit).toArray(CompletableFuture[]::new)));
+        .thenCompose(commands ->
+            CompletableFuture.allOf(
+                commands.stream().map(store::submit).toArray(CompletableFuture[]::new)));
   }
 
   /** What one term has observed. Only one round at a time uses it. */

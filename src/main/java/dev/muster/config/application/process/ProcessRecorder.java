@@ -1,6 +1,5 @@
 package dev.muster.config.application.process;
 
-import java.util.Collections;
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.ProcessNodes;
@@ -23,6 +22,7 @@ import dev.muster.store.replicated.WhenFull;
 import dev.muster.store.replicated.write.LargeTransactions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -221,11 +221,10 @@ public final class ProcessRecorder implements AutoCloseable {
     due.forEach(reports::remove);
     enqueue(due.stream().filter(report -> !isCovered(report)).toList());
     Map<String, List<Sighting>> batches = new LinkedHashMap<>();
-    pending.removeIf(
-        each -> {
-          List<Sighting> batch = batches.computeIfAbsent(each.namespace, any -> new ArrayList<>());
-          return batch.size() < ProcessLimits.BATCH_MAX && batch.add(each);
-        });
+    pending.removeIf(each -> {
+      List<Sighting> batch = batches.computeIfAbsent(each.namespace, any -> new ArrayList<>());
+      return batch.size() < ProcessLimits.BATCH_MAX && batch.add(each);
+    });
     inFlight =
         CompletableFuture.allOf(
             batches.values().stream().map(this::write).toArray(CompletableFuture[]::new));
@@ -237,27 +236,25 @@ public final class ProcessRecorder implements AutoCloseable {
     List<Sighting> deferred = new ArrayList<>();
     State state = store.local();
     return ParseExecutor.run(true, () -> plan(state, batch, deferred))
-        .thenCompose(
-            changes ->
-                changes.isEmpty()
-                    ? CompletableFuture.completedFuture(null)
-                    : LargeTransactions.submit(
-                        store,
-                        new Command.Transact(
-                            List.of(new Guard.Exists(NamespaceNodes.path(batch.get(0).namespace))),
-                            changes),
-                        WhenFull.REJECT))
-        .handle(
-            (reply, failure) -> {
-              if (reply instanceof Reply.Rejected rejected
-                  && rejected.reason() == RejectionReason.DATA_BUDGET) {
-                pause();
-                enqueue(deferred);
-              } else {
-                retry(failure != null || reply instanceof Reply.Rejected ? batch : deferred);
-              }
-              return null;
-            });
+        .thenCompose(changes ->
+            changes.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : LargeTransactions.submit(
+                    store,
+                    new Command.Transact(
+                        List.of(new Guard.Exists(NamespaceNodes.path(batch.get(0).namespace))),
+                        changes),
+                    WhenFull.REJECT))
+        .handle((reply, failure) -> {
+          if (reply instanceof Reply.Rejected rejected
+              && rejected.reason() == RejectionReason.DATA_BUDGET) {
+            pause();
+            enqueue(deferred);
+          } else {
+            retry(failure != null || reply instanceof Reply.Rejected ? batch : deferred);
+          }
+          return null;
+        });
   }
 
   /** Queues sightings again, before the ones that have arrived since. */

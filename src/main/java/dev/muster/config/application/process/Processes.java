@@ -215,13 +215,11 @@ public final class Processes {
   public List<RegisteredInstance> instancesOf(String client, String application) {
     List<RegisteredInstance> own =
         ofClient(client).stream()
-            .flatMap(
-                process ->
-                    process.instances().stream()
-                        .filter(
-                            each ->
-                                application.equals(process.application())
-                                    || application.equalsIgnoreCase(each.service())))
+            .flatMap(process ->
+                process.instances().stream()
+                    .filter(each ->
+                        application.equals(process.application())
+                            || application.equalsIgnoreCase(each.service())))
             .toList();
     return own.isEmpty()
         ? catalog.named(client, application).stream()
@@ -271,10 +269,9 @@ public final class Processes {
   /** Counts a process, and the other running ones that are joined with its first instance. */
   private long claimants(ClientProcess process) {
     return byInstance.get(process.instances().get(0)).stream()
-        .filter(
-            client ->
-                client.equals(process.client())
-                    || !ofClient(client).stream().allMatch(ClientProcess::isEnded))
+        .filter(client ->
+            client.equals(process.client())
+                || !ofClient(client).stream().allMatch(ClientProcess::isEnded))
         .count();
   }
 

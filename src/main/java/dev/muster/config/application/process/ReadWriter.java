@@ -87,12 +87,11 @@ final class ReadWriter {
   /** Returns a mutable list of the changes. */
   List<Change> changes() {
     List<Change> all = new ArrayList<>(changes);
-    retracted.forEach(
-        (read, path) -> {
-          if (!visited.contains(read) && state.tree().find(path) != null) {
-            all.add(new Change.Delete(path));
-          }
-        });
+    retracted.forEach((read, path) -> {
+      if (!visited.contains(read) && state.tree().find(path) != null) {
+        all.add(new Change.Delete(path));
+      }
+    });
     return all;
   }
 }

@@ -23,12 +23,11 @@ final class ServiceCatalog {
       new ConcurrentHashMap<>();
 
   ServiceCatalog(Map<String, Node> services, RegisteredInstance.Decoder decoder) {
-    services.forEach(
-        (service, node) ->
-            byService.merge(
-                fold(service),
-                decoder.instances(service, node),
-                (first, second) -> Stream.concat(first.stream(), second.stream()).toList()));
+    services.forEach((service, node) ->
+        byService.merge(
+            fold(service),
+            decoder.instances(service, node),
+            (first, second) -> Stream.concat(first.stream(), second.stream()).toList()));
   }
 
   /** Eureka changes the case of an application's name. */

@@ -81,17 +81,16 @@ record Shrinkage(
       Map<String, Property> earlier = propertiesUnder(condition, before);
       section
           .properties()
-          .forEach(
-              (key, property) -> {
-                removed.remove(key);
-                Property old = earlier.get(key);
-                if (old == null ? property.kind() == ValueKind.NULL : turnsEmpty(old, property)) {
-                  emptied.add(key);
-                }
-                if (old == null && !condition.isEmpty()) {
-                  conditions.putIfAbsent(key, condition);
-                }
-              });
+          .forEach((key, property) -> {
+            removed.remove(key);
+            Property old = earlier.get(key);
+            if (old == null ? property.kind() == ValueKind.NULL : turnsEmpty(old, property)) {
+              emptied.add(key);
+            }
+            if (old == null && !condition.isEmpty()) {
+              conditions.putIfAbsent(key, condition);
+            }
+          });
     }
     return new Shrinkage(List.copyOf(removed), List.copyOf(emptied), conditions, false);
   }
@@ -103,10 +102,9 @@ record Shrinkage(
   static boolean keepsValues(ParsedItem before, ParsedItem after) {
     return before.error() == null
         && before.sections().stream()
-            .allMatch(
-                old ->
-                    Outline.hasOnlyValues(old)
-                        && after.sections().stream().anyMatch(next -> keepsKeys(old, next)))
+            .allMatch(old ->
+                Outline.hasOnlyValues(old)
+                    && after.sections().stream().anyMatch(next -> keepsKeys(old, next)))
         && after.sections().stream().noneMatch(next -> addsEmptyValue(before, next));
   }
 

@@ -1,6 +1,5 @@
 package dev.muster.config.change.request;
 
-import java.util.Collections;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.CheckedPlan;
@@ -11,6 +10,7 @@ import dev.muster.config.history.UnfinishedChange;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Limits;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -122,16 +122,13 @@ final class Overwrites {
     published
         .labels()
         .keySet()
-        .forEach(
-            label ->
-                fields.put(
-                    "the label '" + label + "'", each -> each.labels().getOrDefault(label, "")));
+        .forEach(label ->
+            fields.put("the label '" + label + "'", each -> each.labels().getOrDefault(label, "")));
     fields
         .values()
-        .removeIf(
-            field ->
-                field.apply(published).equals(field.apply(base))
-                    || field.apply(published).equals(field.apply(requested)));
+        .removeIf(field ->
+            field.apply(published).equals(field.apply(base))
+                || field.apply(published).equals(field.apply(requested)));
     return List.copyOf(fields.keySet());
   }
 }

@@ -76,10 +76,8 @@ public record Proposal(
   static ChangeSet changeSet(String namespace, List<Proposal> proposals, Publication publication) {
     Set<String> readable =
         proposals.stream()
-            .filter(
-                each ->
-                    each.content == null
-                        && each.properties.stream().anyMatch(PropertyEdit::mayReveal))
+            .filter(each ->
+                each.content == null && each.properties.stream().anyMatch(PropertyEdit::mayReveal))
             .map(Proposal::item)
             .collect(Collectors.toSet());
     List<ItemChange> changes =

@@ -108,19 +108,16 @@ public final class ScheduledRequests implements LeaderTask {
     if (namespaces != null) {
       namespaces
           .children()
-          .forEach(
-              (namespace, inNamespace) ->
-                  inNamespace
-                      .children()
-                      .forEach(
-                          (name, node) -> {
-                            ChangeRequest request = ChangeRequest.read(name, node);
-                            if (request.scheduledAtMillis() != 0) {
-                              found.add(
-                                  new Scheduled(
-                                      namespace, request.number(), request.scheduledAtMillis()));
-                            }
-                          }));
+          .forEach((namespace, inNamespace) ->
+              inNamespace
+                  .children()
+                  .forEach((name, node) -> {
+                    ChangeRequest request = ChangeRequest.read(name, node);
+                    if (request.scheduledAtMillis() != 0) {
+                      found.add(
+                          new Scheduled(namespace, request.number(), request.scheduledAtMillis()));
+                    }
+                  }));
     }
     return found;
   }
@@ -130,11 +127,10 @@ public final class ScheduledRequests implements LeaderTask {
     var _ =
         update(due, (state, request) -> planPublication(state, due, request, fence))
             .handle(ScheduledRequests::failureReason)
-            .thenCompose(
-                reason ->
-                    reason == null
-                        ? CompletableFuture.completedFuture(null)
-                        : recordFailure(due, reason, fence))
+            .thenCompose(reason ->
+                reason == null
+                    ? CompletableFuture.completedFuture(null)
+                    : recordFailure(due, reason, fence))
             .whenComplete((done, failure) -> onCompleted(due, term));
   }
 
@@ -155,24 +151,20 @@ public final class ScheduledRequests implements LeaderTask {
     String truncated =
         reason.length() <= REASON_CHARS_MAX ? reason : reason.substring(0, REASON_CHARS_MAX);
     return update(due, (state, request) -> planFailure(due, request, truncated, fence))
-        .thenCompose(
-            result ->
-                result instanceof Rejected rejected
-                        && rejected.code() == ErrorCode.DATA_BUDGET_EXCEEDED
-                    ? update(
-                        due,
-                        (state, request) ->
-                            planUnschedule(due, request, "no space", fence, List.of()))
-                    : CompletableFuture.completedFuture(result))
-        .thenApply(
-            result -> {
-              if (result instanceof WriteResult.RequestUpdated) {
-                LOG.warnf(
-                    "Scheduled publication of change request %d in '%s' failed: %s",
-                    due.number, due.namespace, reason);
-              }
-              return result;
-            });
+        .thenCompose(result ->
+            result instanceof Rejected rejected && rejected.code() == ErrorCode.DATA_BUDGET_EXCEEDED
+                ? update(
+                    due,
+                    (state, request) -> planUnschedule(due, request, "no space", fence, List.of()))
+                : CompletableFuture.completedFuture(result))
+        .thenApply(result -> {
+          if (result instanceof WriteResult.RequestUpdated) {
+            LOG.warnf(
+                "Scheduled publication of change request %d in '%s' failed: %s",
+                due.number, due.namespace, reason);
+          }
+          return result;
+        });
   }
 
   private static PlannedWrite planFailure(

@@ -177,14 +177,13 @@ public final class Submission {
     if (opensRequest()) {
       Blocker.throwFirst(missingCanary);
       return submit(check(), true, planned -> planRequest(planned.plan(), alongside))
-          .thenApply(
-              result -> {
-                if (result instanceof Rejected rejected) {
-                  throw rejected.toException();
-                }
-                var stored = (WriteResult.RequestUpdated) result;
-                return new Outcome(stored.revision(), stored.number(), Map.of(), null);
-              });
+          .thenApply(result -> {
+            if (result instanceof Rejected rejected) {
+              throw rejected.toException();
+            }
+            var stored = (WriteResult.RequestUpdated) result;
+            return new Outcome(stored.revision(), stored.number(), Map.of(), null);
+          });
     }
     Blocker.throwFirstWithItem(blockers());
     CheckedPlan whole = check();
@@ -226,11 +225,10 @@ public final class Submission {
             });
     return requests
         .publish(plan.namespace(), opened.request, actor, null)
-        .thenApply(
-            result ->
-                result instanceof WriteResult.RequestUpdated started
-                    ? new Outcome(started.revision(), opened.request, Map.of(), null, true)
-                    : opened);
+        .thenApply(result ->
+            result instanceof WriteResult.RequestUpdated started
+                ? new Outcome(started.revision(), opened.request, Map.of(), null, true)
+                : opened);
   }
 
   private PlannedWrite planRequest(Plan planned, LongFunction<List<Change>> alongside) {
@@ -252,16 +250,15 @@ public final class Submission {
     }
     boolean isFirst = earlier.published.isEmpty();
     return submit(batch, isFirst, planned -> planned.toWrite().with(List.of(), more))
-        .thenApply(
-            result -> {
-              if (result instanceof Rejected rejected) {
-                return new Outcome(earlier.revision, 0, earlier.published, rejected);
-              }
-              long revision = ((WriteResult.Published) result).revision();
-              Map<String, Long> published = new HashMap<>(earlier.published);
-              batch.plan().steps().forEach(step -> published.put(step.item(), revision));
-              return new Outcome(revision, 0, published, null);
-            });
+        .thenApply(result -> {
+          if (result instanceof Rejected rejected) {
+            return new Outcome(earlier.revision, 0, earlier.published, rejected);
+          }
+          long revision = ((WriteResult.Published) result).revision();
+          Map<String, Long> published = new HashMap<>(earlier.published);
+          batch.plan().steps().forEach(step -> published.put(step.item(), revision));
+          return new Outcome(revision, 0, published, null);
+        });
   }
 
   /** Submits a plan as it is if it is still current, and plans it again after a conflict. */
@@ -277,12 +274,11 @@ public final class Submission {
         isCurrent
             ? PlanWriter.submit(store, plan.state(), toWrite.apply(planned))
             : CompletableFuture.completedFuture(Attempt.retry());
-    return first.thenCompose(
-        attempt ->
-            attempt
-                .map(CompletableFuture::completedFuture)
-                .orElseGet(
-                    () -> PlanWriter.runOnWorker(store, PlanWriter.CHANGE_ATTEMPTS_MAX, replan)));
+    return first.thenCompose(attempt ->
+        attempt
+            .map(CompletableFuture::completedFuture)
+            .orElseGet(
+                () -> PlanWriter.runOnWorker(store, PlanWriter.CHANGE_ATTEMPTS_MAX, replan)));
   }
 
   private ChangeRule rule() {

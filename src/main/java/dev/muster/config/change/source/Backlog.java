@@ -98,11 +98,10 @@ public record Backlog(
                 && change.obstacle() != null
                 && change.obstacle().kind() == PendingChange.Obstacle.Kind.BLOCKED;
     return changes.stream()
-        .map(
-            change ->
-                position > 0 && isBlocked.test(change)
-                    ? change.withStage(Stage.ABORTED, 0, List.of())
-                    : change)
+        .map(change ->
+            position > 0 && isBlocked.test(change)
+                ? change.withStage(Stage.ABORTED, 0, List.of())
+                : change)
         .toList();
   }
 
@@ -150,9 +149,8 @@ public record Backlog(
   public Backlog retrying(long arrival) {
     return plus(
         stopped().stream()
-            .map(
-                change ->
-                    PendingChange.of(change.items(), List.of()).allowing(allowed(change.items())))
+            .map(change ->
+                PendingChange.of(change.items(), List.of()).allowing(allowed(change.items())))
             .toList(),
         List.of(),
         arrival);
@@ -179,11 +177,10 @@ public record Backlog(
     return new Backlog(
         changes,
         commits.stream()
-            .map(
-                each ->
-                    ids.contains(each.commit.id())
-                        ? new FoundCommit(each.commit, each.arrival, published)
-                        : each)
+            .map(each ->
+                ids.contains(each.commit.id())
+                    ? new FoundCommit(each.commit, each.arrival, published)
+                    : each)
             .toList(),
         revision,
         needsSync);

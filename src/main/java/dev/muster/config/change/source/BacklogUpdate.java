@@ -128,9 +128,8 @@ public record BacklogUpdate(
   private List<String> suspects(List<Rollout> parts) {
     List<String> reported =
         parts.stream()
-            .filter(
-                part ->
-                    !Deliveries.failures(state, namespace, part.item(), part.revision()).isEmpty())
+            .filter(part ->
+                !Deliveries.failures(state, namespace, part.item(), part.revision()).isEmpty())
             .map(Rollout::item)
             .toList();
     return reported.isEmpty() ? new ChangeRollout(namespace, parts).suspects() : reported;
@@ -142,9 +141,8 @@ public record BacklogUpdate(
       return request.publishedRevision();
     }
     return request.items().stream()
-            .allMatch(
-                item ->
-                    item.plan() == null || request.release(state, namespace, item.name()) != null)
+            .allMatch(item ->
+                item.plan() == null || request.release(state, namespace, item.name()) != null)
         ? request.node().stat().modifiedRevision()
         : 0;
   }

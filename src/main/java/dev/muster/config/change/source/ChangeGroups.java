@@ -166,10 +166,9 @@ final class ChangeGroups {
     if (group.stream().anyMatch(facts::cannotOvertake)) {
       List<List<PendingChange>> stuck =
           neighbors(group, all).stream()
-              .filter(
-                  other ->
-                      other.stream().anyMatch(facts::cannotOvertake)
-                          || facts.refersTo(itemsOf(other), itemsOf(group)))
+              .filter(other ->
+                  other.stream().anyMatch(facts::cannotOvertake)
+                      || facts.refersTo(itemsOf(other), itemsOf(group)))
               .filter(other -> overtakes(group, other) && overtakes(other, group))
               .toList();
       // A join starts the canary again, so it takes a deadlock, and then covers all that are stuck.
@@ -238,9 +237,8 @@ final class ChangeGroups {
     if (stopped != null) {
       boolean addsItems =
           group.stream()
-              .anyMatch(
-                  change ->
-                      change.stage() == Stage.NEW && !stopped.items().containsAll(change.items()));
+              .anyMatch(change ->
+                  change.stage() == Stage.NEW && !stopped.items().containsAll(change.items()));
       String cause = " The cause is '%s'.".formatted(stopped.causes().iterator().next());
       return addsItems
           ? block(group, stopped.reason() + LATER_CHANGES_WAIT)
@@ -285,11 +283,8 @@ final class ChangeGroups {
   private Stream<List<PendingChange>> overtaken(List<PendingChange> group) {
     ChangeScope scope = scope(group);
     return others.stream()
-        .filter(
-            other ->
-                !group.containsAll(other)
-                    && overtakes(group, other)
-                    && scope.overlaps(scope(other)));
+        .filter(other ->
+            !group.containsAll(other) && overtakes(group, other) && scope.overlaps(scope(other)));
   }
 
   private static Group hold(List<PendingChange> group, Obstacle.Kind kind, String reason) {
@@ -318,9 +313,8 @@ final class ChangeGroups {
   private @Nullable PendingChange rolledBackBase(List<PendingChange> group) {
     return others.stream()
         .flatMap(other -> Stream.ofNullable(stopping(other)))
-        .filter(
-            stopped ->
-                stopped.stage() == Stage.ROLLED_BACK && scope(List.of(stopped)).stops(scope(group)))
+        .filter(stopped ->
+            stopped.stage() == Stage.ROLLED_BACK && scope(List.of(stopped)).stops(scope(group)))
         .filter(stopped -> PendingChange.merge(group).last() <= stopped.last())
         .findFirst()
         .orElse(null);
@@ -330,10 +324,9 @@ final class ChangeGroups {
   private boolean needsAction(List<PendingChange> group) {
     return group.stream().filter(facts::cannotOvertake).count() > 1
         || group.stream()
-            .anyMatch(
-                change ->
-                    change.hasOpenRequest()
-                        || (change.stage() != Stage.ROLLING_OUT && !staysStopped(change, group)));
+            .anyMatch(change ->
+                change.hasOpenRequest()
+                    || (change.stage() != Stage.ROLLING_OUT && !staysStopped(change, group)));
   }
 
   private boolean wantsToStart(List<PendingChange> group) {

@@ -107,31 +107,28 @@ public final class Overtaking {
 
       items.values().removeIf(earlier::containsAll);
       overtaken = new TreeMap<>();
-      items.forEach(
-          (application, own) ->
-              own.stream()
-                  .filter(earlier::contains)
-                  .findFirst()
-                  .ifPresent(item -> overtaken.put(application, item)));
+      items.forEach((application, own) ->
+          own.stream()
+              .filter(earlier::contains)
+              .findFirst()
+              .ifPresent(item -> overtaken.put(application, item)));
       earlierItems = earlier;
     }
     // A commit that is held up may precede one that has been published during this rollout.
     List<String> heldUp =
         pending.stream()
-            .filter(
-                change ->
-                    change.obstacle() != null
-                        && change.obstacle().failsSync()
-                        && !changedApplications.isEmpty())
+            .filter(change ->
+                change.obstacle() != null
+                    && change.obstacle().failsSync()
+                    && !changedApplications.isEmpty())
             .flatMap(change -> change.items().stream())
             .toList();
     SortedMap<String, String> all = new TreeMap<>(overtaken);
     PlanReaders.of(state, namespace, heldUp)
-        .forEach(
-            (item, readers) ->
-                readers.stream()
-                    .filter(changedApplications::contains)
-                    .forEach(name -> all.putIfAbsent(name, item)));
+        .forEach((item, readers) ->
+            readers.stream()
+                .filter(changedApplications::contains)
+                .forEach(name -> all.putIfAbsent(name, item)));
     all.remove(LayerName.DEFAULTS);
     return all;
   }
@@ -150,12 +147,11 @@ public final class Overtaking {
   private Set<String> earlierItems(List<PendingChange> pending) {
     return pending.stream()
         .filter(change -> change.request() == rollout.first().request())
-        .flatMap(
-            own ->
-                pending.stream()
-                    .filter(own::overtakes)
-                    .flatMap(other -> other.items().stream())
-                    .filter(item -> !own.items().contains(item)))
+        .flatMap(own ->
+            pending.stream()
+                .filter(own::overtakes)
+                .flatMap(other -> other.items().stream())
+                .filter(item -> !own.items().contains(item)))
         .collect(Collectors.toSet());
   }
 
@@ -166,14 +162,11 @@ public final class Overtaking {
   public Set<String> takeChangedApplications(State state) {
     List<String> items =
         Releases.changedAfter(state, namespace, seenRevision)
-            .filter(
-                item ->
-                    Releases.newestFirst(state, namespace, item)
-                        .takeWhile(release -> release.revision() > seenRevision)
-                        .anyMatch(
-                            release ->
-                                release.isRollback()
-                                    || (isFromSource() && release.kind().isSource())))
+            .filter(item ->
+                Releases.newestFirst(state, namespace, item)
+                    .takeWhile(release -> release.revision() > seenRevision)
+                    .anyMatch(release ->
+                        release.isRollback() || (isFromSource() && release.kind().isSource())))
             .toList();
     seenRevision = state.revision();
     if (items.isEmpty()) {

@@ -167,10 +167,9 @@ public final class Reconciler {
     PlannedWrite write = PlannedWrite.deletion(List.of(), source.store(next));
     for (ChangeRollout rollout : ChangeRollout.list(state, namespace)) {
       if (replaced.stream()
-          .anyMatch(
-              change ->
-                  change.stage() != Stage.NEW
-                      && !Collections.disjoint(change.items(), rollout.itemNames()))) {
+          .anyMatch(change ->
+              change.stage() != Stage.NEW
+                  && !Collections.disjoint(change.items(), rollout.itemNames()))) {
         write =
             write.including(RolloutEnd.abort(state, rollout, ChangeRecord.End.REPLACED, reason));
       }
@@ -280,10 +279,9 @@ public final class Reconciler {
     return request.itemNames().collect(Collectors.toSet()).equals(planned.keySet())
         && request.publication().allowed().containsAll(only.allowed())
         && request.items().stream()
-            .allMatch(
-                item ->
-                    Objects.equals(
-                        item.plan(), Objects.requireNonNull(planned.get(item.name())).canary()))
+            .allMatch(item ->
+                Objects.equals(
+                    item.plan(), Objects.requireNonNull(planned.get(item.name())).canary()))
         && requests.plan(state, namespace, request).problems().isEmpty();
   }
 
@@ -315,19 +313,17 @@ public final class Reconciler {
   /** Returns changes as they are once their requests have been withdrawn. */
   private static List<PendingChange> renewed(List<PendingChange> changes) {
     return changes.stream()
-        .map(
-            change ->
-                change.stage() == Stage.OVERRIDDEN
-                    ? change.withStage(Stage.OVERRIDDEN, 0, change.suspects())
-                    : change.withStage(Stage.NEW, 0, List.of()))
+        .map(change ->
+            change.stage() == Stage.OVERRIDDEN
+                ? change.withStage(Stage.OVERRIDDEN, 0, change.suspects())
+                : change.withStage(Stage.NEW, 0, List.of()))
         .toList();
   }
 
   private List<Change> withdrawals(List<PendingChange> open) {
     return open.stream()
-        .map(
-            change ->
-                Objects.requireNonNull(ChangeRequest.find(state, namespace, change.request())))
+        .map(change ->
+            Objects.requireNonNull(ChangeRequest.find(state, namespace, change.request())))
         .flatMap(request -> ChangeRequests.withdrawal(state, namespace, request).stream())
         .toList();
   }
@@ -348,10 +344,9 @@ public final class Reconciler {
   private ReplicatedStore fenced(List<PendingChange> open) {
     Stream<Guard> requests =
         open.stream()
-            .map(
-                change ->
-                    new Guard.Unchanged(
-                        ChangeRequest.path(namespace, change.request()), state.revision()));
+            .map(change ->
+                new Guard.Unchanged(
+                    ChangeRequest.path(namespace, change.request()), state.revision()));
     return new GuardedStore(
         store,
         Stream.concat(requests, Stream.of(ChangeRecord.noneAdded(state, namespace)))

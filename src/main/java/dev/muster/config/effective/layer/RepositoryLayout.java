@@ -72,11 +72,9 @@ public record RepositoryLayout(List<Entry> entries) {
         text.lines()
             .filter(line -> !line.isBlank())
             .map(line -> List.of(line.strip().split(" +", -1)))
-            .map(
-                words ->
-                    new Entry(
-                        words.get(0).equals("/") ? "" : words.get(0),
-                        words.subList(1, words.size())))
+            .map(words ->
+                new Entry(
+                    words.get(0).equals("/") ? "" : words.get(0), words.subList(1, words.size())))
             .limit(REPOSITORIES_MAX + 1)
             .toList();
     EffectiveException.checkLimit("repositories", entries.size(), REPOSITORIES_MAX);

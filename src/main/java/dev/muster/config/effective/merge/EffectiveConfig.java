@@ -67,37 +67,36 @@ public record EffectiveConfig(
     DottedNames names = new DottedNames(merged.values());
     SortedMap<String, Setting> settings = new TreeMap<>();
     List<Unresolved> unresolved = new ArrayList<>();
-    merged.forEach(
-        (key, definition) -> {
-          Property written = definition.property();
-          Layer layer = definition.layer();
-          ReferenceResolver.Resolved resolved =
-              resolve
-                  ? references.resolve(key, definition)
-                  : ReferenceResolver.Resolved.literal(definition);
-          boolean isLiteral = resolved.keys().isEmpty() && resolved.value().equals(written.value());
-          settings.put(
-              key,
-              new Setting(
-                  new Property(
-                      key,
-                      resolved.value(),
-                      resolved.kind(),
-                      written.line(),
-                      written.column(),
-                      names.pathOf(key, definition)),
-                  layer,
-                  isLiteral ? null : written.value(),
-                  resolved.keys(),
-                  definition.below() == null
-                      ? List.of()
-                      : definition.overridden().stream().map(Overridden::of).toList(),
-                  key.equals(written.key()) ? null : written.key(),
-                  resolved.isSecret()));
-          for (String reference : resolved.unresolved()) {
-            unresolved.add(new Unresolved(key, reference, layer.item(), written.line()));
-          }
-        });
+    merged.forEach((key, definition) -> {
+      Property written = definition.property();
+      Layer layer = definition.layer();
+      ReferenceResolver.Resolved resolved =
+          resolve
+              ? references.resolve(key, definition)
+              : ReferenceResolver.Resolved.literal(definition);
+      boolean isLiteral = resolved.keys().isEmpty() && resolved.value().equals(written.value());
+      settings.put(
+          key,
+          new Setting(
+              new Property(
+                  key,
+                  resolved.value(),
+                  resolved.kind(),
+                  written.line(),
+                  written.column(),
+                  names.pathOf(key, definition)),
+              layer,
+              isLiteral ? null : written.value(),
+              resolved.keys(),
+              definition.below() == null
+                  ? List.of()
+                  : definition.overridden().stream().map(Overridden::of).toList(),
+              key.equals(written.key()) ? null : written.key(),
+              resolved.isSecret()));
+      for (String reference : resolved.unresolved()) {
+        unresolved.add(new Unresolved(key, reference, layer.item(), written.line()));
+      }
+    });
     return new EffectiveConfig(
         layers, Collections.unmodifiableSortedMap(settings), List.copyOf(unresolved));
   }

@@ -100,22 +100,21 @@ public final class Merge {
     Set<String> replaced = new HashSet<>();
     layer
         .properties()
-        .forEach(
-            (key, property) -> {
-              if (key.length() > EffectiveLimits.KEY_CHARS_MAX) {
-                throw EffectiveException.tooLarge(
-                        "characters in one key", EffectiveLimits.KEY_CHARS_MAX)
-                    .with("item", layer.item())
-                    .with("line", property.line());
-              }
-              String keyOrList = outermostList(key);
-              int rank = layer.prefixRank();
-              // In SmallRye, %later.key wins over %earlier.key even from a lower layer.
-              if (rank < 0 || rank == prefixRanks.merge(keyOrList, rank, Math::max)) {
-                added.put(key, new Definition(layer, property, merged.get(key)));
-                replaced.add(keyOrList);
-              }
-            });
+        .forEach((key, property) -> {
+          if (key.length() > EffectiveLimits.KEY_CHARS_MAX) {
+            throw EffectiveException.tooLarge(
+                    "characters in one key", EffectiveLimits.KEY_CHARS_MAX)
+                .with("item", layer.item())
+                .with("line", property.line());
+          }
+          String keyOrList = outermostList(key);
+          int rank = layer.prefixRank();
+          // In SmallRye, %later.key wins over %earlier.key even from a lower layer.
+          if (rank < 0 || rank == prefixRanks.merge(keyOrList, rank, Math::max)) {
+            added.put(key, new Definition(layer, property, merged.get(key)));
+            replaced.add(keyOrList);
+          }
+        });
     for (String key : replaced) {
       merged.remove(key);
       if (hasLists) {

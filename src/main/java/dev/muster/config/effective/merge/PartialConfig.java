@@ -140,15 +140,14 @@ public final class PartialConfig {
           other == null || other.prefixRank() != layer.prefixRank() ? Map.of() : other.properties();
       layer
           .properties()
-          .forEach(
-              (key, property) -> {
-                Property counterpart = others.get(key);
-                if (counterpart == null
-                    || counterpart.kind() != property.kind()
-                    || !counterpart.value().equals(property.value())) {
-                  into.add(key);
-                }
-              });
+          .forEach((key, property) -> {
+            Property counterpart = others.get(key);
+            if (counterpart == null
+                || counterpart.kind() != property.kind()
+                || !counterpart.value().equals(property.value())) {
+              into.add(key);
+            }
+          });
     }
   }
 

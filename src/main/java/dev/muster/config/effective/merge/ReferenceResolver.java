@@ -98,12 +98,11 @@ public final class ReferenceResolver {
     List<Layer> layers = List.of(new Layer("", 0, "", 0, "", "", false, false, -1, merged, null));
     var resolver = new ReferenceResolver(key -> Definition.find(layers, key), true, environment);
     SortedMap<String, Property> values = new TreeMap<>(merged);
-    values.replaceAll(
-        (key, written) -> {
-          Resolved result = resolver.resolve(key, new Definition(layers.get(0), written, null));
-          result.unresolved().forEach(reference -> onUnresolved.accept(key, reference));
-          return written.withValue(result.value(), result.kind());
-        });
+    values.replaceAll((key, written) -> {
+      Resolved result = resolver.resolve(key, new Definition(layers.get(0), written, null));
+      result.unresolved().forEach(reference -> onUnresolved.accept(key, reference));
+      return written.withValue(result.value(), result.kind());
+    });
     return values;
   }
 

@@ -24,9 +24,8 @@ public final class SpringEnvironment {
 
   public SpringEnvironment(List<Layer> layers, Map<String, String> overrides) {
     Map<String, Property> properties = new LinkedHashMap<>();
-    overrides.forEach(
-        (key, value) ->
-            properties.put(key, new Property(key, value, Property.ValueKind.STRING, 0, 0)));
+    overrides.forEach((key, value) ->
+        properties.put(key, new Property(key, value, Property.ValueKind.STRING, 0, 0)));
     lowestFirst = new ArrayList<>(layers);
     lowestFirst.removeIf(layer -> layer.isInactive() || layer.reason().equals(Layer.REMOVED));
     lowestFirst.add(
@@ -50,16 +49,14 @@ public final class SpringEnvironment {
       Map<String, Map<String, Property>> own = new LinkedHashMap<>();
       layer
           .properties()
-          .forEach(
-              (key, property) -> {
-                int bracket = key.indexOf('[');
-                Map<String, Property> target =
-                    bracket < 0
-                        ? merged
-                        : own.computeIfAbsent(
-                            key.substring(0, bracket), list -> new LinkedHashMap<>());
-                target.put(key, property);
-              });
+          .forEach((key, property) -> {
+            int bracket = key.indexOf('[');
+            Map<String, Property> target =
+                bracket < 0
+                    ? merged
+                    : own.computeIfAbsent(key.substring(0, bracket), list -> new LinkedHashMap<>());
+            target.put(key, property);
+          });
       lists.putAll(own);
     }
     lists.values().forEach(merged::putAll);
@@ -71,12 +68,11 @@ public final class SpringEnvironment {
     Map<String, Object> values = new LinkedHashMap<>();
     layer
         .properties()
-        .forEach(
-            (key, property) -> {
-              if (property.kind() != Property.ValueKind.EMPTY_MAPPING) {
-                values.put(key, encoding.apply(property));
-              }
-            });
+        .forEach((key, property) -> {
+          if (property.kind() != Property.ValueKind.EMPTY_MAPPING) {
+            values.put(key, encoding.apply(property));
+          }
+        });
     return values;
   }
 

@@ -180,11 +180,10 @@ public record Template(List<Part> parts) {
     private static Template unescaped(Template key) {
       return new Template(
           key.parts.stream()
-              .map(
-                  part ->
-                      part instanceof Part.Text literal
-                          ? new Part.Text(literal.text().replace("\\:", ":"))
-                          : part)
+              .map(part ->
+                  part instanceof Part.Text literal
+                      ? new Part.Text(literal.text().replace("\\:", ":"))
+                      : part)
               .toList());
     }
   }

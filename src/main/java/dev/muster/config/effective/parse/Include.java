@@ -1,12 +1,12 @@
 package dev.muster.config.effective.parse;
 
-import java.util.Objects;
 import dev.muster.format.FormatException;
 import dev.muster.format.Problem;
 import dev.muster.format.Property;
 import dev.muster.format.PropertyKey;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -38,10 +38,8 @@ public record Include(String item, boolean optional, int line) {
       elements.put(index, property);
     }
     return elements.values().stream()
-        .flatMap(
-            element ->
-                ListProperty.split(element.value()).stream()
-                    .map(name -> parse(name, element.line())))
+        .flatMap(element ->
+            ListProperty.split(element.value()).stream().map(name -> parse(name, element.line())))
         .toList();
   }
 

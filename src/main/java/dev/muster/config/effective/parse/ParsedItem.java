@@ -97,10 +97,9 @@ public record ParsedItem(
   /** Returns whether a section includes or imports another item. */
   public boolean namesOtherItems() {
     return sections.stream()
-        .anyMatch(
-            section ->
-                !section.includes().isEmpty()
-                    || !ListProperty.keys(section.properties(), Section.SPRING_IMPORT).isEmpty());
+        .anyMatch(section ->
+            !section.includes().isEmpty()
+                || !ListProperty.keys(section.properties(), Section.SPRING_IMPORT).isEmpty());
   }
 
   /** Visits the properties of all sections with their effective keys. */

@@ -100,9 +100,8 @@ public final class ParsedItemCache {
             .executor(Runnable::run)
             .expireAfterAccess(UNUSED_KEPT_FOR)
             .maximumWeight(Math.min(EffectiveLimits.PARSED_BYTES_MAX, Heap.PARSED_CACHE_BYTES))
-            .weigher(
-                (Key key, ParsedItem item) ->
-                    (int) Math.max(WEIGHT_MIN, item.size().retainedBytes()))
+            .weigher((Key key, ParsedItem item) ->
+                (int) Math.max(WEIGHT_MIN, item.size().retainedBytes()))
             .build(),
         false,
         List.of());

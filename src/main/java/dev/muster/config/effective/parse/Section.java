@@ -32,21 +32,19 @@ public record Section(
     Map<String, Property> plain = new LinkedHashMap<>();
     Map<List<String>, Map<String, Property>> byPrefix =
         new LinkedHashMap<>(Map.of(List.of(), plain));
-    document.forEach(
-        (key, property) -> {
-          List<String> prefix = prefixOf(key);
-          byPrefix
-              .computeIfAbsent(prefix, first -> new LinkedHashMap<>())
-              .put(prefix.isEmpty() ? key : key.substring(key.indexOf('.') + 1), property);
-        });
+    document.forEach((key, property) -> {
+      List<String> prefix = prefixOf(key);
+      byPrefix
+          .computeIfAbsent(prefix, first -> new LinkedHashMap<>())
+          .put(prefix.isEmpty() ? key : key.substring(key.indexOf('.') + 1), property);
+    });
     Activation activation = Activation.extract(plain);
     List<Section> sections = new ArrayList<>();
-    byPrefix.forEach(
-        (prefix, properties) -> {
-          List<Include> includes = Include.extract(properties);
-          sections.add(
-              new Section(activation, prefix, Collections.unmodifiableMap(properties), includes));
-        });
+    byPrefix.forEach((prefix, properties) -> {
+      List<Include> includes = Include.extract(properties);
+      sections.add(
+          new Section(activation, prefix, Collections.unmodifiableMap(properties), includes));
+    });
     return sections;
   }
 

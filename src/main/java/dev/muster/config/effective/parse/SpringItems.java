@@ -56,11 +56,10 @@ public final class SpringItems {
     ConfigSize size = ConfigSize.of(bytes, List.of());
     for (Map<String, Property> document : documents) {
       Map<String, Property> properties = new LinkedHashMap<>();
-      document.forEach(
-          (key, property) ->
-              properties.put(
-                  LEGACY_ACTIVATION.matcher(key).replaceFirst("spring.config.activate.on-profile"),
-                  property));
+      document.forEach((key, property) ->
+          properties.put(
+              LEGACY_ACTIVATION.matcher(key).replaceFirst("spring.config.activate.on-profile"),
+              property));
       List<Include> includes = Include.extract(properties);
       // The activation keys stay. A client first fetches the default profile, keeps that response,
       // and needs them to drop the documents that its actual profiles do not activate.

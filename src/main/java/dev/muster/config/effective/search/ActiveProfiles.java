@@ -81,11 +81,9 @@ public final class ActiveProfiles {
     ReferenceResolver references =
         new ReferenceResolver(name -> Merge.Definition.find(lowestFirst, name));
     return ListProperty.keys(layer.properties(), key).stream()
-        .map(
-            element ->
-                references.resolve(
-                    element,
-                    Objects.requireNonNull(Merge.Definition.find(List.of(layer), element))))
+        .map(element ->
+            references.resolve(
+                element, Objects.requireNonNull(Merge.Definition.find(List.of(layer), element))))
         .flatMap(resolved -> ListProperty.split(resolved.value()).stream())
         .filter(ClientSpec::isProfile)
         .toList();

@@ -60,19 +60,18 @@ public final class EncryptedValues {
     List<Integer> failedLines = new ArrayList<>();
     layer
         .properties()
-        .forEach(
-            (key, property) -> {
-              if (isEncrypted(property)) {
-                Optional<String> plain =
-                    cipher.decrypt(property.value().substring(TextCipher.MARKER.length()));
-                String name = plain.isPresent() ? key : "invalid." + key;
-                properties.remove(key);
-                properties.put(name, property.withText(plain.orElse("<n/a>")));
-                if (plain.isEmpty()) {
-                  failedLines.add(property.line());
-                }
-              }
-            });
+        .forEach((key, property) -> {
+          if (isEncrypted(property)) {
+            Optional<String> plain =
+                cipher.decrypt(property.value().substring(TextCipher.MARKER.length()));
+            String name = plain.isPresent() ? key : "invalid." + key;
+            properties.remove(key);
+            properties.put(name, property.withText(plain.orElse("<n/a>")));
+            if (plain.isEmpty()) {
+              failedLines.add(property.line());
+            }
+          }
+        });
     if (!failedLines.isEmpty()) {
       LOG.warnf("Cannot decrypt the {cipher} values of %s in lines %s", layer.item(), failedLines);
     }

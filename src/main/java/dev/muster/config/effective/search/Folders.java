@@ -100,17 +100,16 @@ public final class Folders {
   private static void collect(Node folder, String path, int depth, Set<String> into) {
     folder
         .children()
-        .forEach(
-            (name, child) -> {
-              if (!child.children().isEmpty()) {
-                into.add(path + "/" + name);
-                EffectiveException.checkLimit(
-                    "folders below a wildcard", into.size(), EffectiveLimits.FOLDERS_MAX);
-                if (depth > 1) {
-                  collect(child, path + "/" + name, depth - 1, into);
-                }
-              }
-            });
+        .forEach((name, child) -> {
+          if (!child.children().isEmpty()) {
+            into.add(path + "/" + name);
+            EffectiveException.checkLimit(
+                "folders below a wildcard", into.size(), EffectiveLimits.FOLDERS_MAX);
+            if (depth > 1) {
+              collect(child, path + "/" + name, depth - 1, into);
+            }
+          }
+        });
   }
 
   private static String regex(String segment) {

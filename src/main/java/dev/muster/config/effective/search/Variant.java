@@ -27,12 +27,11 @@ public record Variant(String item, Node node, SortedMap<String, String> conditio
     SortedMap<String, String> conditions = new TreeMap<>();
     ItemMetadata.of(node.attributes())
         .labels()
-        .forEach(
-            (name, value) -> {
-              if (name.startsWith(CONDITION_PREFIX)) {
-                conditions.put(name.substring(CONDITION_PREFIX.length()), value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.startsWith(CONDITION_PREFIX)) {
+            conditions.put(name.substring(CONDITION_PREFIX.length()), value);
+          }
+        });
     return new Variant(item, node, conditions);
   }
 

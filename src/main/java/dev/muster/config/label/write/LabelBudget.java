@@ -86,13 +86,12 @@ public record LabelBudget(State state, long capacityBytes, String owner) {
   /** Returns the size of the labels' own namespaces and sources. */
   private long namespaceBytes(String anyOwner) {
     return state.tree().children(SharedLabel.names(anyOwner)).keySet().stream()
-        .flatMap(
-            label ->
-                Stream.of(
-                    NamespaceNodes.path(label),
-                    NamespaceNodes.configs(label),
-                    NamespaceNodes.services(label),
-                    NamespaceNodes.source(label)))
+        .flatMap(label ->
+            Stream.of(
+                NamespaceNodes.path(label),
+                NamespaceNodes.configs(label),
+                NamespaceNodes.services(label),
+                NamespaceNodes.source(label)))
         .mapToLong(this::bytes)
         .sum();
   }

@@ -88,9 +88,8 @@ final class LabelObjects {
             .map(Node::data)
             .filter(version -> isEncryptionOf(plaintext, item, version))
             .findFirst()
-            .orElseGet(
-                () ->
-                    secrets.encryptForLabels(state, owner, item, plaintext, keyGuards, keyChanges));
+            .orElseGet(() ->
+                secrets.encryptForLabels(state, owner, item, plaintext, keyGuards, keyChanges));
     return add(prefix, ciphertext, attributes);
   }
 

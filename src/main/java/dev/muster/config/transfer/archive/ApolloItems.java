@@ -100,18 +100,17 @@ final class ApolloItems {
         file,
         content,
         json ->
-            json.forEachElement(
-                element -> {
-                  Item item = new Item();
-                  if (element.isObject()) {
-                    element.forEachMember(item::readField);
-                  }
-                  if (!item.hasFields) {
-                    throw new TransferException(
-                        file, "Apollo's item [" + items.size() + "] has neither key nor value.");
-                  }
-                  items.add(item);
-                }));
+            json.forEachElement(element -> {
+              Item item = new Item();
+              if (element.isObject()) {
+                element.forEachMember(item::readField);
+              }
+              if (!item.hasFields) {
+                throw new TransferException(
+                    file, "Apollo's item [" + items.size() + "] has neither key nor value.");
+              }
+              items.add(item);
+            }));
     items.sort(Comparator.comparingLong(item -> item.line));
     return items;
   }

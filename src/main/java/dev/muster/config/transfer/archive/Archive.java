@@ -64,12 +64,11 @@ record Archive(Map<String, byte[]> files, List<String> links, String comment) {
     }
     String prefix = folder.endsWith("/") ? folder : folder + '/';
     Map<String, byte[]> inside = new LinkedHashMap<>();
-    files.forEach(
-        (path, content) -> {
-          if (path.startsWith(prefix)) {
-            inside.put(path.substring(prefix.length()), content);
-          }
-        });
+    files.forEach((path, content) -> {
+      if (path.startsWith(prefix)) {
+        inside.put(path.substring(prefix.length()), content);
+      }
+    });
     if (inside.isEmpty()) {
       throw new TransferException("The archive has no files in '" + prefix + "'.");
     }

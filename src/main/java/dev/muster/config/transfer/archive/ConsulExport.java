@@ -31,18 +31,17 @@ final class ConsulExport {
 
     void read(JsonStream json) throws IOException {
       if (json.isObject()) {
-        json.forEachMember(
-            (name, member) -> {
-              String text = member.text();
-              if (name.equals("key")) {
-                key = text == null ? "" : text;
-              } else if (name.equals("value")) {
-                value = text == null ? "" : text;
-                isText = text != null || member.isNull(); // Consul exports an empty value as null.
-              } else if (name.equals("flags") && !member.isNull()) {
-                flags = member.integer();
-              }
-            });
+        json.forEachMember((name, member) -> {
+          String text = member.text();
+          if (name.equals("key")) {
+            key = text == null ? "" : text;
+          } else if (name.equals("value")) {
+            value = text == null ? "" : text;
+            isText = text != null || member.isNull(); // Consul exports an empty value as null.
+          } else if (name.equals("flags") && !member.isNull()) {
+            flags = member.integer();
+          }
+        });
       }
     }
 
@@ -67,16 +66,15 @@ final class ConsulExport {
           "Expected a zip archive or the JSON array that 'consul kv export' prints.");
     }
     int[] index = {0};
-    json.forEachElement(
-        element -> {
-          if (index[0] == TransferLimits.FILES_MAX) {
-            throw new TransferException(
-                "The export has more than " + TransferLimits.FILES_MAX + " keys.");
-          }
-          Pair pair = new Pair();
-          pair.read(element);
-          add(pair, "[" + index[0]++ + "]", bundle);
-        });
+    json.forEachElement(element -> {
+      if (index[0] == TransferLimits.FILES_MAX) {
+        throw new TransferException(
+            "The export has more than " + TransferLimits.FILES_MAX + " keys.");
+      }
+      Pair pair = new Pair();
+      pair.read(element);
+      add(pair, "[" + index[0]++ + "]", bundle);
+    });
   }
 
   private static void add(Pair pair, String location, Bundle.Builder bundle) {

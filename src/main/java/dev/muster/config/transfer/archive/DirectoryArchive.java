@@ -46,17 +46,15 @@ public final class DirectoryArchive {
           }
         });
     Map<String, MetadataFile.Entry> metadata = metadata(archive, files.keySet(), bundle);
-    files.forEach(
-        (path, content) ->
-            add(bundle, path, content, metadata.getOrDefault(path, MetadataFile.Entry.NONE)));
+    files.forEach((path, content) ->
+        add(bundle, path, content, metadata.getOrDefault(path, MetadataFile.Entry.NONE)));
     archive
         .commonFolder()
         .filter(folder -> folder.endsWith("-main/") || folder.endsWith("-master/"))
-        .ifPresent(
-            folder ->
-                bundle.warn(
-                    "All files are in '%s', as in a downloaded repository. Set the archive root to that folder to leave it out of item names."
-                        .formatted(folder)));
+        .ifPresent(folder ->
+            bundle.warn(
+                "All files are in '%s', as in a downloaded repository. Set the archive root to that folder to leave it out of item names."
+                    .formatted(folder)));
     return bundle.build(archive.commit().map(commit -> "git commit " + commit).orElse(""));
   }
 
@@ -69,12 +67,11 @@ public final class DirectoryArchive {
             archive.paths().filter(path -> !path.equals(MetadataFile.NAME)),
             archive.links().stream())
         .filter(DirectoryArchive::isMetadataFile)
-        .forEach(
-            path ->
-                bundle.reject(
-                    path,
-                    "Metadata is read only from a regular file named %s at the root of the imported folder."
-                        .formatted(MetadataFile.NAME)));
+        .forEach(path ->
+            bundle.reject(
+                path,
+                "Metadata is read only from a regular file named %s at the root of the imported folder."
+                    .formatted(MetadataFile.NAME)));
     byte[] content = archive.files().get(MetadataFile.NAME);
     return content == null ? Map.of() : MetadataFile.read(content, paths, bundle);
   }

@@ -122,16 +122,15 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
       if (!json.isObject()) {
         throw malformed("The manifest must be a JSON object.");
       }
-      json.forEachMember(
-          (name, value) -> {
-            switch (name) {
-              case "muster" -> version(value);
-              case "namespace" -> namespace = text(name, value);
-              case "revision" -> revision = value.number(0);
-              case "items" -> items(value);
-              default -> throw unknownField(name);
-            }
-          });
+      json.forEachMember((name, value) -> {
+        switch (name) {
+          case "muster" -> version(value);
+          case "namespace" -> namespace = text(name, value);
+          case "revision" -> revision = value.number(0);
+          case "items" -> items(value);
+          default -> throw unknownField(name);
+        }
+      });
     }
 
     private void version(JsonStream json) throws IOException {
@@ -146,14 +145,12 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
         throw malformed("The field \"items\" must be an array.");
       }
       hasItems = true;
-      json.forEachElement(
-          item -> {
-            if (items.size() == TransferLimits.FILES_MAX) {
-              throw malformed(
-                  "The manifest lists more than " + TransferLimits.FILES_MAX + " items.");
-            }
-            items.add(item(item));
-          });
+      json.forEachElement(item -> {
+        if (items.size() == TransferLimits.FILES_MAX) {
+          throw malformed("The manifest lists more than " + TransferLimits.FILES_MAX + " items.");
+        }
+        items.add(item(item));
+      });
     }
 
     private Item item(JsonStream json) throws IOException {
@@ -163,16 +160,15 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
       }
       Map<String, String> texts = new HashMap<>();
       SortedMap<String, String> labels = new TreeMap<>();
-      json.forEachMember(
-          (name, value) -> {
-            String fieldPath = path + '.' + name;
-            switch (name) {
-              case "name", "file", "contentType", "sha256", "owner", "description" ->
-                  texts.put(name, text(fieldPath, value));
-              case "labels" -> labels(fieldPath, value, labels);
-              default -> throw unknownField(fieldPath);
-            }
-          });
+      json.forEachMember((name, value) -> {
+        String fieldPath = path + '.' + name;
+        switch (name) {
+          case "name", "file", "contentType", "sha256", "owner", "description" ->
+              texts.put(name, text(fieldPath, value));
+          case "labels" -> labels(fieldPath, value, labels);
+          default -> throw unknownField(fieldPath);
+        }
+      });
       for (String required : List.of("name", "file", "contentType")) {
         if (!texts.containsKey(required)) {
           throw malformed(path + " is missing \"" + required + "\".");
@@ -193,13 +189,12 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
       if (!json.isObject()) {
         throw malformed(path + " must be a JSON object.");
       }
-      json.forEachMember(
-          (name, value) -> {
-            if (labels.size() == ConfigLimits.LABELS_MAX) {
-              throw malformed(path + " has more than " + ConfigLimits.LABELS_MAX + " labels.");
-            }
-            labels.put(name, text(path + '.' + name, value));
-          });
+      json.forEachMember((name, value) -> {
+        if (labels.size() == ConfigLimits.LABELS_MAX) {
+          throw malformed(path + " has more than " + ConfigLimits.LABELS_MAX + " labels.");
+        }
+        labels.put(name, text(path + '.' + name, value));
+      });
     }
 
     private String text(String path, JsonStream json) throws IOException {

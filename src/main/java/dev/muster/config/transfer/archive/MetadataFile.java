@@ -98,15 +98,14 @@ final class MetadataFile {
 
   private static Map<String, Member> fields(Value value, List<String> known) {
     Map<String, Member> fields = members(value);
-    fields.forEach(
-        (name, field) -> {
-          if (!known.contains(name)) {
-            throw new FormatException(
-                field.name(),
-                "Unknown field '%s'. Expected: %s."
-                    .formatted(ParseStrings.shorten(name), String.join(", ", known)));
-          }
-        });
+    fields.forEach((name, field) -> {
+      if (!known.contains(name)) {
+        throw new FormatException(
+            field.name(),
+            "Unknown field '%s'. Expected: %s."
+                .formatted(ParseStrings.shorten(name), String.join(", ", known)));
+      }
+    });
     return fields;
   }
 

@@ -79,10 +79,8 @@ final class NacosArchive {
     return archive
         .commonFolder()
         .map(archive::within)
-        .filter(
-            inside ->
-                hasMetadata(inside)
-                    || inside.paths().anyMatch(path -> path.startsWith(DEFAULT_GROUP)))
+        .filter(inside ->
+            hasMetadata(inside) || inside.paths().anyMatch(path -> path.startsWith(DEFAULT_GROUP)))
         .orElse(archive);
   }
 

@@ -90,16 +90,14 @@ final class NacosMetadata {
     text.lines()
         .map(String::strip)
         .filter(line -> !line.isEmpty())
-        .forEach(
-            line -> {
-              int end = line.indexOf(V1_APPLICATION);
-              if (end < 0) {
-                throw new TransferException(
-                    V1_FILE, "The line '" + line + "' is not group.dataId.app=name.");
-              }
-              v1Applications.put(
-                  line.substring(0, end), line.substring(end + V1_APPLICATION.length()));
-            });
+        .forEach(line -> {
+          int end = line.indexOf(V1_APPLICATION);
+          if (end < 0) {
+            throw new TransferException(
+                V1_FILE, "The line '" + line + "' is not group.dataId.app=name.");
+          }
+          v1Applications.put(line.substring(0, end), line.substring(end + V1_APPLICATION.length()));
+        });
   }
 
   private void readYaml(String text) {

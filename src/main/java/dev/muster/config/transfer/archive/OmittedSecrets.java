@@ -33,14 +33,13 @@ final class OmittedSecrets {
           if (!json.isArray()) {
             throw malformed();
           }
-          json.forEachElement(
-              element -> {
-                String name = element.text();
-                if (name == null || name.isEmpty()) {
-                  throw malformed();
-                }
-                names.add(name);
-              });
+          json.forEachElement(element -> {
+            String name = element.text();
+            if (name == null || name.isEmpty()) {
+              throw malformed();
+            }
+            names.add(name);
+          });
         });
     return names;
   }

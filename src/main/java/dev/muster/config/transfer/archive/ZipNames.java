@@ -51,17 +51,15 @@ final class ZipNames {
     return decoder
         .apply(UTF_8)
         .or(() -> asListedInManifest(decoder))
-        .or(
-            () ->
-                TEXT_ONLY.matcher(declared.name()).matches()
-                    ? Optional.empty()
-                    : decoder.apply(declared))
-        .orElseThrow(
-            () ->
-                new TransferException(
-                    "The names of the files in the zip are not UTF-8. Zip them with a program that"
-                        + " writes UTF-8, such as PowerShell's Compress-Archive, or pass their code"
-                        + " page in the option 'charset', as in charset=GBK."));
+        .or(() ->
+            TEXT_ONLY.matcher(declared.name()).matches()
+                ? Optional.empty()
+                : decoder.apply(declared))
+        .orElseThrow(() ->
+            new TransferException(
+                "The names of the files in the zip are not UTF-8. Zip them with a program that"
+                    + " writes UTF-8, such as PowerShell's Compress-Archive, or pass their code"
+                    + " page in the option 'charset', as in charset=GBK."));
   }
 
   /**

@@ -2,7 +2,6 @@ package dev.muster.discovery.health.check;
 
 import static java.util.Objects.requireNonNullElse;
 
-import java.util.Collections;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -15,6 +14,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.instance.Health;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,13 +37,12 @@ public final class CheckJson {
 
   private static final JsonMapper STRICT =
       JsonMapper.builder()
-          .withCoercionConfigDefaults(
-              config -> {
-                config.setAcceptBlankAsEmpty(false);
-                for (CoercionInputShape shape : CoercionInputShape.values()) {
-                  config.setCoercion(shape, CoercionAction.Fail);
-                }
-              })
+          .withCoercionConfigDefaults(config -> {
+            config.setAcceptBlankAsEmpty(false);
+            for (CoercionInputShape shape : CoercionInputShape.values()) {
+              config.setCoercion(shape, CoercionAction.Fail);
+            }
+          })
           .build();
 
   private static final Set<String> COMMON_FIELDS =
@@ -316,13 +315,12 @@ public final class CheckJson {
     }
     SortedMap<String, String> headers = new TreeMap<>();
     if (json.headers != null) {
-      json.headers.forEach(
-          (name, value) -> {
-            if (!(value instanceof String text)) {
-              throw wrongType("headers." + name);
-            }
-            headers.put(name, text);
-          });
+      json.headers.forEach((name, value) -> {
+        if (!(value instanceof String text)) {
+          throw wrongType("headers." + name);
+        }
+        headers.put(name, text);
+      });
     }
     return new CheckSpec.Http(
         settings,

@@ -20,17 +20,16 @@ public record DecryptingProber(
       return prober.probe(target, spec);
     }
     CompletableFuture<ProbeResult> result = new CompletableFuture<>();
-    workers.execute(
-        () -> {
-          try {
-            CompletableFuture<ProbeResult> probe =
-                prober.probe(target, credentials.decrypt(state.get(), spec));
-            var unusedResult = probe.thenAccept(result::complete);
-            var unusedCancellation = result.whenComplete((done, failure) -> probe.cancel(false));
-          } catch (RuntimeException failure) {
-            result.complete(new ProbeResult.Skipped("the node cannot decrypt the check"));
-          }
-        });
+    workers.execute(() -> {
+      try {
+        CompletableFuture<ProbeResult> probe =
+            prober.probe(target, credentials.decrypt(state.get(), spec));
+        var unusedResult = probe.thenAccept(result::complete);
+        var unusedCancellation = result.whenComplete((done, failure) -> probe.cancel(false));
+      } catch (RuntimeException failure) {
+        result.complete(new ProbeResult.Skipped("the node cannot decrypt the check"));
+      }
+    });
     return result;
   }
 }

@@ -163,14 +163,13 @@ final class HttpProbe {
             probe.finish(
                 new ProbeResult.Completed(
                     health, statusLine + quote(excerpt.toString(StandardCharsets.UTF_8).strip())));
-    response.handler(
-        chunk -> {
-          int length = Math.min(chunk.length(), EXCERPT_BYTES_MAX - excerpt.size());
-          excerpt.writeBytes(chunk.getBytes(0, length));
-          if (excerpt.size() == EXCERPT_BYTES_MAX) {
-            end.run();
-          }
-        });
+    response.handler(chunk -> {
+      int length = Math.min(chunk.length(), EXCERPT_BYTES_MAX - excerpt.size());
+      excerpt.writeBytes(chunk.getBytes(0, length));
+      if (excerpt.size() == EXCERPT_BYTES_MAX) {
+        end.run();
+      }
+    });
     response.endHandler(ended -> end.run());
   }
 
@@ -186,23 +185,20 @@ final class HttpProbe {
 
   private void searchBody(HttpClientResponse response, String statusLine, String text) {
     TextSearch search = new TextSearch(text.getBytes(StandardCharsets.UTF_8));
-    response.handler(
-        chunk -> {
-          if (search.feed(chunk.getBytes(), CheckLimits.BODY_BYTES_MAX)) {
-            probe.finish(ProbeResult.passing(statusLine));
-          } else if (search.bytesSearched() >= CheckLimits.BODY_BYTES_MAX) {
-            probe.finish(
-                ProbeResult.critical(
-                    statusLine
-                        + ", but the first "
-                        + (CheckLimits.BODY_BYTES_MAX >> 10)
-                        + " KiB of its body lack the text that is expected"));
-          }
-        });
-    response.endHandler(
-        ended ->
-            probe.finish(
-                ProbeResult.critical(
-                    statusLine + ", but its body lacks the text that is expected")));
+    response.handler(chunk -> {
+      if (search.feed(chunk.getBytes(), CheckLimits.BODY_BYTES_MAX)) {
+        probe.finish(ProbeResult.passing(statusLine));
+      } else if (search.bytesSearched() >= CheckLimits.BODY_BYTES_MAX) {
+        probe.finish(
+            ProbeResult.critical(
+                statusLine
+                    + ", but the first "
+                    + (CheckLimits.BODY_BYTES_MAX >> 10)
+                    + " KiB of its body lack the text that is expected"));
+      }
+    });
+    response.endHandler(ended ->
+        probe.finish(
+            ProbeResult.critical(statusLine + ", but its body lacks the text that is expected")));
   }
 }

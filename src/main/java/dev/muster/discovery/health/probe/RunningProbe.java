@@ -38,11 +38,10 @@ final class RunningProbe {
     this.fallback = new ProbeResult.Skipped("the node was too busy to start the probe");
     this.timer = vertx.setTimer(spec.settings().timeoutMillis(), id -> onTimeout());
     var _ =
-        result.exceptionally(
-            cancelled -> {
-              close();
-              return null;
-            });
+        result.exceptionally(cancelled -> {
+          close();
+          return null;
+        });
   }
 
   Prober.Target target() {

@@ -185,18 +185,16 @@ final class CheckStatusWriter {
                 check.instance.createdRevision(),
                 List.of(new Guard.Version(key.path(), node.stat().version())),
                 change)
-            .whenComplete(
-                (outcome, failed) ->
-                    runnerThread.accept(
-                        () -> {
-                          check.reporting = false;
-                          if (failed != null) {
-                            LOG.debugf("Could not store a check result: %s", failed.getMessage());
-                            failedWrites.add(check);
-                          } else if (!check.released && isConnected) {
-                            writeIfChanged(check); // The health may have changed meanwhile.
-                          }
-                        }));
+            .whenComplete((outcome, failed) ->
+                runnerThread.accept(() -> {
+                  check.reporting = false;
+                  if (failed != null) {
+                    LOG.debugf("Could not store a check result: %s", failed.getMessage());
+                    failedWrites.add(check);
+                  } else if (!check.released && isConnected) {
+                    writeIfChanged(check); // The health may have changed meanwhile.
+                  }
+                }));
   }
 
   /** Retries failed writes and delayed recoveries. */

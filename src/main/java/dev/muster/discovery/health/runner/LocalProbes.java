@@ -109,9 +109,8 @@ final class LocalProbes {
       long startNanos = System.nanoTime();
       CompletableFuture<ProbeResult> probe = prober.probe(target, spec);
       var _ =
-          probe.thenAccept(
-              result ->
-                  listener.probed(spec.type(), label(result), System.nanoTime() - startNanos));
+          probe.thenAccept(result ->
+              listener.probed(spec.type(), label(result), System.nanoTime() - startNanos));
       return probe;
     }
 

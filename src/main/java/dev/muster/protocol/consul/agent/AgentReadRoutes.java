@@ -155,16 +155,15 @@ class AgentReadRoutes implements ConsulRoutes {
     return replica
         .readLatest(
             options -> agents.browse(exchange.call(), exchange.namespace(), options, observe))
-        .flatMap(
-            first -> {
-              if (!hashOf(first.get()).equals(exchange.parameter("hash", ""))) {
-                return Uni.createFrom().item(first.get());
-              }
-              ReadOptions wait = ReadOptions.LOCAL.waitingFor(List.of(first.version()), timeout);
-              return agents
-                  .browse(exchange.call(), exchange.namespace(), wait, observe)
-                  .map(next -> next.isUnchanged() ? first.get() : next.get());
-            })
+        .flatMap(first -> {
+          if (!hashOf(first.get()).equals(exchange.parameter("hash", ""))) {
+            return Uni.createFrom().item(first.get());
+          }
+          ReadOptions wait = ReadOptions.LOCAL.waitingFor(List.of(first.version()), timeout);
+          return agents
+              .browse(exchange.call(), exchange.namespace(), wait, observe)
+              .map(next -> next.isUnchanged() ? first.get() : next.get());
+        })
         .map(json -> ConsulJson.ok(json).withHeader("X-Consul-ContentHash", hashOf(json)));
   }
 
@@ -229,15 +228,14 @@ class AgentReadRoutes implements ConsulRoutes {
   private Routes.Handler latestRead(BiFunction<Exchange, NamespaceView, HttpResult> render) {
     return exchange ->
         replica
-            .readLatest(
-                options ->
-                    agents.browse(
-                        exchange.call(),
-                        exchange.namespace(),
-                        options,
-                        view ->
-                            Observation.of(view.version(), () -> render.apply(exchange, view))
-                                .slowIf(view.isLarge() || exchange.has("filter"))))
+            .readLatest(options ->
+                agents.browse(
+                    exchange.call(),
+                    exchange.namespace(),
+                    options,
+                    view ->
+                        Observation.of(view.version(), () -> render.apply(exchange, view))
+                            .slowIf(view.isLarge() || exchange.has("filter"))))
             .map(Versioned::get);
   }
 

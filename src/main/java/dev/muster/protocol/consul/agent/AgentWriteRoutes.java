@@ -143,20 +143,18 @@ class AgentWriteRoutes implements ConsulRoutes {
     return agent
         .reader()
         .findCheckHolder(id)
-        .call(
-            checkHolder ->
-                id.equals(HealthCheck.SERVICE_MAINTENANCE + checkHolder.id())
-                    ? setMaintenance(exchange, checkHolder, "")
-                    : agent.removeCheck(checkHolder, id))
+        .call(checkHolder ->
+            id.equals(HealthCheck.SERVICE_MAINTENANCE + checkHolder.id())
+                ? setMaintenance(exchange, checkHolder, "")
+                : agent.removeCheck(checkHolder, id))
         .call(agent::propagateChecks);
   }
 
   private Uni<?> updateCheck(Exchange exchange) {
     return ConsulJson.read(exchange, CheckUpdate.class)
-        .map(
-            update ->
-                new HealthReports.HealthReport(
-                    GoFields.status(or(update.status, "")), or(update.output, "")))
+        .map(update ->
+            new HealthReports.HealthReport(
+                GoFields.status(or(update.status, "")), or(update.output, "")))
         .call(report -> heartbeat(exchange, report));
   }
 
@@ -166,18 +164,17 @@ class AgentWriteRoutes implements ConsulRoutes {
     return agent
         .reader()
         .findCheckHolder(id)
-        .call(
-            entry -> {
-              HealthCheck check = entry.check(id).orElseThrow();
-              if (!check.type().equals("ttl")) {
-                throw new MusterException(
-                    ErrorCode.BAD_REQUEST, "Check \"" + id + "\" is not a TTL check.");
-              }
-              Uni<Void> renewed = agent.renew(entry, check, report);
-              return check.staysPassing(report.health())
-                  ? renewed
-                  : renewed.call(agent::propagateChecks);
-            });
+        .call(entry -> {
+          HealthCheck check = entry.check(id).orElseThrow();
+          if (!check.type().equals("ttl")) {
+            throw new MusterException(
+                ErrorCode.BAD_REQUEST, "Check \"" + id + "\" is not a TTL check.");
+          }
+          Uni<Void> renewed = agent.renew(entry, check, report);
+          return check.staysPassing(report.health())
+              ? renewed
+              : renewed.call(agent::propagateChecks);
+        });
   }
 
   private Uni<?> serviceMaintenance(Exchange exchange) {
@@ -193,11 +190,10 @@ class AgentWriteRoutes implements ConsulRoutes {
     return agents
         .local(exchange)
         .update(entry, editor -> editor.extras().put(Extras.Key.MAINTENANCE, reason))
-        .call(
-            () ->
-                reason.isEmpty()
-                    ? drains.cancel(exchange.call(), entry.key(), Requester.ANYONE)
-                    : drains.drain(exchange.call(), entry.key(), Requester.ANYONE, Duration.ZERO));
+        .call(() ->
+            reason.isEmpty()
+                ? drains.cancel(exchange.call(), entry.key(), Requester.ANYONE)
+                : drains.drain(exchange.call(), entry.key(), Requester.ANYONE, Duration.ZERO));
   }
 
   private Uni<?> nodeMaintenance(Exchange exchange) {

@@ -110,9 +110,8 @@ class CatalogWriteRoutes implements ConsulRoutes {
         .localView(service.serviceId())
         .onFailure() // For example, the namespace may not have reached this server yet.
         .recoverWithNull()
-        .chain(
-            view ->
-                view == null ? registerAll(agent, body) : addService(agent, view, service, body));
+        .chain(view ->
+            view == null ? registerAll(agent, body) : addService(agent, view, service, body));
   }
 
   /**
@@ -187,11 +186,10 @@ class CatalogWriteRoutes implements ConsulRoutes {
     for (var ownerChecks : checks.entrySet()) {
       var batch = new CheckBatch(ownerChecks.getValue(), true, false);
       writes =
-          writes.chain(
-              () ->
-                  ownerChecks.getKey().isEmpty()
-                      ? agent.putNodeChecks(batch)
-                      : agent.putChecks(view.service(ownerChecks.getKey()).orElseThrow(), batch));
+          writes.chain(() ->
+              ownerChecks.getKey().isEmpty()
+                  ? agent.putNodeChecks(batch)
+                  : agent.putChecks(view.service(ownerChecks.getKey()).orElseThrow(), batch));
     }
     return writes.call(agent::propagateChecks);
   }
@@ -231,19 +229,17 @@ class CatalogWriteRoutes implements ConsulRoutes {
     return agent
         .reader()
         .view(serviceId.isEmpty() ? null : serviceId)
-        .call(
-            view -> {
-              if (!serviceId.isEmpty()) {
-                return NodeAgent.inSequence(
-                    view.service(serviceId).stream().toList(),
-                    service -> agent.deregister(view, service));
-              }
-              return checkId.isEmpty()
-                  ? agent.deregisterNode(view)
-                  : NodeAgent.inSequence(
-                      view.holdersOf(checkId).toList(),
-                      holder -> agent.removeCheck(holder, checkId));
-            })
+        .call(view -> {
+          if (!serviceId.isEmpty()) {
+            return NodeAgent.inSequence(
+                view.service(serviceId).stream().toList(),
+                service -> agent.deregister(view, service));
+          }
+          return checkId.isEmpty()
+              ? agent.deregisterNode(view)
+              : NodeAgent.inSequence(
+                  view.holdersOf(checkId).toList(), holder -> agent.removeCheck(holder, checkId));
+        })
         .call(agent::propagateChecks);
   }
 }

@@ -139,10 +139,9 @@ final class NodeAgent {
           putNodeFields.accept(editor.extras());
         };
     var initial = new Registration(instance, new Presence.Persistent());
-    return before.chain(
-        view ->
-            write(view, key, id, initial, edit, checks)
-                .chain(alone -> alone ? Uni.createFrom().voidItem() : reconcile(view, key, id)));
+    return before.chain(view ->
+        write(view, key, id, initial, edit, checks)
+            .chain(alone -> alone ? Uni.createFrom().voidItem() : reconcile(view, key, id)));
   }
 
   /** Removes the registrations that a service has left behind at earlier client addresses. */
@@ -163,20 +162,18 @@ final class NodeAgent {
   private Uni<Void> reconcile(NodeView before, InstanceKey key, String id) {
     // If the view showed no checks, the instance was written without their results.
     return deregisterOthers(key, id)
-        .chain(
-            () ->
-                before.soleRecord().isPresent() ? propagateChecks() : Uni.createFrom().voidItem());
+        .chain(() ->
+            before.soleRecord().isPresent() ? propagateChecks() : Uni.createFrom().voidItem());
   }
 
   /** Removes the services that have the ID under another name. */
   private Uni<Void> deregisterOthers(InstanceKey key, String id) {
     return reader
         .localView(id)
-        .chain(
-            view ->
-                inSequence(
-                    view.services().stream().filter(other -> !other.key().equals(key)).toList(),
-                    renamed -> deregister(view, renamed)));
+        .chain(view ->
+            inSequence(
+                view.services().stream().filter(other -> !other.key().equals(key)).toList(),
+                renamed -> deregister(view, renamed)));
   }
 
   Uni<Void> putChecks(ServiceEntry service, CheckBatch checks) {
@@ -239,11 +236,10 @@ final class NodeAgent {
               }
               return editor.build().with(dependencies.config.safeguards());
             })
-        .chain(
-            written -> {
-              var remaining = new CheckBatch(standalone, checks.catalog(), checks.replace());
-              return replaceRecords(key, id, written.created(), remaining);
-            })
+        .chain(written -> {
+          var remaining = new CheckBatch(standalone, checks.catalog(), checks.replace());
+          return replaceRecords(key, id, written.created(), remaining);
+        })
         .call(() -> removeDuplicates(newHolders));
   }
 
@@ -269,18 +265,17 @@ final class NodeAgent {
     Map<String, CheckDefinition> standalone = new TreeMap<>();
     checks
         .byId()
-        .forEach(
-            (id, check) -> {
-              // A check that already has a record stays there, because moving it would lose its
-              // status.
-              boolean hasRecord = node.holdersOf(id).anyMatch(ServiceEntry::isRecord);
-              if (hasRecord || !editor.canStoreCheck(id, check, checks.catalog())) {
-                editor.prepareStandaloneCheck(id, check, checks.catalog());
-                standalone.put(id, check);
-              } else {
-                checks.put(editor, id, check);
-              }
-            });
+        .forEach((id, check) -> {
+          // A check that already has a record stays there, because moving it would lose its
+          // status.
+          boolean hasRecord = node.holdersOf(id).anyMatch(ServiceEntry::isRecord);
+          if (hasRecord || !editor.canStoreCheck(id, check, checks.catalog())) {
+            editor.prepareStandaloneCheck(id, check, checks.catalog());
+            standalone.put(id, check);
+          } else {
+            checks.put(editor, id, check);
+          }
+        });
     return standalone;
   }
 
@@ -288,11 +283,10 @@ final class NodeAgent {
     return reader
         .localView(null)
         .chain(view -> records.putChecks(view, null, checks))
-        .chain(
-            () ->
-                removeDuplicates(
-                    checks.byId().keySet().stream()
-                        .collect(Collectors.toMap(id -> id, records::checkKey))));
+        .chain(() ->
+            removeDuplicates(
+                checks.byId().keySet().stream()
+                    .collect(Collectors.toMap(id -> id, records::checkKey))));
   }
 
   /**
@@ -303,25 +297,19 @@ final class NodeAgent {
         records.put(
             view, NodeRecords.NODE_ID, address, editor -> putNodeFields.accept(editor.extras()));
     if (view.records().stream()
-        .anyMatch(
-            record ->
-                record.id().equals(NodeRecords.NODE_ID) && record.nodeAddress().equals(address))) {
+        .anyMatch(record ->
+            record.id().equals(NodeRecords.NODE_ID) && record.nodeAddress().equals(address))) {
       return stored;
     }
     return stored
         .chain(() -> reader.localView(null))
-        .chain(
-            all ->
-                inSequence(
-                    all.services().stream()
-                        .filter(
-                            service ->
-                                !service
-                                    .extras()
-                                    .text(Extras.Key.NODE_ADDRESS, address)
-                                    .equals(address))
-                        .toList(),
-                    moved -> update(moved, editor -> editor.setNodeAddress(address))));
+        .chain(all ->
+            inSequence(
+                all.services().stream()
+                    .filter(service ->
+                        !service.extras().text(Extras.Key.NODE_ADDRESS, address).equals(address))
+                    .toList(),
+                moved -> update(moved, editor -> editor.setNodeAddress(address))));
   }
 
   /**
@@ -355,11 +343,10 @@ final class NodeAgent {
   /** Removes a service and its standalone checks. */
   Uni<Void> deregister(NodeView view, ServiceEntry service) {
     return remove(service)
-        .chain(
-            () ->
-                inSequence(
-                    view.records().stream().filter(record -> record.belongsTo(service)).toList(),
-                    this::remove));
+        .chain(() ->
+            inSequence(
+                view.records().stream().filter(record -> record.belongsTo(service)).toList(),
+                this::remove));
   }
 
   /** Removes the node with its sessions, services and checks. */

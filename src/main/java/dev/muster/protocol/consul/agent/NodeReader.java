@@ -61,11 +61,10 @@ final class NodeReader {
                 .findFirst()
                 .or(() -> NodeView.of(view, node).holdersOf(checkId).findFirst());
     return locate(ReadOptions.LOCAL, null, search)
-        .flatMap(
-            found ->
-                found.isPresent()
-                    ? Uni.createFrom().item(found)
-                    : locate(ReadOptions.LINEARIZABLE, null, search))
+        .flatMap(found ->
+            found.isPresent()
+                ? Uni.createFrom().item(found)
+                : locate(ReadOptions.LINEARIZABLE, null, search))
         .map(found -> found.orElseThrow(() -> NodeAgent.unknownIdError("check", checkId, node)));
   }
 

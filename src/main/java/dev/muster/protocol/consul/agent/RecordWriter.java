@@ -55,11 +55,10 @@ final class RecordWriter {
     List<ServiceEntry> obsolete =
         view.records().stream()
             .filter(record -> record.belongsTo(owner))
-            .filter(
-                record ->
-                    created
-                        || (checks.replace()
-                            && checks.byId().keySet().stream().noneMatch(record::storesCheck)))
+            .filter(record ->
+                created
+                    || (checks.replace()
+                        && checks.byId().keySet().stream().noneMatch(record::storesCheck)))
             .toList();
     return NodeAgent.inSequence(obsolete, record -> agents.remove(call, record).replaceWithVoid())
         .chain(() -> putChecks(view, owner, checks));

@@ -38,10 +38,8 @@ record CatalogCriteria(
   /** Returns the instances of a service that have the tags and node metadata. */
   Stream<ServiceEntry> select(ServiceView service) {
     return ServiceEntry.all(service)
-        .filter(
-            entry ->
-                tags.stream()
-                    .allMatch(tag -> entry.tags().stream().anyMatch(tag::equalsIgnoreCase)))
+        .filter(entry ->
+            tags.stream().allMatch(tag -> entry.tags().stream().anyMatch(tag::equalsIgnoreCase)))
         .filter(entry -> nodeMeta.stream().allMatch(pair -> hasPair(entry.nodeMeta(), pair)))
         .sorted(Comparator.comparing(entry -> !entry.node().equals(near)));
   }
@@ -84,13 +82,11 @@ record CatalogCriteria(
     var filter = FilterParser.parse(expression);
     String key = format + ' ' + passing + ' ' + expression;
     return InstanceParts.jsonArray(
-        entries.map(
-            entry ->
-                entry.derived(
-                    key,
-                    () ->
-                        render.apply(entry).filter(filter).map(GoJson::encode).orElse(new byte[0]),
-                    json -> json.length)));
+        entries.map(entry ->
+            entry.derived(
+                key,
+                () -> render.apply(entry).filter(filter).map(GoJson::encode).orElse(new byte[0]),
+                json -> json.length)));
   }
 
   boolean selectsAll() {

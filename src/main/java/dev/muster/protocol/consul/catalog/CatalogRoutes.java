@@ -61,10 +61,9 @@ class CatalogRoutes implements ConsulRoutes {
           .executor(Runnable::run)
           .weakKeys()
           .maximumWeight(SUMMARY_BYTES_MAX)
-          .weigher(
-              (Object service, Summary summary) ->
-                  OBJECT_OVERHEAD_BYTES * (2 + summary.tags.size())
-                      + summary.tags.stream().mapToInt(String::length).sum())
+          .weigher((Object service, Summary summary) ->
+              OBJECT_OVERHEAD_BYTES * (2 + summary.tags.size())
+                  + summary.tags.stream().mapToInt(String::length).sum())
           .build();
 
   CatalogRoutes(CatalogQueries queries, ConsulDocuments documents, PeerService peers) {
@@ -128,11 +127,10 @@ class CatalogRoutes implements ConsulRoutes {
           var digest = new CRC32C();
           service
               .select(Selection.ALL)
-              .forEach(
-                  instance -> {
-                    digest.update(instance.id().getBytes(UTF_8));
-                    digest.update(instance.json().array());
-                  });
+              .forEach(instance -> {
+                digest.update(instance.id().getBytes(UTF_8));
+                digest.update(instance.json().array());
+              });
           return new Summary(tags(ServiceEntry.all(service)), digest.getValue());
         });
   }
@@ -172,17 +170,16 @@ class CatalogRoutes implements ConsulRoutes {
   /** Queries the catalog together with the nodes of Muster's own servers, by name. */
   private Uni<HttpResult> withServers(Exchange exchange, NodesRenderer renderer) {
     return ConsulServers.voters(peers, exchange)
-        .chain(
-            voters -> {
-              Map<String, ObjectNode> servers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-              voters
-                  .byName()
-                  .forEach((name, address) -> servers.put(name, documents.server(name, address)));
-              return queries.queryNamespace(
-                  exchange,
-                  voters.byName().toString(),
-                  (namespace, criteria) -> renderer.render(namespace, criteria, servers));
-            });
+        .chain(voters -> {
+          Map<String, ObjectNode> servers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+          voters
+              .byName()
+              .forEach((name, address) -> servers.put(name, documents.server(name, address)));
+          return queries.queryNamespace(
+              exchange,
+              voters.byName().toString(),
+              (namespace, criteria) -> renderer.render(namespace, criteria, servers));
+        });
   }
 
   private Uni<HttpResult> node(Exchange exchange, boolean keyedById) {

@@ -78,15 +78,14 @@ public class ConsulDocuments {
     ObjectNode json = node(entry).put("ServiceKind", "");
     json.set("NodeMeta", json.remove("Meta"));
     service(entry)
-        .forEachEntry(
-            (name, value) ->
-                json.set(
-                    switch (name) {
-                      case "Service" -> "ServiceName";
-                      case "CreateIndex", "ModifyIndex" -> name;
-                      default -> "Service" + name;
-                    },
-                    value));
+        .forEachEntry((name, value) ->
+            json.set(
+                switch (name) {
+                  case "Service" -> "ServiceName";
+                  case "CreateIndex", "ModifyIndex" -> name;
+                  default -> "Service" + name;
+                },
+                value));
     return json;
   }
 
@@ -104,16 +103,14 @@ public class ConsulDocuments {
 
   public Stream<ObjectNode> serviceChecks(ServiceEntry entry) {
     return entry.serviceChecks().stream()
-        .map(
-            check -> {
-              ObjectNode json =
-                  nodeCheck(entry.node(), check)
-                      .put("ServiceID", entry.id())
-                      .put("ServiceName", entry.name());
-              entry.tags().forEach(json.putArray("ServiceTags")::add);
-              return withIndexes(
-                  json, entry.stat().createdRevision(), entry.stat().modifiedRevision());
-            });
+        .map(check -> {
+          ObjectNode json =
+              nodeCheck(entry.node(), check)
+                  .put("ServiceID", entry.id())
+                  .put("ServiceName", entry.name());
+          entry.tags().forEach(json.putArray("ServiceTags")::add);
+          return withIndexes(json, entry.stat().createdRevision(), entry.stat().modifiedRevision());
+        });
   }
 
   public ObjectNode nodeCheck(String node, HealthCheck check) {

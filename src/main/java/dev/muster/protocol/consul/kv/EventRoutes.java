@@ -82,16 +82,15 @@ class EventRoutes implements ConsulRoutes {
     String name = exchange.parameter("name", "");
     String node = exchange.call().caller().address();
     return servicesOn(exchange, node)
-        .flatMap(
-            services -> {
-              Predicate<Message> filter =
-                  message ->
-                      (name.isEmpty() || name.equals(message.name()))
-                          && isAddressedTo(message, node, services);
-              return query.run(
-                  options -> events.list(exchange.call(), exchange.namespace(), filter, options),
-                  found -> ConsulJson.ok(found.stream().map(EventRoutes::json).toList()));
-            });
+        .flatMap(services -> {
+          Predicate<Message> filter =
+              message ->
+                  (name.isEmpty() || name.equals(message.name()))
+                      && isAddressedTo(message, node, services);
+          return query.run(
+              options -> events.list(exchange.call(), exchange.namespace(), filter, options),
+              found -> ConsulJson.ok(found.stream().map(EventRoutes::json).toList()));
+        });
   }
 
   private Uni<List<ServiceEntry>> servicesOn(Exchange exchange, String node) {
@@ -113,10 +112,8 @@ class EventRoutes implements ConsulRoutes {
         && (message.serviceFilter().isEmpty()
             || services.stream()
                 .filter(service -> matches(message.serviceFilter(), service.name()))
-                .anyMatch(
-                    service ->
-                        tag.isEmpty()
-                            || service.tags().stream().anyMatch(each -> matches(tag, each))));
+                .anyMatch(service ->
+                    tag.isEmpty() || service.tags().stream().anyMatch(each -> matches(tag, each))));
   }
 
   private static boolean matches(String pattern, String text) {

@@ -124,11 +124,8 @@ class KvRoutes implements ConsulRoutes {
     String session = exchange.parameter("acquire", exchange.parameter("release", ""));
     return exchange
         .body(RequestLimits.BODY_BYTES_MAX)
-        .flatMap(
-            value ->
-                write(
-                    exchange,
-                    new KvOperation(verb, key, Bytes.wrap(value), flags, index, session)));
+        .flatMap(value ->
+            write(exchange, new KvOperation(verb, key, Bytes.wrap(value), flags, index, session)));
   }
 
   private Uni<HttpResult> delete(Exchange exchange) {
@@ -150,13 +147,12 @@ class KvRoutes implements ConsulRoutes {
             kv.transact(exchange.call(), exchange.namespace(), List.of(operation)))
         .map(done -> ConsulJson.ok(true))
         .onFailure(error -> !KvService.failures(error).isEmpty())
-        .recoverWithItem(
-            error -> {
-              KvService.Failure failure = KvService.failures(error).get(0);
-              return failure.unknownSession()
-                  ? ConsulAdapter.text(500, failure.reason())
-                  : ConsulJson.ok(false);
-            });
+        .recoverWithItem(error -> {
+          KvService.Failure failure = KvService.failures(error).get(0);
+          return failure.unknownSession()
+              ? ConsulAdapter.text(500, failure.reason())
+              : ConsulJson.ok(false);
+        });
   }
 
   private static String requireKey(Exchange exchange) {

@@ -57,16 +57,14 @@ class SessionRoutes implements ConsulRoutes {
   private Uni<HttpResult> create(Exchange exchange) {
     String caller = exchange.call().caller().address();
     return ConsulJson.read(exchange, SessionRequest.class)
-        .flatMap(
-            request ->
-                findInstances(exchange, request.nodeOr(caller), request.checkIds())
-                    .flatMap(
-                        instances ->
-                            sessions.create(
-                                exchange.call(),
-                                exchange.namespace(),
-                                request.toSpec(caller, instances),
-                                request.parseTtl())))
+        .flatMap(request ->
+            findInstances(exchange, request.nodeOr(caller), request.checkIds())
+                .flatMap(instances ->
+                    sessions.create(
+                        exchange.call(),
+                        exchange.namespace(),
+                        request.toSpec(caller, instances),
+                        request.parseTtl())))
         .map(created -> ConsulJson.ok(Map.of("ID", created.get())));
   }
 
@@ -150,14 +148,13 @@ class SessionRoutes implements ConsulRoutes {
     ArrayNode serviceChecks = json.arrayNode();
     spec.nodeChecks().forEach(nodeChecks::add);
     spec.serviceChecks()
-        .forEach(
-            (id, owner) -> {
-              if (owner.service().equals(AgentOptions.NODES_SERVICE)) {
-                nodeChecks.add(id);
-              } else {
-                serviceChecks.addObject().put("ID", id);
-              }
-            });
+        .forEach((id, owner) -> {
+          if (owner.service().equals(AgentOptions.NODES_SERVICE)) {
+            nodeChecks.add(id);
+          } else {
+            serviceChecks.addObject().put("ID", id);
+          }
+        });
     json.set("ServiceChecks", serviceChecks.isEmpty() ? json.nullNode() : serviceChecks);
     return json.put("CreateIndex", session.createIndex()).put("ModifyIndex", session.createIndex());
   }

@@ -86,11 +86,9 @@ public class AuditResource {
           @Nullable String node) {
     return audit
         .export(call(), filter.toFilter(), node)
-        .map(
-            reader ->
-                HttpResult.of(200)
-                    .withHeader("Content-Disposition", "attachment; filename=\"audit.jsonl\"")
-                    .withStream(
-                        JSON_LINES, context -> new AuditExport(context, reader.get()).begin()));
+        .map(reader ->
+            HttpResult.of(200)
+                .withHeader("Content-Disposition", "attachment; filename=\"audit.jsonl\"")
+                .withStream(JSON_LINES, context -> new AuditExport(context, reader.get()).begin()));
   }
 }

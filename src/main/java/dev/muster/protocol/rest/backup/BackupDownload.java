@@ -39,11 +39,10 @@ final class BackupDownload extends OutputStream {
               return response.end();
             },
             false)
-        .onFailure(
-            failure -> {
-              LOG.warnf("Backup download aborted: %s", failure);
-              response.reset(); // Without the last chunk, the client sees an error.
-            });
+        .onFailure(failure -> {
+          LOG.warnf("Backup download aborted: %s", failure);
+          response.reset(); // Without the last chunk, the client sees an error.
+        });
   }
 
   @Override

@@ -47,23 +47,19 @@ public class AppliedHeader {
     }
     EventLoop loop = ContextInternal.current().nettyEventLoop();
     Uni<?> recorded = Uni.createFrom().deferred(() -> record(context, header));
-    return heartbeat.flatMap(
-        renewed ->
-            Uni.createFrom()
-                .emitter(
-                    response -> {
-                      Future<?> timer =
-                          loop.schedule(
-                              () -> response.complete(renewed),
-                              WAIT_MILLIS_MAX,
-                              TimeUnit.MILLISECONDS);
-                      response.onTermination(() -> timer.cancel(false));
-                      recorded
-                          .subscribe()
-                          .with(
-                              stored -> response.complete(renewed.withHeader(RECORDED, "true")),
-                              refused -> response.complete(renewed));
-                    }));
+    return heartbeat.flatMap(renewed ->
+        Uni.createFrom()
+            .emitter(response -> {
+              Future<?> timer =
+                  loop.schedule(
+                      () -> response.complete(renewed), WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
+              response.onTermination(() -> timer.cancel(false));
+              recorded
+                  .subscribe()
+                  .with(
+                      stored -> response.complete(renewed.withHeader(RECORDED, "true")),
+                      refused -> response.complete(renewed));
+            }));
   }
 
   private Uni<?> record(RoutingContext context, String header) {

@@ -61,11 +61,10 @@ public class JsonBodyReader implements ServerMessageBodyReader<Record> {
             ? Bodies.json(context, body.type(), body.maxBytes())
             : Bodies.optionalJson(context, body.type());
     return decoded
-        .invoke(
-            value -> {
-              requireFields(value, "");
-              context.put(BODY, value);
-            })
+        .invoke(value -> {
+          requireFields(value, "");
+          context.put(BODY, value);
+        })
         .replaceWithVoid();
   }
 

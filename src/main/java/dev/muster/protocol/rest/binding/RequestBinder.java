@@ -70,12 +70,11 @@ public class RequestBinder {
     MultiMap bound = context.queryParams().clear();
     endpoint
         .query()
-        .forEach(
-            (name, parameter) -> {
-              if (query.text(name) != null) {
-                bound.add(name, parameter.normalize(query, name));
-              }
-            });
+        .forEach((name, parameter) -> {
+          if (query.text(name) != null) {
+            bound.add(name, parameter.normalize(query, name));
+          }
+        });
   }
 
   private static void bindHeaders(

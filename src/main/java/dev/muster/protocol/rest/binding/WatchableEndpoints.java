@@ -63,9 +63,8 @@ public class WatchableEndpoints {
     this.routes =
         endpoints.all().stream()
             .filter(endpoint -> endpoint.method().isAnnotationPresent(Watchable.class))
-            .map(
-                endpoint ->
-                    new Route(endpoint, beans.select(endpoint.method().getDeclaringClass()).get()))
+            .map(endpoint ->
+                new Route(endpoint, beans.select(endpoint.method().getDeclaringClass()).get()))
             .toList();
   }
 

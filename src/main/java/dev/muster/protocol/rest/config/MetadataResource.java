@@ -51,16 +51,14 @@ public class MetadataResource {
     MetadataChange metadata() {
       TreeMap<String, String> all = new TreeMap<>();
       if (labels != null) {
-        labels.forEach(
-            (name, value) -> {
-              if (value == null) {
-                throw new MusterException(
-                        ErrorCode.INVALID_FIELD,
-                        "The field 'labels." + name + "' must be a string.")
-                    .with("field", "labels." + name);
-              }
-              all.put(name, value);
-            });
+        labels.forEach((name, value) -> {
+          if (value == null) {
+            throw new MusterException(
+                    ErrorCode.INVALID_FIELD, "The field 'labels." + name + "' must be a string.")
+                .with("field", "labels." + name);
+          }
+          all.put(name, value);
+        });
       }
       return new MetadataChange(owner, description, labels == null ? null : all, null);
     }

@@ -97,19 +97,11 @@ public class PollResource {
     // Reads the body here: a method parameter would stay in memory for as long as the poll waits.
     return ReleasingFlatten.flatten(
         Bodies.json(context, PollBody.class, RequestLimits.POLL_BODY_BYTES_MAX)
-            .flatMap(
-                body ->
-                    Workers.run(
-                            body.itemCount() > RequestLimits.PAGE_ITEMS_DEFAULT,
-                            body::revisionsByPath)
-                        .map(
-                            known ->
-                                await(
-                                    context,
-                                    call,
-                                    body,
-                                    known,
-                                    options.atLeast(body.minRevision()))))
+            .flatMap(body ->
+                Workers.run(
+                        body.itemCount() > RequestLimits.PAGE_ITEMS_DEFAULT, body::revisionsByPath)
+                    .map(known ->
+                        await(context, call, body, known, options.atLeast(body.minRevision()))))
             .invoke(() -> BodyBudget.release(context)));
   }
 
@@ -143,10 +135,9 @@ public class PollResource {
                 out -> new PolledWatches(call, endpoints, out).start(items, watches, keepsWaits));
     boolean isGzip = isMinimal && ContentEncoding.acceptsGzip(context.request());
     // The cache of compressed parts must not retain a secret.
-    return response.flatMap(
-        built ->
-            isGzip && !call.hasRevealedSecret()
-                ? built.compressed()
-                : Uni.createFrom().item(built.plain()));
+    return response.flatMap(built ->
+        isGzip && !call.hasRevealedSecret()
+            ? built.compressed()
+            : Uni.createFrom().item(built.plain()));
   }
 }

@@ -161,18 +161,17 @@ final class PolledWatches {
   /** Gives each idle watch a 304 without a revision. After a timeout, no wait stays open. */
   private void keepWaits(boolean isTimeout) {
     Map<Watch, Read> kept = new ConcurrentHashMap<>();
-    open.forEach(
-        (index, read) -> {
-          read.isKept = read.isKept || (!isTimeout && group.detach(read.call));
-          if (read.isKept) {
-            read.onEnd = () -> {};
-            results.put(index, HttpResult.of(304).withEtag(read.watch.etags().get(0)));
-            boolean isOld = System.nanoTime() - read.startNanos > AGE_NANOS_MAX;
-            if (isTimeout || isOld || kept.putIfAbsent(read.watch, read) != null) {
-              read.running.cancel();
-            }
-          }
-        });
+    open.forEach((index, read) -> {
+      read.isKept = read.isKept || (!isTimeout && group.detach(read.call));
+      if (read.isKept) {
+        read.onEnd = () -> {};
+        results.put(index, HttpResult.of(304).withEtag(read.watch.etags().get(0)));
+        boolean isOld = System.nanoTime() - read.startNanos > AGE_NANOS_MAX;
+        if (isTimeout || isOld || kept.putIfAbsent(read.watch, read) != null) {
+          read.running.cancel();
+        }
+      }
+    });
     open.values().removeIf(read -> read.isKept);
     Caller caller = call.caller();
     cancel(KEPT.put(caller, kept));

@@ -264,14 +264,13 @@ public class InstancesResource {
     return applied.acceptAfter(
         registrations
             .renew(call(), key, isRoutine ? requester().routinely() : requester(), health)
-            .map(
-                result -> {
-                  Number ttlSeconds = result.get().ttlSeconds();
-                  if (result.get().displaced() == null) {
-                    beat.onRenewed(1_000 * ttlSeconds.longValue());
-                  }
-                  return withLease(result, ttlSeconds);
-                }));
+            .map(result -> {
+              Number ttlSeconds = result.get().ttlSeconds();
+              if (result.get().displaced() == null) {
+                beat.onRenewed(1_000 * ttlSeconds.longValue());
+              }
+              return withLease(result, ttlSeconds);
+            }));
   }
 
   @GET
@@ -337,10 +336,9 @@ public class InstancesResource {
         session.equals("new")
             ? null
             : SessionId.parse(session)
-                .orElseThrow(
-                    () ->
-                        new MusterException(
-                            ErrorCode.INVALID_HEADER, header + " must be a session id or 'new'.")));
+                .orElseThrow(() ->
+                    new MusterException(
+                        ErrorCode.INVALID_HEADER, header + " must be a session id or 'new'.")));
   }
 
   private HttpResult detail(HttpResult head, RegisteredInstance instance) {

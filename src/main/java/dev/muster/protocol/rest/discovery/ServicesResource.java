@@ -109,19 +109,18 @@ public class ServicesResource {
 
     static Versioned<Service> of(
         ServicePath path, Versioned<ServiceSettings> result, @Nullable List<String> warnings) {
-      return result.map(
-          value ->
-              new Service(
-                  path.service(),
-                  result.version(),
-                  value.owner(),
-                  value.description(),
-                  value.metadata(),
-                  value.protectionThreshold(),
-                  value.protectionMaxMillis() / 1_000,
-                  value.weights().stream().map(ServiceBody.Weight::of).toList(),
-                  value.failoverBelow(),
-                  warnings));
+      return result.map(value ->
+          new Service(
+              path.service(),
+              result.version(),
+              value.owner(),
+              value.description(),
+              value.metadata(),
+              value.protectionThreshold(),
+              value.protectionMaxMillis() / 1_000,
+              value.weights().stream().map(ServiceBody.Weight::of).toList(),
+              value.failoverBelow(),
+              warnings));
     }
   }
 

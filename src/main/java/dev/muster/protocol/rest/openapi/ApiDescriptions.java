@@ -71,12 +71,11 @@ public class ApiDescriptions implements OASFilter {
     document
         .getComponents()
         .getResponses()
-        .forEach(
-            (name, response) ->
-                examples
-                    .getOrDefault(name, Map.of())
-                    .values()
-                    .forEach(byType -> addExamples(response, byType)));
+        .forEach((name, response) ->
+            examples
+                .getOrDefault(name, Map.of())
+                .values()
+                .forEach(byType -> addExamples(response, byType)));
   }
 
   /** Returns the descriptions by schema and field. Fails if a field is described twice. */
@@ -110,14 +109,13 @@ public class ApiDescriptions implements OASFilter {
     }
     schema
         .getProperties()
-        .forEach(
-            (name, field) -> {
-              if (own.containsKey(name)) {
-                field.setDescription(own.get(name));
-              } else if (field.getDescription() == null) {
-                field.setDescription(shared.get(name));
-              }
-            });
+        .forEach((name, field) -> {
+          if (own.containsKey(name)) {
+            field.setDescription(own.get(name));
+          } else if (field.getDescription() == null) {
+            field.setDescription(shared.get(name));
+          }
+        });
   }
 
   private static void addExamples(Operation operation, Map<String, Map<String, Object>> examples) {
@@ -148,12 +146,11 @@ public class ApiDescriptions implements OASFilter {
   }
 
   private static void setExamples(@Nullable Content content, Map<String, Object> byType) {
-    byType.forEach(
-        (type, example) -> {
-          if (content != null && content.hasMediaType(type)) {
-            content.getMediaType(type).setExample(example);
-          }
-        });
+    byType.forEach((type, example) -> {
+      if (content != null && content.hasMediaType(type)) {
+        content.getMediaType(type).setExample(example);
+      }
+    });
   }
 
   @SuppressWarnings("unchecked") // The files are part of the source, and a test reads them all.

@@ -81,11 +81,10 @@ public class OpenApiDocument implements OASFilter {
   /** Puts path parameters first, in path order, because generated clients take them by position. */
   private static void orderParameters(String template, PathItem path) {
     Comparator<Parameter> order =
-        Comparator.comparingInt(
-            each ->
-                each.getIn() == Parameter.In.PATH
-                    ? template.indexOf("{" + each.getName() + "}")
-                    : template.length());
+        Comparator.comparingInt(each ->
+            each.getIn() == Parameter.In.PATH
+                ? template.indexOf("{" + each.getName() + "}")
+                : template.length());
     for (Operation operation : path.getOperations().values()) {
       if (operation.getParameters() != null) {
         operation.setParameters(operation.getParameters().stream().sorted(order).toList());
@@ -131,13 +130,12 @@ public class OpenApiDocument implements OASFilter {
 
   private static Stream<Component> properties(Class<?> record) {
     return Arrays.stream(record.getRecordComponents())
-        .flatMap(
-            each ->
-                each.getAccessor().isAnnotationPresent(JsonUnwrapped.class)
-                        && each.getType().isRecord()
-                        && Component.of(each).required()
-                    ? properties(each.getType())
-                    : Stream.of(Component.of(each)));
+        .flatMap(each ->
+            each.getAccessor().isAnnotationPresent(JsonUnwrapped.class)
+                    && each.getType().isRecord()
+                    && Component.of(each).required()
+                ? properties(each.getType())
+                : Stream.of(Component.of(each)));
   }
 
   private static Class<?> load(ClassInfo type) {

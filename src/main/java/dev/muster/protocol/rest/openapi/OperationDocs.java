@@ -51,12 +51,11 @@ final class OperationDocs {
     APIResponses responses = operation.getResponses();
     responses
         .getAPIResponses()
-        .forEach(
-            (status, response) -> {
-              if (status.startsWith("2")) {
-                describeEvents(SharedComponents.withRevisionHeaders(response), endpoint);
-              }
-            });
+        .forEach((status, response) -> {
+          if (status.startsWith("2")) {
+            describeEvents(SharedComponents.withRevisionHeaders(response), endpoint);
+          }
+        });
     for (int status : statuses(operation, endpoint)) {
       responses.addAPIResponse(
           Integer.toString(status),
@@ -77,11 +76,9 @@ final class OperationDocs {
         .tags(get.getTags())
         .parameters(
             get.getParameters().stream()
-                .filter(
-                    each ->
-                        !"from".equals(each.getName())
-                            && !String.valueOf(each.getRef())
-                                .endsWith(ApiHeader.LAST_EVENT_ID.name()))
+                .filter(each ->
+                    !"from".equals(each.getName())
+                        && !String.valueOf(each.getRef()).endsWith(ApiHeader.LAST_EVENT_ID.name()))
                 .toList())
         .responses(responses.addAPIResponse("200", success("The resource exists")));
   }

@@ -32,14 +32,13 @@ class SwaggerUiPage {
     router
         .get("/q/swagger-ui")
         .order(BEFORE_QUARKUS)
-        .handler(
-            context -> {
-              if (context.normalizedPath().endsWith("/")) {
-                context.next();
-              } else {
-                context.redirect("swagger-ui/");
-              }
-            });
+        .handler(context -> {
+          if (context.normalizedPath().endsWith("/")) {
+            context.next();
+          } else {
+            context.redirect("swagger-ui/");
+          }
+        });
     router
         .get("/q/swagger-ui/index.html")
         .order(BEFORE_QUARKUS)

@@ -30,11 +30,10 @@ public final class SessionSecrets {
   /** Parses a session id. A malformed id is reported as an unknown session. */
   public static long id(@Nullable String text) {
     return SessionId.parse(text == null ? "" : text)
-        .orElseThrow(
-            () ->
-                new MusterException(
-                    ErrorCode.UNKNOWN_SESSION,
-                    "A session id must be 1 to 16 lowercase hexadecimal digits, as returned"
-                        + " when the session was opened."));
+        .orElseThrow(() ->
+            new MusterException(
+                ErrorCode.UNKNOWN_SESSION,
+                "A session id must be 1 to 16 lowercase hexadecimal digits, as returned"
+                    + " when the session was opened."));
   }
 }

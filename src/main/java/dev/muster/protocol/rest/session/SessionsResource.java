@@ -73,11 +73,10 @@ public class SessionsResource {
             Limits.SESSION_TTL_MILLIS_MAX);
     return sessions
         .open(call(), ttlMillis, body == null || body.owner == null ? "" : body.owner)
-        .map(
-            result ->
-                HttpResult.from(result, HttpResult::withJson)
-                    .withHeader("Cache-Control", "no-store")
-                    .withHeader("Location", "/api/v1/sessions/" + result.get().id()));
+        .map(result ->
+            HttpResult.from(result, HttpResult::withJson)
+                .withHeader("Cache-Control", "no-store")
+                .withHeader("Location", "/api/v1/sessions/" + result.get().id()));
   }
 
   @GET

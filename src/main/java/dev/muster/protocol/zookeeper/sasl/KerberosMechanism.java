@@ -1,12 +1,10 @@
 package dev.muster.protocol.zookeeper.sasl;
 
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Callable;
 import java.io.File;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.kerberos.KerberosPrincipal;

@@ -92,12 +92,11 @@ public final class SaslAuthenticator {
       }
       module
           .getOptions()
-          .forEach(
-              (option, value) -> {
-                if (option.startsWith(USER_PREFIX)) {
-                  passwords.put(option.substring(USER_PREFIX.length()), value.toString());
-                }
-              });
+          .forEach((option, value) -> {
+            if (option.startsWith(USER_PREFIX)) {
+              passwords.put(option.substring(USER_PREFIX.length()), value.toString());
+            }
+          });
     }
     if (passwords.isEmpty()) {
       throw new IllegalArgumentException(

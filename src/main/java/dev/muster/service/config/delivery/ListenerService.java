@@ -293,9 +293,8 @@ public class ListenerService {
                   visibility.isFiltered()
                       ? cluster.listenerCounts(request, visible)
                       : cluster.listenerCounts(request);
-              return counts.thenCompose(
-                  page ->
-                      ParseExecutor.run(true, () -> describe(namespace, page, cursor, visibility)));
+              return counts.thenCompose(page ->
+                  ParseExecutor.run(true, () -> describe(namespace, page, cursor, visibility)));
             },
             page -> page);
   }

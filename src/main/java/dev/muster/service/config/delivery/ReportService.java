@@ -227,17 +227,15 @@ public class ReportService {
     CallGroup group = new CallGroup(call);
     return call.perform(Action.DELIVERY_REPORT_PUT)
         .requiringWithin(Verb.READ, Addresses.configs(namespace))
-        .run(
-            () ->
-                Uni.join()
-                    .all(
-                        reports.stream()
-                            .map(each -> tryReport(group.newEntry(), client, each))
-                            .toList())
-                    .andFailFast()
-                    .map(
-                        results ->
-                            Versioned.at(store.local().revision(), summarize(reports, results))));
+        .run(() ->
+            Uni.join()
+                .all(
+                    reports.stream()
+                        .map(each -> tryReport(group.newEntry(), client, each))
+                        .toList())
+                .andFailFast()
+                .map(results ->
+                    Versioned.at(store.local().revision(), summarize(reports, results))));
   }
 
   /** Combines the results of reports, which are in the same order. */
@@ -259,16 +257,15 @@ public class ReportService {
         .deferred(() -> report(entry, client, report))
         .replaceWith(Optional.<RejectedReport>empty())
         .onFailure()
-        .recoverWithItem(
-            failure -> {
-              MusterException error = Errors.of(failure);
-              if (error.status() >= 500 || error.code() == ErrorCode.CONTENTION) {
-                throw error;
-              }
-              return Optional.of(
-                  new RejectedReport(
-                      report.key.name(), report.revision, error.code().text(), error.detail()));
-            });
+        .recoverWithItem(failure -> {
+          MusterException error = Errors.of(failure);
+          if (error.status() >= 500 || error.code() == ErrorCode.CONTENTION) {
+            throw error;
+          }
+          return Optional.of(
+              new RejectedReport(
+                  report.key.name(), report.revision, error.code().text(), error.detail()));
+        });
   }
 
   public Uni<Versioned<ReportPage>> list(

@@ -28,23 +28,21 @@ public class ApplicationRules {
   public Uni<AppQuery> apply(Call call, AppQuery query, ReadOptions options) {
     String namespace = query.client().namespace();
     return call.perform(Action.BROWSE, Addresses.configs(namespace))
-        .run(
-            () ->
-                queries.readOnWorker(
-                    call,
-                    options,
-                    state -> ApplicationIndex.of(state, namespace).withOwnRules(query.client())))
-        .map(
-            found -> {
-              ClientSpec client = found.get();
-              for (String item :
-                  Stream.concat(client.items().stream(), client.envFiles().stream()).toList()) {
-                // The error must not name an item that the caller does not know.
-                if (!call.isAllowed(Verb.READ, Addresses.item(namespace, item.replace("?", "")))) {
-                  call.require(Verb.READ, Addresses.configs(namespace));
-                }
-              }
-              return new AppQuery(client, query.resolve(), query.partial());
-            });
+        .run(() ->
+            queries.readOnWorker(
+                call,
+                options,
+                state -> ApplicationIndex.of(state, namespace).withOwnRules(query.client())))
+        .map(found -> {
+          ClientSpec client = found.get();
+          for (String item :
+              Stream.concat(client.items().stream(), client.envFiles().stream()).toList()) {
+            // The error must not name an item that the caller does not know.
+            if (!call.isAllowed(Verb.READ, Addresses.item(namespace, item.replace("?", "")))) {
+              call.require(Verb.READ, Addresses.configs(namespace));
+            }
+          }
+          return new AppQuery(client, query.resolve(), query.partial());
+        });
   }
 }

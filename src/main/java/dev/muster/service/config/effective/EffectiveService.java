@@ -165,11 +165,10 @@ public class EffectiveService {
               .largeIf(true);
         };
     return call.perform(Action.READ, Addresses.configs(namespace))
-        .run(
-            () ->
-                queries
-                    .state(call, options)
-                    .flatMap(state -> Workers.offload(() -> preview.apply(state))));
+        .run(() ->
+            queries
+                .state(call, options)
+                .flatMap(state -> Workers.offload(() -> preview.apply(state))));
   }
 
   private State apply(

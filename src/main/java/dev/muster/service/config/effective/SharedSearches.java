@@ -38,11 +38,10 @@ final class SharedSearches {
           .executor(Runnable::run)
           .softValues()
           .maximumWeight(BYTES_MAX)
-          .weigher(
-              (Key key, List<SharedSearch> all) ->
-                  all.stream()
-                      .mapToInt(each -> 3 * each.request.length() + NAME_BYTES * each.names.size())
-                      .sum())
+          .weigher((Key key, List<SharedSearch> all) ->
+              all.stream()
+                  .mapToInt(each -> 3 * each.request.length() + NAME_BYTES * each.names.size())
+                  .sum())
           .build();
 
   SharedSearches(ItemWatches watches) {

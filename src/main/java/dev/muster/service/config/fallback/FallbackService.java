@@ -90,22 +90,17 @@ public class FallbackService {
       ReadOptions options,
       boolean delivers) {
     return call.perform(Action.BROWSE, Addresses.configs(namespace))
-        .run(
-            () ->
-                state(call, options)
-                    .flatMap(
-                        state -> Workers.offload(() -> select(call, state, namespace, fallbacks)))
-                    .invoke(
-                        result -> {
-                          if (delivers) {
-                            result
-                                .get()
-                                .forEach(
-                                    item ->
-                                        tracker.delivered(
-                                            call, namespace, item.name(), 0, item.revision()));
-                          }
-                        }));
+        .run(() ->
+            state(call, options)
+                .flatMap(state -> Workers.offload(() -> select(call, state, namespace, fallbacks)))
+                .invoke(result -> {
+                  if (delivers) {
+                    result
+                        .get()
+                        .forEach(item ->
+                            tracker.delivered(call, namespace, item.name(), 0, item.revision()));
+                  }
+                }));
   }
 
   /**
@@ -120,29 +115,26 @@ public class FallbackService {
     long latestSeen = watches.values().stream().mapToLong(Watch::version).max().orElse(0);
     Poll poll = new Poll(call, namespace, watches);
     return call.perform(Action.BROWSE, Addresses.configs(namespace))
-        .run(
-            () ->
-                ReleasingFlatten.flatten(
-                        state(call, ReadOptions.LOCAL.atLeast(latestSeen))
-                            .map(
-                                caughtUp ->
-                                    queries.poll(
-                                        call,
-                                        ReadOptions.LOCAL.waitingFor(List.of(UNCHANGED), timeout),
-                                        WatchPoint.node(NamespaceNodes.path(namespace)),
-                                        poll)))
-                    .eventually(poll::end));
+        .run(() ->
+            ReleasingFlatten.flatten(
+                    state(call, ReadOptions.LOCAL.atLeast(latestSeen))
+                        .map(caughtUp ->
+                            queries.poll(
+                                call,
+                                ReadOptions.LOCAL.waitingFor(List.of(UNCHANGED), timeout),
+                                WatchPoint.node(NamespaceNodes.path(namespace)),
+                                poll)))
+                .eventually(poll::end));
   }
 
   /** Reads linearizably if this node lacks the minimum revision, which may never arrive. */
   private Uni<State> state(Call call, ReadOptions options) {
     return queries
         .state(call, ReadOptions.LOCAL)
-        .flatMap(
-            local ->
-                options.linearizable() || local.revision() < options.minRevision()
-                    ? queries.state(call, ReadOptions.LINEARIZABLE)
-                    : Uni.createFrom().item(local));
+        .flatMap(local ->
+            options.linearizable() || local.revision() < options.minRevision()
+                ? queries.state(call, ReadOptions.LINEARIZABLE)
+                : Uni.createFrom().item(local));
   }
 
   private Versioned<List<SelectedItem>> select(
@@ -157,16 +149,13 @@ public class FallbackService {
     List<SelectedItem> items = new ArrayList<>();
     selection
         .items()
-        .forEach(
-            (name, published) -> {
-              Node node =
-                  Objects.requireNonNull(
-                      Rollouts.select(state, namespace, name, published, recipient));
-              Content content =
-                  secrets.decryptIfSecret(
-                      call, state, new ItemKey(namespace, name), Content.of(node));
-              items.add(new SelectedItem(name, node.stat().modifiedRevision(), content));
-            });
+        .forEach((name, published) -> {
+          Node node =
+              Objects.requireNonNull(Rollouts.select(state, namespace, name, published, recipient));
+          Content content =
+              secrets.decryptIfSecret(call, state, new ItemKey(namespace, name), Content.of(node));
+          items.add(new SelectedItem(name, node.stat().modifiedRevision(), content));
+        });
     return Versioned.at(state.revision(), items)
         .withVersion(selection.version())
         .largeIf(
@@ -206,18 +195,17 @@ public class FallbackService {
       StringBuilder fingerprint = new StringBuilder();
       Set<String> searched = new HashSet<>();
       State view = CanaryView.of(state, namespace, call.caller().recipient());
-      watches.forEach(
-          (name, watch) -> {
-            FallbackSelection selection = new FallbackSelection(view, namespace, watch.fallbacks());
-            searched.addAll(selection.names());
-            if (!selection.items().isEmpty() && selection.findDenied(call) == null) {
-              items.putAll(selection.items());
-              fingerprint.append(selection.fingerprint());
-              if (selection.version() != watch.version()) {
-                changed.put(name, selection.version());
-              }
-            }
-          });
+      watches.forEach((name, watch) -> {
+        FallbackSelection selection = new FallbackSelection(view, namespace, watch.fallbacks());
+        searched.addAll(selection.names());
+        if (!selection.items().isEmpty() && selection.findDenied(call) == null) {
+          items.putAll(selection.items());
+          fingerprint.append(selection.fingerprint());
+          if (selection.version() != watch.version()) {
+            changed.put(name, selection.version());
+          }
+        }
+      });
       names = itemWatches.items(namespace, searched.stream());
       if (changed.isEmpty()) {
         subscribe(state, items);
@@ -230,13 +218,12 @@ public class FallbackService {
       if (subscription == null && !items.isEmpty()) {
         SortedMap<Path, Long> revisions = new TreeMap<>();
         // During a rollout, only the client's reads show which content it has.
-        items.forEach(
-            (name, item) ->
-                revisions.put(
-                    Configs.path(namespace, name),
-                    state.tree().find(Rollouts.path(namespace, name)) == null
-                        ? item.stat().modifiedRevision()
-                        : WatchTargets.UNKNOWN_REVISION));
+        items.forEach((name, item) ->
+            revisions.put(
+                Configs.path(namespace, name),
+                state.tree().find(Rollouts.path(namespace, name)) == null
+                    ? item.stat().modifiedRevision()
+                    : WatchTargets.UNKNOWN_REVISION));
         subscription = tracker.poll(call, "", tracker.share(Watchlist.of(revisions)));
       }
     }

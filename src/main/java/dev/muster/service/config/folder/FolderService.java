@@ -124,10 +124,9 @@ public class FolderService {
             key.namespace(),
             state ->
                 TransferService.atVersion(state, state.tree().subtreeRevision(path), options, work))
-        .onFailure(
-            failure ->
-                failure instanceof LimitExceededException exceeded
-                    && SIZE_LIMITS.contains(exceeded.limit()))
+        .onFailure(failure ->
+            failure instanceof LimitExceededException exceeded
+                && SIZE_LIMITS.contains(exceeded.limit()))
         .transform(failure -> tooLarge(key.name(), Errors.of(failure)));
   }
 

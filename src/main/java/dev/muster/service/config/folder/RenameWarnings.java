@@ -50,10 +50,9 @@ final class RenameWarnings {
             NAMED_MAX)
         .entries()
         .stream()
-        .map(
-            request ->
-                "Change request %d has items at '%s', and does not follow the rename."
-                    .formatted(request.number(), renaming.from()));
+        .map(request ->
+            "Change request %d has items at '%s', and does not follow the rename."
+                .formatted(request.number(), renaming.from()));
   }
 
   private static boolean isPending(ChangeRequest request) {

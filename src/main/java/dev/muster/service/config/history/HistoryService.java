@@ -164,15 +164,14 @@ public class HistoryService {
             new ItemChange(key.name(), ItemEdits.rollback(release)).withPrecondition(precondition));
     return call.perform(rollbackAction(options), key.address())
         .requiring(Verb.READ, key.address())
-        .run(
-            () ->
-                submit(
-                    call,
-                    key.namespace(),
-                    state -> rollback,
-                    HarmRule.NONE,
-                    "release " + release,
-                    options));
+        .run(() ->
+            submit(
+                call,
+                key.namespace(),
+                state -> rollback,
+                HarmRule.NONE,
+                "release " + release,
+                options));
   }
 
   /**
@@ -249,21 +248,20 @@ public class HistoryService {
     return call.perform(rollbackAction(options))
         .requiringWithin(Verb.PUBLISH, items)
         .requiringWithin(Verb.READ, items)
-        .run(
-            () ->
-                submit(
-                    call,
-                    namespace,
-                    state ->
-                        target.apply(
-                            new Rollback(
-                                state,
-                                namespace,
-                                authorizer,
-                                new VisibleApplications(call, state, namespace)::includes)),
-                    rule,
-                    origin,
-                    options));
+        .run(() ->
+            submit(
+                call,
+                namespace,
+                state ->
+                    target.apply(
+                        new Rollback(
+                            state,
+                            namespace,
+                            authorizer,
+                            new VisibleApplications(call, state, namespace)::includes)),
+                rule,
+                origin,
+                options));
   }
 
   private static Action rollbackAction(ChangeOptions options) {

@@ -114,20 +114,17 @@ public class TimelineService {
       throw Cursor.invalid();
     }
     return call.list(Addresses.configs(namespace))
-        .run(
-            () ->
-                lists.poll(
-                    call,
-                    options,
-                    namespace,
-                    Releases::path,
-                    List.of(
-                        Rollouts.path(namespace),
-                        ChangeRecord.path(namespace),
-                        Bake.path(namespace)),
-                    (state, version, visibility) ->
-                        new PageBuilder(call, state, namespace, visibility, diff)
-                            .build(filter, cursor)));
+        .run(() ->
+            lists.poll(
+                call,
+                options,
+                namespace,
+                Releases::path,
+                List.of(
+                    Rollouts.path(namespace), ChangeRecord.path(namespace), Bake.path(namespace)),
+                (state, version, visibility) ->
+                    new PageBuilder(call, state, namespace, visibility, diff)
+                        .build(filter, cursor)));
   }
 
   private static final class PageBuilder {
@@ -185,12 +182,11 @@ public class TimelineService {
       Application known = ApplicationIndex.of(state, namespace).find(application);
       Set<String> items = new HashSet<>(known == null ? List.of() : known.files());
       PlanReaders.of(state, namespace, absent)
-          .forEach(
-              (item, readers) -> {
-                if (readers.contains(application)) {
-                  items.add(item);
-                }
-              });
+          .forEach((item, readers) -> {
+            if (readers.contains(application)) {
+              items.add(item);
+            }
+          });
       if ((known == null && items.isEmpty()) || !applications.includes(application)) {
         throw new MusterException(
             ErrorCode.UNKNOWN_APPLICATION,
@@ -234,10 +230,9 @@ public class TimelineService {
               : redaction.apply(canary.why()),
           entry.releases().values().stream()
               .findFirst()
-              .map(
-                  release ->
-                      BakeStatus.of(
-                          state, namespace, release, why -> seesAll ? redaction.apply(why) : ""))
+              .map(release ->
+                  BakeStatus.of(
+                      state, namespace, release, why -> seesAll ? redaction.apply(why) : ""))
               .orElse(null),
           Stream.concat(
                   origin.commits().stream().map(Origin.GitCommit::author),

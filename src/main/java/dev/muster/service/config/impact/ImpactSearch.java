@@ -129,11 +129,10 @@ public final class ImpactSearch {
       if (requested != null) {
         process.instances().stream()
             .filter(instance -> instance.service().equals(app))
-            .forEach(
-                instance ->
-                    byInstance
-                        .computeIfAbsent(instance.id(), first -> new HashSet<>())
-                        .addAll(requested));
+            .forEach(instance ->
+                byInstance
+                    .computeIfAbsent(instance.id(), first -> new HashSet<>())
+                    .addAll(requested));
       }
     }
     return byInstance;

@@ -123,12 +123,11 @@ public record ChangeProgress(
   private static List<CanaryFailure> onlyVisible(
       List<CanaryFailure> failures, State state, String namespace, VisibleApplications visible) {
     return failures.stream()
-        .filter(
-            failure ->
-                Processes.of(state, namespace, new RegisteredInstances())
-                    .applicationsOf(failure.client())
-                    .stream()
-                    .allMatch(visible::includes))
+        .filter(failure ->
+            Processes.of(state, namespace, new RegisteredInstances())
+                .applicationsOf(failure.client())
+                .stream()
+                .allMatch(visible::includes))
         .limit(FAILURES_MAX)
         .toList();
   }
@@ -138,10 +137,9 @@ public record ChangeProgress(
       State state, String namespace, ChangeRequest request, long revision) {
     return request
         .itemNames()
-        .flatMap(
-            item ->
-                Runs.failures(state, namespace, Map.of(item, revision)).stream()
-                    .map(each -> new CanaryFailure(each.client(), item, each.detail())))
+        .flatMap(item ->
+            Runs.failures(state, namespace, Map.of(item, revision)).stream()
+                .map(each -> new CanaryFailure(each.client(), item, each.detail())))
         .limit(FAILURES_MAX)
         .toList();
   }
@@ -163,9 +161,7 @@ public record ChangeProgress(
         ? request.outcome() == Outcome.ABORTED
         : request.resolution() == ChangeRequest.Resolution.PUBLISHED
             && request.items().stream()
-                .anyMatch(
-                    item ->
-                        item.plan() != null
-                            && request.release(state, namespace, item.name()) == null);
+                .anyMatch(item ->
+                    item.plan() != null && request.release(state, namespace, item.name()) == null);
   }
 }

@@ -122,15 +122,14 @@ public class ChangeRequestQueries {
               namespace, found, page.next(ChangeRequest::number), version, visibility.flag());
         };
     return call.list(Addresses.configs(namespace))
-        .run(
-            () ->
-                lists.poll(
-                    call,
-                    options,
-                    namespace,
-                    ChangeRequest::path,
-                    rollbacks(openOnly, Releases.path(NamespaceChecks.requireName(namespace))),
-                    reader));
+        .run(() ->
+            lists.poll(
+                call,
+                options,
+                namespace,
+                ChangeRequest::path,
+                rollbacks(openOnly, Releases.path(NamespaceChecks.requireName(namespace))),
+                reader));
   }
 
   public Uni<Versioned<AllRequestsPage>> listAll(
@@ -158,16 +157,15 @@ public class ChangeRequestQueries {
           }
         };
     return call.list(Addresses.NAMESPACES)
-        .run(
-            () ->
-                lists.pollAll(
-                    call,
-                    options,
-                    ChangeRequest.ALL,
-                    rollbacks(openOnly, Releases.ALL),
-                    cursor,
-                    reader,
-                    AllRequestsPage::new));
+        .run(() ->
+            lists.pollAll(
+                call,
+                options,
+                ChangeRequest.ALL,
+                rollbacks(openOnly, Releases.ALL),
+                cursor,
+                reader,
+                AllRequestsPage::new));
   }
 
   /** A request is listed only for callers who may open it. */
@@ -190,10 +188,9 @@ public class ChangeRequestQueries {
   public Uni<Versioned<RequestDetail>> get(
       Call call, String namespace, long number, String after, ReadOptions options) {
     return call.perform(Action.BROWSE, Addresses.configs(NamespaceChecks.requireName(namespace)))
-        .run(
-            () ->
-                queries.readOnWorker(
-                    call, options, state -> detail(call, state, namespace, number, after)));
+        .run(() ->
+            queries.readOnWorker(
+                call, options, state -> detail(call, state, namespace, number, after)));
   }
 
   private RequestDetail detail(
@@ -232,9 +229,8 @@ public class ChangeRequestQueries {
         namespace,
         RequestSummary.of(state, namespace, request),
         page.entries().stream()
-            .map(
-                item ->
-                    RequestedItem.of(state, namespace, request, item, problems.get(item.name())))
+            .map(item ->
+                RequestedItem.of(state, namespace, request, item, problems.get(item.name())))
             .toList(),
         page.next(ChangeRequest.Item::name),
         request.comments().stream().map(RequestComment::of).toList(),

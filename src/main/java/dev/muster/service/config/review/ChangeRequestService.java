@@ -293,10 +293,9 @@ public class ChangeRequestService {
     RolloutPlan fallback = namesPlan ? null : DefaultRollout.of(store.local(), namespace);
     return changes.stream()
         .map(change -> authorize(call, namespace, change))
-        .map(
-            change ->
-                change.withPlan(
-                    change.plan() != null && change.plan().hasSteps() ? change.plan() : fallback))
+        .map(change ->
+            change.withPlan(
+                change.plan() != null && change.plan().hasSteps() ? change.plan() : fallback))
         .toList();
   }
 

@@ -53,9 +53,8 @@ public record RequestSummary(
         request.itemNames().limit(ITEMS_MAX).toList(),
         request.node().children().size(),
         request.approvals().entrySet().stream()
-            .map(
-                each ->
-                    new Approval(each.getKey(), Instant.ofEpochMilli(each.getValue()).toString()))
+            .map(each ->
+                new Approval(each.getKey(), Instant.ofEpochMilli(each.getValue()).toString()))
             .toList(),
         request.scheduledAtMillis() == 0
             ? null

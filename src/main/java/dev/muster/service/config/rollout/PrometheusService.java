@@ -49,23 +49,22 @@ public class PrometheusService {
   public Uni<Versioned<PrometheusConnection>> get(
       Call call, String namespace, ReadOptions options) {
     return call.perform(Action.READ, address(namespace))
-        .run(
-            () ->
-                queries.read(
-                    call,
-                    options,
-                    state -> {
-                      MetricServer server = MetricServer.find(state, namespace);
-                      if (server == null) {
-                        throw WriteResults.error(MetricServerWriter.notSet(namespace));
-                      }
-                      return new PrometheusConnection(
-                          server.url(),
-                          !server.credential().isEmpty(),
-                          server.tenant(),
-                          server.caCertificate(),
-                          server.timeoutSeconds());
-                    }));
+        .run(() ->
+            queries.read(
+                call,
+                options,
+                state -> {
+                  MetricServer server = MetricServer.find(state, namespace);
+                  if (server == null) {
+                    throw WriteResults.error(MetricServerWriter.notSet(namespace));
+                  }
+                  return new PrometheusConnection(
+                      server.url(),
+                      !server.credential().isEmpty(),
+                      server.tenant(),
+                      server.caCertificate(),
+                      server.timeoutSeconds());
+                }));
   }
 
   /** Replaces all settings. The credential is not kept, so that it cannot be sent to a new URL. */

@@ -172,10 +172,9 @@ public class RolloutService {
           }
         };
     return call.list(Addresses.NAMESPACES)
-        .run(
-            () ->
-                lists.pollAll(
-                    call, options, Rollouts.ALL, List.of(), cursor, reader, AllRolloutsPage::new));
+        .run(() ->
+            lists.pollAll(
+                call, options, Rollouts.ALL, List.of(), cursor, reader, AllRolloutsPage::new));
   }
 
   /** Returns an item's rollout and, if a client is given, whether the rollout targets it. */

@@ -59,11 +59,10 @@ public class ChangeService {
     return Uni.createFrom()
         .completionStage(store::linearizable)
         .emitOn(Infrastructure.getDefaultWorkerPool())
-        .flatMap(
-            state -> {
-              NamespaceChecks.requireExists(state, namespace);
-              return work.apply(state);
-            });
+        .flatMap(state -> {
+          NamespaceChecks.requireExists(state, namespace);
+          return work.apply(state);
+        });
   }
 
   /**
@@ -151,14 +150,9 @@ public class ChangeService {
         effects.of(call, submission, options, checked.wasAnalyzed() ? Depth.ALL : Depth.CONTENTS);
     return Uni.createFrom()
         .completionStage(options.startsRollout() ? submission.runAndStart() : submission.run())
-        .flatMap(
-            outcome ->
-                Workers.offload(
-                    () ->
-                        result(
-                            call,
-                            Transfer.of(submission, source, options, outcome, found),
-                            outcome)));
+        .flatMap(outcome ->
+            Workers.offload(() ->
+                result(call, Transfer.of(submission, source, options, outcome, found), outcome)));
   }
 
   /** Returns the dry run. The refusal of a harmful one has it as the member {@code transfer}. */

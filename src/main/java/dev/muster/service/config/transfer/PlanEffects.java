@@ -72,18 +72,17 @@ public class PlanEffects {
     if (depth == Depth.CONTENTS) {
       return new Effects(ofItems, edits.isEmpty() ? Impact.NONE : new Impact(List.of(), true));
     }
-    return AnalysisPermits.run(
-        () -> {
-          ChangeAnalysis analysis = ChangeAnalysis.of(state, namespace, edits);
-          var revealed = envFiles.reveal(call, state, namespace, edits);
-          return new Effects(
-              concat(
-                  LossWarnings.of(call, state, namespace, edits, revealed),
-                  depth == Depth.ALL ? warnings.failures(call, analysis) : List.of(),
-                  ofItems),
-              new ImpactSearch(
-                      state, namespace, analysis, revealed, at -> call.isAllowed(Verb.READ, at))
-                  .run());
-        });
+    return AnalysisPermits.run(() -> {
+      ChangeAnalysis analysis = ChangeAnalysis.of(state, namespace, edits);
+      var revealed = envFiles.reveal(call, state, namespace, edits);
+      return new Effects(
+          concat(
+              LossWarnings.of(call, state, namespace, edits, revealed),
+              depth == Depth.ALL ? warnings.failures(call, analysis) : List.of(),
+              ofItems),
+          new ImpactSearch(
+                  state, namespace, analysis, revealed, at -> call.isAllowed(Verb.READ, at))
+              .run());
+    });
   }
 }

@@ -33,19 +33,17 @@ final class PlanWarnings {
     warnings.addAll(SecretWarnings.of(submission.plan()));
     var layout = RepositoryLayout.of(submission.plan().state(), submission.plan().namespace());
     steps.stream()
-        .filter(
-            step ->
-                step.action() == Plan.Action.CREATE
-                    && ApplicationNames.isMisplaced(layout.pathOf(step.item())))
+        .filter(step ->
+            step.action() == Plan.Action.CREATE
+                && ApplicationNames.isMisplaced(layout.pathOf(step.item())))
         .findFirst()
-        .ifPresent(
-            step ->
-                warnings.add(
-                    "Files such as '"
-                        + step.item()
-                        + "' are not layers of any application. Import their folder with root=FOLDER,"
-                        + " or name them in muster.include. Spring clients find them if the folder is in"
-                        + " muster.spring.search-paths."));
+        .ifPresent(step ->
+            warnings.add(
+                "Files such as '"
+                    + step.item()
+                    + "' are not layers of any application. Import their folder with root=FOLDER,"
+                    + " or name them in muster.include. Spring clients find them if the folder is in"
+                    + " muster.spring.search-paths."));
     Plan plan = submission.plan();
     List<String> changed = plan.changedSteps().stream().map(Step::item).toList();
     warnings.addAll(
@@ -64,9 +62,8 @@ final class PlanWarnings {
     }
     submission.requestBlockers().stream()
         .limit(NAMES_MAX)
-        .forEach(
-            blocker ->
-                warnings.add("The change request cannot be published yet. " + blocker.detail()));
+        .forEach(blocker ->
+            warnings.add("The change request cannot be published yet. " + blocker.detail()));
     return warnings;
   }
 

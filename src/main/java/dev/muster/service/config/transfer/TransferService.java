@@ -78,24 +78,23 @@ public class TransferService {
     }
     String prefix = folder.isEmpty() ? "" : folder + '/';
     Uni<Versioned<Transfer>> work =
-        source.flatMap(
-            bundle ->
-                run(
-                    namespace,
-                    namespace,
-                    options,
-                    state -> {
-                      Bundle placed = bundle.inFolder(folder);
-                      for (String item : placed.items().keySet()) {
-                        call.require(Verb.PUBLISH, Addresses.item(namespace, item));
-                        call.require(Verb.READ, Addresses.item(namespace, item));
-                      }
-                      TransferOptions routed = options.withDefaultRollout(state, namespace);
-                      Bundle named =
-                          InvalidFiles.checkNames(state, namespace, placed, options.keepInvalid());
-                      return apply(
-                          call, state, namespace, prefix, named, routed, HarmRule.NONE, () -> {});
-                    }));
+        source.flatMap(bundle ->
+            run(
+                namespace,
+                namespace,
+                options,
+                state -> {
+                  Bundle placed = bundle.inFolder(folder);
+                  for (String item : placed.items().keySet()) {
+                    call.require(Verb.PUBLISH, Addresses.item(namespace, item));
+                    call.require(Verb.READ, Addresses.item(namespace, item));
+                  }
+                  TransferOptions routed = options.withDefaultRollout(state, namespace);
+                  Bundle named =
+                      InvalidFiles.checkNames(state, namespace, placed, options.keepInvalid());
+                  return apply(
+                      call, state, namespace, prefix, named, routed, HarmRule.NONE, () -> {});
+                }));
     Address scope =
         folder.isEmpty() ? Addresses.configs(namespace) : Addresses.item(namespace, folder);
     ServiceOperation operation =

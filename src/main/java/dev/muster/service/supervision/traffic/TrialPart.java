@@ -70,11 +70,10 @@ record TrialPart(Role role, boolean isWatched) {
     return process.readings().values().stream()
         .map(reading -> reading.revisions().get(part.item()))
         .filter(Objects::nonNull)
-        .allMatch(
-            revision ->
-                revision != part.revision()
-                    && results(state, namespace, process, part.item(), revision).stream()
-                        .anyMatch(Use::isApplied));
+        .allMatch(revision ->
+            revision != part.revision()
+                && results(state, namespace, process, part.item(), revision).stream()
+                    .anyMatch(Use::isApplied));
   }
 
   private static Set<Use> results(

@@ -115,12 +115,11 @@ final class Dispute {
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();
-    hashes.forEach(
-        (member, hash) ->
-            text.append(text.isEmpty() ? "" : ", ")
-                .append(member)
-                .append(" has ")
-                .append(Long.toHexString(hash)));
+    hashes.forEach((member, hash) ->
+        text.append(text.isEmpty() ? "" : ", ")
+            .append(member)
+            .append(" has ")
+            .append(Long.toHexString(hash)));
     return text.toString();
   }
 }

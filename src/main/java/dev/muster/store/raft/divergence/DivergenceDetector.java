@@ -183,12 +183,11 @@ public final class DivergenceDetector {
 
   private List<String> recentReporters(long nowNanos) {
     List<String> members = new ArrayList<>();
-    lastReports.forEach(
-        (member, last) -> {
-          if (nowNanos - last.atNanos < REPORT_TIMEOUT.toNanos()) {
-            members.add(member);
-          }
-        });
+    lastReports.forEach((member, last) -> {
+      if (nowNanos - last.atNanos < REPORT_TIMEOUT.toNanos()) {
+        members.add(member);
+      }
+    });
     return members;
   }
 

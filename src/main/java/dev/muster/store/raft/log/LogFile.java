@@ -53,30 +53,28 @@ final class LogFile implements Closeable {
 
   /** Writes the buffer's remaining bytes without changing its position. */
   void write(ByteBuffer bytes, long position) throws IOException {
-    runUninterruptibly(
-        open -> {
-          ByteBuffer rest = bytes.duplicate();
-          long offset = position;
-          while (rest.position() < bytes.limit()) {
-            rest.limit(Math.min(bytes.limit(), rest.position() + TRANSFER_BYTES_MAX));
-            offset += open.write(rest, offset);
-          }
-        });
+    runUninterruptibly(open -> {
+      ByteBuffer rest = bytes.duplicate();
+      long offset = position;
+      while (rest.position() < bytes.limit()) {
+        rest.limit(Math.min(bytes.limit(), rest.position() + TRANSFER_BYTES_MAX));
+        offset += open.write(rest, offset);
+      }
+    });
   }
 
   /** Reads exactly this many bytes, or fails with {@link EOFException}. */
   ByteBuffer read(long position, int length) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(length);
-    runUninterruptibly(
-        open -> {
-          bytes.clear();
-          while (bytes.position() < length) {
-            bytes.limit(Math.min(length, bytes.position() + TRANSFER_BYTES_MAX));
-            if (open.read(bytes, position + bytes.position()) < 0) {
-              throw new EOFException(path + " ends before byte " + (position + length));
-            }
-          }
-        });
+    runUninterruptibly(open -> {
+      bytes.clear();
+      while (bytes.position() < length) {
+        bytes.limit(Math.min(length, bytes.position() + TRANSFER_BYTES_MAX));
+        if (open.read(bytes, position + bytes.position()) < 0) {
+          throw new EOFException(path + " ends before byte " + (position + length));
+        }
+      }
+    });
     return bytes.flip();
   }
 

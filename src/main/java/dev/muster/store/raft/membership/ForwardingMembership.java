@@ -81,17 +81,16 @@ public final class ForwardingMembership implements ClusterMembership {
   /** Removes the old voter. The promotion has committed, so a failure has an unknown outcome. */
   private CompletableFuture<Void> removeReplaced(String voter, String learner) {
     return remove(voter)
-        .exceptionally(
-            failure -> {
-              if (unwrap(failure) instanceof MembershipException rejected
-                  && rejected.reason() == Reason.UNKNOWN_MEMBER) {
-                return null;
-              }
-              throw new UnavailableException(
-                  Outcome.UNKNOWN,
-                  "%s is now a voter, but %s may still be a voter. Repeat the request. The removal failed with: %s"
-                      .formatted(learner, voter, unwrap(failure).getMessage()));
-            });
+        .exceptionally(failure -> {
+          if (unwrap(failure) instanceof MembershipException rejected
+              && rejected.reason() == Reason.UNKNOWN_MEMBER) {
+            return null;
+          }
+          throw new UnavailableException(
+              Outcome.UNKNOWN,
+              "%s is now a voter, but %s may still be a voter. Repeat the request. The removal failed with: %s"
+                  .formatted(learner, voter, unwrap(failure).getMessage()));
+        });
   }
 
   @Override
@@ -99,14 +98,13 @@ public final class ForwardingMembership implements ClusterMembership {
     String name = Objects.requireNonNullElse(target, "");
     return submit(ChangeType.TRANSFER, name, "")
         .thenCompose(steppedDown -> store.barrier().handle((state, failure) -> failure == null))
-        .thenApply(
-            committedByNewLeader -> {
-              String leader = committedByNewLeader ? store.status().leader() : null;
-              if (leader == null || !(name.isEmpty() || name.equals(leader))) {
-                throw ChangeFailures.outcomeUnknown();
-              }
-              return leader;
-            });
+        .thenApply(committedByNewLeader -> {
+          String leader = committedByNewLeader ? store.status().leader() : null;
+          if (leader == null || !(name.isEmpty() || name.equals(leader))) {
+            throw ChangeFailures.outcomeUnknown();
+          }
+          return leader;
+        });
   }
 
   private CompletableFuture<Void> submit(ChangeType kind, String name, String argument) {
@@ -138,10 +136,9 @@ public final class ForwardingMembership implements ClusterMembership {
     }
     return peers
         .request(leader, Peers.Topic.MEMBERSHIP, request.getBytes(UTF_8), CHANGE_TIMEOUT)
-        .exceptionally(
-            failure -> {
-              throw ChangeFailures.outcomeUnknown();
-            })
+        .exceptionally(failure -> {
+          throw ChangeFailures.outcomeUnknown();
+        })
         .thenAccept(response -> requireSuccess(new String(response, UTF_8)));
   }
 

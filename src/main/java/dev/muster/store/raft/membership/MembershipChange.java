@@ -88,13 +88,12 @@ public record MembershipChange(ChangeType kind, String name, String argument) {
     require(!current.contains(name), Reason.DUPLICATE_MEMBER, name + " is already a member.");
     current
         .members()
-        .forEach(
-            (other, member) -> {
-              require(
-                  !member.address().equalsIgnoreCase(argument),
-                  Reason.DUPLICATE_MEMBER,
-                  other + " already has the address " + argument + ".");
-            });
+        .forEach((other, member) -> {
+          require(
+              !member.address().equalsIgnoreCase(argument),
+              Reason.DUPLICATE_MEMBER,
+              other + " already has the address " + argument + ".");
+        });
     require(
         current.members().size() < Configuration.MEMBERS_MAX,
         Reason.TOO_MANY_MEMBERS,

@@ -26,22 +26,21 @@ final class ProposalCompleter {
 
   /** Completes an applied batch with each command's reply and resulting state. */
   void complete(ProposalBatch batch, List<Reply> replies, List<State> states) {
-    completions.execute(
-        () -> {
-          long now = System.nanoTime();
-          int next = 0;
-          for (PendingProposal pending : batch.proposals) {
-            if (pending.command == null) {
-              pending.result.complete(BARRIER_PASSED);
-            } else {
-              Reply reply = replies.get(next);
-              if (!pending.result.isDone()) { // A timed-out command has already been counted.
-                listener.onReply(pending.command, reply, now - pending.submittedNanos);
-              }
-              pending.result.complete(new Applied(reply, states.get(next++)));
-            }
+    completions.execute(() -> {
+      long now = System.nanoTime();
+      int next = 0;
+      for (PendingProposal pending : batch.proposals) {
+        if (pending.command == null) {
+          pending.result.complete(BARRIER_PASSED);
+        } else {
+          Reply reply = replies.get(next);
+          if (!pending.result.isDone()) { // A timed-out command has already been counted.
+            listener.onReply(pending.command, reply, now - pending.submittedNanos);
           }
-        });
+          pending.result.complete(new Applied(reply, states.get(next++)));
+        }
+      }
+    });
   }
 
   void failUnavailable(
@@ -49,13 +48,12 @@ final class ProposalCompleter {
     if (proposals.isEmpty()) {
       return;
     }
-    completions.execute(
-        () -> {
-          for (PendingProposal pending : proposals) {
-            listener.onUnavailable(outcome);
-            pending.result.completeExceptionally(new UnavailableException(outcome, message));
-          }
-        });
+    completions.execute(() -> {
+      for (PendingProposal pending : proposals) {
+        listener.onUnavailable(outcome);
+        pending.result.completeExceptionally(new UnavailableException(outcome, message));
+      }
+    });
   }
 
   /** Reports a bug: every command that passes the limit checks should be encodable. */
@@ -65,12 +63,10 @@ final class ProposalCompleter {
     }
     unencodable.forEach( // The command is not logged, because it may contain secrets.
         (pending, cause) -> LOG.error("Rejected a command that cannot be encoded", cause));
-    completions.execute(
-        () ->
-            unencodable.forEach(
-                (pending, cause) ->
-                    pending.result.completeExceptionally(
-                        new IllegalStateException(
-                            "The command cannot be encoded and was not applied.", cause))));
+    completions.execute(() ->
+        unencodable.forEach((pending, cause) ->
+            pending.result.completeExceptionally(
+                new IllegalStateException(
+                    "The command cannot be encoded and was not applied.", cause))));
   }
 }

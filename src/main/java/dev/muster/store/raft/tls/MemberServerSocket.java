@@ -82,13 +82,12 @@ final class MemberServerSocket extends ServerSocket {
     var _ =
         CompletableFuture.runAsync(() -> handshake(socket), threads)
             .orTimeout(HANDSHAKE_SECONDS_MAX, TimeUnit.SECONDS)
-            .whenComplete(
-                (done, failure) -> {
-                  handshaking.remove(socket);
-                  if (failure != null) {
-                    close(socket);
-                  }
-                });
+            .whenComplete((done, failure) -> {
+              handshaking.remove(socket);
+              if (failure != null) {
+                close(socket);
+              }
+            });
   }
 
   private void handshake(MemberSocket socket) {

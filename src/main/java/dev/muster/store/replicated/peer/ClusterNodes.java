@@ -189,15 +189,13 @@ public final class ClusterNodes {
             nodes,
             PeerCodec.write(VERSION, flags),
             withDigest ? DIGEST_TIMEOUT_MILLIS : TIMEOUT_MILLIS)
-        .thenApply(
-            responses -> {
-              SortedMap<String, NodeReport> byNode = new TreeMap<>();
-              responses
-                  .byNode()
-                  .forEach(
-                      (node, bytes) ->
-                          byNode.put(node, PeerCodec.read(VERSION, bytes, NodeReport::read)));
-              return new ClusterReport(byNode, store.status().leader(), responses.unresponsive());
-            });
+        .thenApply(responses -> {
+          SortedMap<String, NodeReport> byNode = new TreeMap<>();
+          responses
+              .byNode()
+              .forEach((node, bytes) ->
+                  byNode.put(node, PeerCodec.read(VERSION, bytes, NodeReport::read)));
+          return new ClusterReport(byNode, store.status().leader(), responses.unresponsive());
+        });
   }
 }

@@ -38,21 +38,19 @@ public record PeerBroadcast(ReplicatedStore store, Peers peers, Peers.Topic topi
               .<byte @Nullable []>handle((response, failure) -> response));
     }
     return CompletableFuture.allOf(pending.values().toArray(CompletableFuture[]::new))
-        .thenApply(
-            all -> {
-              SortedMap<String, byte[]> byNode = new TreeMap<>();
-              SortedSet<String> unresponsive = new TreeSet<>();
-              pending.forEach(
-                  (node, future) -> {
-                    byte[] response = future.join();
-                    if (response == null) {
-                      unresponsive.add(node);
-                    } else {
-                      byNode.put(node, response);
-                    }
-                  });
-              return new Responses(byNode, unresponsive);
-            });
+        .thenApply(all -> {
+          SortedMap<String, byte[]> byNode = new TreeMap<>();
+          SortedSet<String> unresponsive = new TreeSet<>();
+          pending.forEach((node, future) -> {
+            byte[] response = future.join();
+            if (response == null) {
+              unresponsive.add(node);
+            } else {
+              byNode.put(node, response);
+            }
+          });
+          return new Responses(byNode, unresponsive);
+        });
   }
 
   /** Returns the names of all known nodes, including unreachable ones. */

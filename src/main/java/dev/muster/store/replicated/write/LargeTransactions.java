@@ -79,11 +79,10 @@ public final class LargeTransactions {
                     new Change.Ensure(staging.folder, LIFETIME))));
     for (Command.Transact next : commands(staging)) {
       reply =
-          reply.thenCompose(
-              last ->
-                  last instanceof Reply.Done
-                      ? store.submit(next, whenFull)
-                      : CompletableFuture.completedFuture(last));
+          reply.thenCompose(last ->
+              last instanceof Reply.Done
+                  ? store.submit(next, whenFull)
+                  : CompletableFuture.completedFuture(last));
     }
     Command.Transact discard = unguarded(List.of(new Change.DeleteSubtree(staging.folder)));
     return reply.thenCompose(last -> store.submit(discard).handle((done, failure) -> last));

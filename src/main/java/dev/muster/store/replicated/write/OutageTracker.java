@@ -43,9 +43,8 @@ final class OutageTracker {
     }
     long beganNanos = now();
     return work.get()
-        .whenComplete(
-            (value, failure) ->
-                lastTimeout = isUnavailable(failure) ? new Timeout(beganNanos, now()) : null);
+        .whenComplete((value, failure) ->
+            lastTimeout = isUnavailable(failure) ? new Timeout(beganNanos, now()) : null);
   }
 
   private static boolean isUnavailable(@Nullable Throwable failure) {

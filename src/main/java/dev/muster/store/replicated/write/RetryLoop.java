@@ -36,13 +36,12 @@ public record RetryLoop(int attemptsMax, Supplier<RuntimeException> contention) 
   /** Repeats an attempt until it is done, and fails with the contention error at the limit. */
   public <T> CompletableFuture<T> run(Supplier<CompletableFuture<Attempt<T>>> attempt) {
     return repeat(attemptsMax, attempt, Attempt::isRetry)
-        .thenApply(
-            last -> {
-              if (last instanceof Attempt.Done<T> done) {
-                return done.result();
-              }
-              throw contention.get();
-            });
+        .thenApply(last -> {
+          if (last instanceof Attempt.Done<T> done) {
+            return done.result();
+          }
+          throw contention.get();
+        });
   }
 
   /** Returns the first result that is not a conflict or, at the limit, the last conflict. */
@@ -50,11 +49,10 @@ public record RetryLoop(int attemptsMax, Supplier<RuntimeException> contention) 
       int attemptsMax, Supplier<CompletableFuture<T>> attempt, Predicate<T> isConflict) {
     return attempt
         .get()
-        .thenCompose(
-            result ->
-                attemptsMax > 1 && isConflict.test(result)
-                    ? repeat(attemptsMax - 1, attempt, isConflict)
-                    : CompletableFuture.completedFuture(result));
+        .thenCompose(result ->
+            attemptsMax > 1 && isConflict.test(result)
+                ? repeat(attemptsMax - 1, attempt, isConflict)
+                : CompletableFuture.completedFuture(result));
   }
 
   /**
@@ -68,20 +66,18 @@ public record RetryLoop(int attemptsMax, Supplier<RuntimeException> contention) 
       Function<WriteDecision.Submit<T>, CompletableFuture<Attempt<T>>> submit) {
     return decide
         .apply(store.local())
-        .thenCompose(
-            first ->
-                first instanceof WriteDecision.Submit
-                    ? CompletableFuture.completedFuture(first)
-                    : store.linearizable().thenCompose(decide))
-        .thenCompose(
-            decision -> {
-              if (decision instanceof WriteDecision.Fail<T> fail) {
-                throw fail.error();
-              }
-              return decision instanceof WriteDecision.Return<T> answer
-                  ? CompletableFuture.completedFuture(Attempt.done(answer.result()))
-                  : submit.apply((WriteDecision.Submit<T>) decision);
-            });
+        .thenCompose(first ->
+            first instanceof WriteDecision.Submit
+                ? CompletableFuture.completedFuture(first)
+                : store.linearizable().thenCompose(decide))
+        .thenCompose(decision -> {
+          if (decision instanceof WriteDecision.Fail<T> fail) {
+            throw fail.error();
+          }
+          return decision instanceof WriteDecision.Return<T> answer
+              ? CompletableFuture.completedFuture(Attempt.done(answer.result()))
+              : submit.apply((WriteDecision.Submit<T>) decision);
+        });
   }
 
   /** Ends an attempt with a transaction's revision. Fails if a rejection is no conflict. */
@@ -103,12 +99,11 @@ public record RetryLoop(int attemptsMax, Supplier<RuntimeException> contention) 
       ReplicatedStore store, Predicate<State> found, RuntimeException otherwise) {
     return store
         .linearizable()
-        .thenApply(
-            state -> {
-              if (!found.test(state)) {
-                throw otherwise;
-              }
-              return Attempt.retry();
-            });
+        .thenApply(state -> {
+          if (!found.test(state)) {
+            throw otherwise;
+          }
+          return Attempt.retry();
+        });
   }
 }

@@ -46,14 +46,13 @@ public final class WriteQueues {
       if (!write.running.isDone()) {
         QueuedWrite<?> waiting = write;
         var _ =
-            write.running.whenComplete(
-                (value, failure) -> {
-                  QueuedWrite<?> next = next(path);
-                  waiting.deliverResult();
-                  if (next != null) {
-                    drain(path, next);
-                  }
-                });
+            write.running.whenComplete((value, failure) -> {
+              QueuedWrite<?> next = next(path);
+              waiting.deliverResult();
+              if (next != null) {
+                drain(path, next);
+              }
+            });
         return;
       }
       QueuedWrite<?> next = next(path);
@@ -98,14 +97,13 @@ public final class WriteQueues {
 
     void deliverResult() {
       var _ =
-          running.whenComplete(
-              (value, failure) -> {
-                if (failure == null) {
-                  result.complete(value);
-                } else {
-                  result.completeExceptionally(failure);
-                }
-              });
+          running.whenComplete((value, failure) -> {
+            if (failure == null) {
+              result.complete(value);
+            } else {
+              result.completeExceptionally(failure);
+            }
+          });
     }
   }
 }

@@ -84,10 +84,8 @@ public record CohortFindings(
 
   /** Returns whether the processes lack nothing but keys that only a build can apply. */
   public boolean needsBuild() {
-    return count(
-            each ->
-                each.hasChange()
-                    && each.member().exposure().restart() == Member.Restart.INSUFFICIENT)
+    return count(each ->
+        each.hasChange() && each.member().exposure().restart() == Member.Restart.INSUFFICIENT)
         > 0;
   }
 

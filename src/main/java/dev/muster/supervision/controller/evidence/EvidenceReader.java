@@ -135,14 +135,13 @@ public final class EvidenceReader {
             .filter(mayTry.and(each -> !overrides.includes(each.run())))
             .map(Member::cohort)
             .collect(Collectors.toSet());
-    members.replaceAll(
-        each ->
-            overrides.includes(each.run())
-                ? each.with(
-                    withUsers.contains(each.cohort())
-                        ? Member.Overriding.UNLIKE_OTHERS
-                        : Member.Overriding.LIKE_ALL)
-                : each);
+    members.replaceAll(each ->
+        overrides.includes(each.run())
+            ? each.with(
+                withUsers.contains(each.cohort())
+                    ? Member.Overriding.UNLIKE_OTHERS
+                    : Member.Overriding.LIKE_ALL)
+            : each);
   }
 
   /** A client that has only read gets as much time to register as a silent process has to end. */
@@ -344,14 +343,13 @@ public final class EvidenceReader {
     members.forEach(member -> known.add(member.client()));
     roster
         .canaries()
-        .forEach(
-            (client, entry) -> {
-              Cohort cohort = entry.startedIn();
-              if (cohort != null && known.add(client)) {
-                SortedSet<String> items = readers.itemsOf(cohort.application());
-                members.add(unrecorded(client, cohort, items, entry.sinceMillis()));
-              }
-            });
+        .forEach((client, entry) -> {
+          Cohort cohort = entry.startedIn();
+          if (cohort != null && known.add(client)) {
+            SortedSet<String> items = readers.itemsOf(cohort.application());
+            members.add(unrecorded(client, cohort, items, entry.sinceMillis()));
+          }
+        });
     for (String client :
         changed.stream().flatMap(item -> runs.recipients(item).stream()).toList()) {
       if (known.add(client) && isNewCanary(client)) {

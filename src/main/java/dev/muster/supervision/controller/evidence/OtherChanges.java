@@ -86,13 +86,12 @@ final class OtherChanges {
   boolean isOutdated(Run run) {
     return rules.needsLatestFiles()
         && run.items().values().stream()
-            .anyMatch(
-                item -> {
-                  Release latest = Releases.latest(state, trial.namespace(), item.name());
-                  return latest != null
-                      && latest.kind().isSource()
-                      && latest.revision() > Math.max(item.inUse(), trial.revision());
-                });
+            .anyMatch(item -> {
+              Release latest = Releases.latest(state, trial.namespace(), item.name());
+              return latest != null
+                  && latest.kind().isSource()
+                  && latest.revision() > Math.max(item.inUse(), trial.revision());
+            });
   }
 
   private Optional<Release> firstLater(String item) {
@@ -108,12 +107,11 @@ final class OtherChanges {
     return run.items().values().stream()
         // A canary that is meant to correct a rejected item is judged by that item.
         .filter(item -> rules.needsProof() || !trial.revisions().containsKey(item.name()))
-        .flatMap(
-            item ->
-                item
-                    .find(earlierRevisions.computeIfAbsent(item.name(), this::revisionBefore))
-                    .map(RunItem.Receipt::failure)
-                    .stream())
+        .flatMap(item ->
+            item
+                .find(earlierRevisions.computeIfAbsent(item.name(), this::revisionBefore))
+                .map(RunItem.Receipt::failure)
+                .stream())
         // A client that gets several items at once rejects them all, even one that it has used.
         .anyMatch(failure -> !failure.wasAcceptedAt(sinceMillis));
   }

@@ -154,11 +154,10 @@ public final class ProcessWatch {
     hasWorkers |=
         isFirst
             && members.stream()
-                .anyMatch(
-                    each ->
-                        each.ranBefore()
-                            && !each.isEnded()
-                            && each.condition() == Condition.UNREGISTERED);
+                .anyMatch(each ->
+                    each.ranBefore()
+                        && !each.isEnded()
+                        && each.condition() == Condition.UNREGISTERED);
 
     List<Participant> running = new ArrayList<>();
     List<Participant> ended = new ArrayList<>();

@@ -106,13 +106,12 @@ public record Trial(
             .withChecks(own.checks());
     NavigableMap<String, Long> revisions = new TreeMap<>();
     Set<String> deletions = new HashSet<>();
-    releases.forEach(
-        (item, release) -> {
-          revisions.put(item, release.revision());
-          if (release.action() == Releases.Action.DELETED) {
-            deletions.add(item);
-          }
-        });
+    releases.forEach((item, release) -> {
+      revisions.put(item, release.revision());
+      if (release.action() == Releases.Action.DELETED) {
+        deletions.add(item);
+      }
+    });
     return new Trial(
         bake.namespace(),
         plan,

@@ -76,12 +76,11 @@ final class TrialReaders {
     // A registration alone does not show that a service reads a shared item from Muster.
     SortedMap<String, SortedSet<String>> applications = new TreeMap<>();
     ApplicationIndex index = ApplicationIndex.of(state, namespace);
-    itemsByApplication.forEach(
-        (name, items) -> {
-          if (index.lists(name) && !name.equals(Cohort.UNKNOWN_APPLICATION)) {
-            applications.put(name, items);
-          }
-        });
+    itemsByApplication.forEach((name, items) -> {
+      if (index.lists(name) && !name.equals(Cohort.UNKNOWN_APPLICATION)) {
+        applications.put(name, items);
+      }
+    });
     return applications;
   }
 

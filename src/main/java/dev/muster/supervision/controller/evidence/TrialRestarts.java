@@ -82,11 +82,10 @@ public record TrialRestarts(Restarts all, Collection<Long> revisions) {
   public long idleMillis(LongUnaryOperator ageMillis) {
     return all.records().stream()
         .filter(this::isForChange)
-        .mapToLong(
-            each ->
-                each.progress().stage() == Stage.RUNNING
-                    ? -1
-                    : ageMillis.applyAsLong(each.progress().millis()))
+        .mapToLong(each ->
+            each.progress().stage() == Stage.RUNNING
+                ? -1
+                : ageMillis.applyAsLong(each.progress().millis()))
         .reduce(Long.MAX_VALUE, Math::min);
   }
 
@@ -97,9 +96,8 @@ public record TrialRestarts(Restarts all, Collection<Long> revisions) {
   public boolean warmsUpOthers(Cohort cohort, LongUnaryOperator ageMillis) {
     return all.records().stream()
         .filter(each -> isForChange(each) && !each.application().equals(cohort.application()))
-        .anyMatch(
-            each ->
-                (each.progress().stage() == Stage.RUNNING && !each.permits().isEmpty())
-                    || ageMillis.applyAsLong(each.progress().millis()) < TrialTimes.WARM_UP_MILLIS);
+        .anyMatch(each ->
+            (each.progress().stage() == Stage.RUNNING && !each.permits().isEmpty())
+                || ageMillis.applyAsLong(each.progress().millis()) < TrialTimes.WARM_UP_MILLIS);
   }
 }

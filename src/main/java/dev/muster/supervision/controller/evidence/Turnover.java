@@ -176,11 +176,10 @@ public final class Turnover {
     }
     if (!rules.othersKeepChange()) {
       // A deployment ends the canaries too.
-      losses.removeIf(
-          loss ->
-              loss.cause == Cause.EXITED
-                  && (!loss.hasStartedWithChange()
-                      || watchedMillis - loss.atMillis < TrialTimes.CONFIRM_MILLIS));
+      losses.removeIf(loss ->
+          loss.cause == Cause.EXITED
+              && (!loss.hasStartedWithChange()
+                  || watchedMillis - loss.atMillis < TrialTimes.CONFIRM_MILLIS));
     }
   }
 
@@ -191,14 +190,11 @@ public final class Turnover {
   /** Returns whether a running process has used the change for longer than a lost one could. */
   public static boolean isOutlived(Observed lost, List<Observed> running) {
     return running.stream()
-        .filter(
-            each ->
-                each.standing() == Standing.TRYING
-                    && each.wellMillis() >= TrialTimes.OUTLIVE_MILLIS)
-        .anyMatch(
-            each ->
-                Math.max(each.wellMillis(), each.isNew() ? 0 : each.onsetMillis())
-                    >= lost.onsetMillis() + TrialTimes.OUTLIVE_MILLIS);
+        .filter(each ->
+            each.standing() == Standing.TRYING && each.wellMillis() >= TrialTimes.OUTLIVE_MILLIS)
+        .anyMatch(each ->
+            Math.max(each.wellMillis(), each.isNew() ? 0 : each.onsetMillis())
+                >= lost.onsetMillis() + TrialTimes.OUTLIVE_MILLIS);
   }
 
   /**
@@ -211,13 +207,12 @@ public final class Turnover {
     Predicate<Loss> isOutlived =
         loss -> loss.cause != Cause.NOT_STARTED && isOutlived(loss.process, running);
     losses.replaceAll(loss -> isOutlived.test(loss) ? loss.settled() : loss);
-    losses.removeIf(
-        loss ->
-            unrelated.contains(loss.cause)
-                || (loss.cause == Cause.EXITED
-                    && idleMillis >= TrialTimes.START_MILLIS_MAX
-                    && (rules.othersKeepChange() || !loss.hasStartedWithChange()))
-                || (isOutlived.test(loss) && !(rules.remembersLosses() && lingers(loss, well))));
+    losses.removeIf(loss ->
+        unrelated.contains(loss.cause)
+            || (loss.cause == Cause.EXITED
+                && idleMillis >= TrialTimes.START_MILLIS_MAX
+                && (rules.othersKeepChange() || !loss.hasStartedWithChange()))
+            || (isOutlived.test(loss) && !(rules.remembersLosses() && lingers(loss, well))));
     if (losses.isEmpty() && !isRetesting() && well == running.size() && well > 0) {
       // The lowest number leaves out the extra processes of a deployment.
       wellBefore = wellBefore == 0 ? well : Math.min(well, wellBefore);
@@ -229,13 +224,12 @@ public final class Turnover {
     // process was itself a successor.
     List<Loss> shown =
         losses.stream()
-            .filter(
-                loss ->
-                    loss.cause != Cause.EXITED
-                        || retiredMillis > 0
-                        || isCrashLoop
-                        || lastStartMillis >= loss.atMillis
-                        || !isOutlived.test(loss))
+            .filter(loss ->
+                loss.cause != Cause.EXITED
+                    || retiredMillis > 0
+                    || isCrashLoop
+                    || lastStartMillis >= loss.atMillis
+                    || !isOutlived.test(loss))
             .toList();
     return new Summary(
         shown,

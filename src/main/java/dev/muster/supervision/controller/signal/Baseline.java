@@ -89,10 +89,9 @@ final class Baseline<T> {
     long ageMillis = ageMillis();
     return type.summarize.apply(
         history.stream()
-            .filter(
-                each ->
-                    clock.ageMillis(each.fromMillis()) > ageMillis
-                        && clock.ageMillis(each.appliedMillis()) > ageMillis + TOLERANCE_MILLIS)
+            .filter(each ->
+                clock.ageMillis(each.fromMillis()) > ageMillis
+                    && clock.ageMillis(each.appliedMillis()) > ageMillis + TOLERANCE_MILLIS)
             .toList());
   }
 

@@ -98,10 +98,8 @@ record Comparison(
     RequestCounts past =
         Stretch.sum(
             history.stream()
-                .filter(
-                    each ->
-                        each.startedMillis() == startedMillis
-                            && !isSince.test(each.appliedMillis()))
+                .filter(each ->
+                    each.startedMillis() == startedMillis && !isSince.test(each.appliedMillis()))
                 .toList());
     return past.all() - past.slower().get(Regression.FIRST_SLOW_BUCKET) >= REQUESTS_MIN;
   }

@@ -285,10 +285,9 @@ public abstract class CountJudge<T, C extends CountJudge.Compared<T>> {
         ofCanaries.isEmpty()
             ? round.has(Role.USER) && !hasCounts(round)
             : ofCanaries.stream()
-                .anyMatch(
-                    each ->
-                        clock.ageMillis(each.newest().toMillis())
-                            > waitedMillis + Baseline.TOLERANCE_MILLIS);
+                .anyMatch(each ->
+                    clock.ageMillis(each.newest().toMillis())
+                        > waitedMillis + Baseline.TOLERANCE_MILLIS);
     if (lacksCounts) {
       return waitedMillis < TrialTimes.EXTENSION_MILLIS
           ? Objection.Kind.PENDING.because(ReasonKind.FIRST_COUNTS_DUE.of(round.name()))

@@ -114,10 +114,9 @@ record CountSignal(CountJudge<?, ?> judge, ClusterClock clock) implements Signal
             .map(Observed::client)
             .collect(Collectors.toSet()),
         processes.stream()
-            .noneMatch(
-                each ->
-                    each.hasChange()
-                        || (round.isRetested(each) && each.member().exposure().awaitsRestart())),
+            .noneMatch(each ->
+                each.hasChange()
+                    || (round.isRetested(each) && each.member().exposure().awaitsRestart())),
         processes.stream()
             .mapToLong(each -> each.member().exposure().publishedAgeMillis())
             .reduce(Long.MAX_VALUE, Math::min));

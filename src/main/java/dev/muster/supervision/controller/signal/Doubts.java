@@ -61,10 +61,8 @@ final class Doubts {
             .toList();
     earlierRates.keySet().retainAll(comparisons.keySet());
     if (!peers.isEmpty()) {
-      users.forEach(
-          each ->
-              earlierRates.computeIfAbsent(
-                  each.client(), first -> earlierRate(each, round, history)));
+      users.forEach(each ->
+          earlierRates.computeIfAbsent(each.client(), first -> earlierRate(each, round, history)));
     }
     ReasonKind kind;
     if (!round.isDue() || users.isEmpty() || round.retest() != null) {
@@ -135,15 +133,13 @@ final class Doubts {
     // A new process begins to count a moment before it is selected.
     OptionalDouble own =
         process.isNew() ? OptionalDouble.empty() : rate(history.apply(process), isEarlier);
-    return own.orElseGet(
-        () ->
-            round.subjects().stream()
-                .filter(each -> showsUsualTraffic(each, round, history))
-                .flatMapToDouble(
-                    each -> rateBefore(history.apply(each), round.sinceMillis()).stream())
-                .limit(Baseline.PROCESSES_MAX)
-                .min()
-                .orElse(0));
+    return own.orElseGet(() ->
+        round.subjects().stream()
+            .filter(each -> showsUsualTraffic(each, round, history))
+            .flatMapToDouble(each -> rateBefore(history.apply(each), round.sinceMillis()).stream())
+            .limit(Baseline.PROCESSES_MAX)
+            .min()
+            .orElse(0));
   }
 
   /**

@@ -90,18 +90,17 @@ final class MetricQuery {
     Set<String> clients = group.stream().map(Observed::client).collect(Collectors.toSet());
     return source
         .query(namespace, check, query)
-        .handle(
-            (value, failure) ->
-                new Answer(
-                    failure == null ? value.orElse(Double.NaN) : Double.NaN,
-                    failure == null
-                        ? null
-                        : String.valueOf(
-                            Objects.requireNonNullElse(failure.getCause(), failure).getMessage()),
-                    query,
-                    clients,
-                    windowMillis,
-                    round.isDue()));
+        .handle((value, failure) ->
+            new Answer(
+                failure == null ? value.orElse(Double.NaN) : Double.NaN,
+                failure == null
+                    ? null
+                    : String.valueOf(
+                        Objects.requireNonNullElse(failure.getCause(), failure).getMessage()),
+                query,
+                clients,
+                windowMillis,
+                round.isDue()));
   }
 
   private static Stream<MetricCheck.Target> targets(Member member) {

@@ -145,11 +145,10 @@ final class MetricSignal implements Signal {
     boolean isTooLate =
         retest != null
             || round.members().stream()
-                .anyMatch(
-                    each ->
-                        each.use() != Use.NONE
-                            && !starting.contains(each.client())
-                            && each.exposure().millis() > TrialTimes.UNAFFECTED_MILLIS);
+                .anyMatch(each ->
+                    each.use() != Use.NONE
+                        && !starting.contains(each.client())
+                        && each.exposure().millis() > TrialTimes.UNAFFECTED_MILLIS);
     if (isTooLate || group.isEmpty()) {
       return CompletableFuture.completedFuture(Double.NaN);
     }
@@ -185,11 +184,10 @@ final class MetricSignal implements Signal {
     }
     return group.stream()
         .filter(each -> answer.clients().contains(each.client()))
-        .map(
-            each ->
-                answer.value() <= check.max()
-                    ? Sample.well(each, Math.min(each.wellMillis(), query.passingMillis()))
-                    : Sample.failing(each, query == ofSubjects && !isUnresolved))
+        .map(each ->
+            answer.value() <= check.max()
+                ? Sample.well(each, Math.min(each.wellMillis(), query.passingMillis()))
+                : Sample.failing(each, query == ofSubjects && !isUnresolved))
         .toList();
   }
 
@@ -199,12 +197,11 @@ final class MetricSignal implements Signal {
     boolean isWithdrawn = retest != null && retest.phase() == Phase.WITHDRAWN;
     List<Observed> all =
         round.cohort().processes().stream()
-            .filter(
-                each ->
-                    isWithdrawn
-                        ? each.standing() == Standing.OTHER
-                            || (each.runsChange() && !round.rules().othersKeepChange())
-                        : each.runsChange() && !each.member().exposure().hasNewerChange())
+            .filter(each ->
+                isWithdrawn
+                    ? each.standing() == Standing.OTHER
+                        || (each.runsChange() && !round.rules().othersKeepChange())
+                    : each.runsChange() && !each.member().exposure().hasNewerChange())
             .toList();
     List<Observed> own = all.stream().filter(round::isRetested).toList();
     // The processes that await a restart would dilute the errors of those that use all of the
@@ -219,11 +216,10 @@ final class MetricSignal implements Signal {
     boolean usesAll = round.cohort().has(Standing.TRYING);
     boolean wantsChange = round.rules().othersKeepChange() || subjects.isEmpty();
     return round.cohort().processes().stream()
-        .filter(
-            each ->
-                wantsChange
-                    ? (usesAll ? each.usesChange() : each.runsChange())
-                    : each.standing() == Standing.OTHER)
+        .filter(each ->
+            wantsChange
+                ? (usesAll ? each.usesChange() : each.runsChange())
+                : each.standing() == Standing.OTHER)
         .filter(each -> !taken.contains(each.client()))
         .limit(OTHERS_MAX)
         .toList();

@@ -129,9 +129,8 @@ final class RequestJudge extends CountJudge<RequestCounts, Comparison> {
   boolean hasNewNormal(CountRound round, RequestCounts total) {
     return total.all() < Regression.PRESUMED_REQUESTS
         && comparisons().values().stream()
-            .anyMatch(
-                each ->
-                    each.isRaised() && each.after().clientErrors() > each.after().serverErrors());
+            .anyMatch(each ->
+                each.isRaised() && each.after().clientErrors() > each.after().serverErrors());
   }
 
   @Override

@@ -129,11 +129,9 @@ public final class TopicJudge {
     List<Witness> witnesses =
         running.stream()
             .filter(each -> !cannotLook(round, each))
-            .map(
-                each ->
-                    new Witness(
-                        assignments(round, each).before(round.exposedMillis()),
-                        each.ranPublished()))
+            .map(each ->
+                new Witness(
+                    assignments(round, each).before(round.exposedMillis()), each.ranPublished()))
             .toList();
     Map<String, Long> partitions = new TreeMap<>();
     round.subjects().stream()
@@ -173,11 +171,10 @@ public final class TopicJudge {
   private boolean isHeldByPeer(CountRound round, String topic) {
     return round.subjects().stream()
         .filter(each -> !each.usesChange())
-        .anyMatch(
-            each ->
-                intervals(round, each).isEmpty()
-                    ? each.role() != Role.NONE
-                    : assignments(round, each).within(TrafficLimits.SILENCE_MILLIS).hasHeld(topic));
+        .anyMatch(each ->
+            intervals(round, each).isEmpty()
+                ? each.role() != Role.NONE
+                : assignments(round, each).within(TrafficLimits.SILENCE_MILLIS).hasHeld(topic));
   }
 
   /** Returns whether a process reports its sources without topics, as a native image does. */

@@ -59,16 +59,16 @@ class PredecessorsTest {
       quoteCharacter = '"',
       textBlock =
           """
-      'Address':'10.0.0.5','Port':1   | 'Address':'10.0.0.5','Port':1   | true
-      'Address':'db.example','Port':1 | 'Address':'DB.example','Port':1 | true
-      'Address':'10.0.0.5','Port':1   | 'Address':'10.0.0.6','Port':1   | false
-      'Address':'10.0.0.5','Port':1   | 'Address':'10.0.0.5','Port':2   | false
-      'Address':'10.0.0.5','ID':'ab'  | 'Address':'10.0.0.5','ID':'b'   | false
-      'Port':1                        | 'Port':1                        | false
-      'Address':'127.0.0.1'           | 'Address':'127.0.0.1'           | false
-      'Address':'::1'                 | 'Address':'::1'                 | false
-      'Address':'localhost'           | 'Address':'localhost'           | false
-      """)
+          'Address':'10.0.0.5','Port':1   | 'Address':'10.0.0.5','Port':1   | true
+          'Address':'db.example','Port':1 | 'Address':'DB.example','Port':1 | true
+          'Address':'10.0.0.5','Port':1   | 'Address':'10.0.0.6','Port':1   | false
+          'Address':'10.0.0.5','Port':1   | 'Address':'10.0.0.5','Port':2   | false
+          'Address':'10.0.0.5','ID':'ab'  | 'Address':'10.0.0.5','ID':'b'   | false
+          'Port':1                        | 'Port':1                        | false
+          'Address':'127.0.0.1'           | 'Address':'127.0.0.1'           | false
+          'Address':'::1'                 | 'Address':'::1'                 | false
+          'Address':'localhost'           | 'Address':'localhost'           | false
+          """)
   void onlyTheSameEndpointIsReplaced(String first, String second, boolean isReplaced) {
     register(OLD, first);
     assertEquals(isReplaced ? List.of(OLD) : List.of(), predecessors(register(NEW, second)));

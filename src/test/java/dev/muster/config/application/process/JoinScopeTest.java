@@ -107,10 +107,9 @@ class JoinScopeTest extends ProcessFixture {
           actual.ofApplication(name));
       assertEquals(
           expected.stream()
-              .filter(
-                  each ->
-                      name.equals(each.identity().application())
-                          || each.items().anyMatch((name + ".yml")::equals))
+              .filter(each ->
+                  name.equals(each.identity().application())
+                      || each.items().anyMatch((name + ".yml")::equals))
               .toList(),
           actual.concernedBy(Set.of(name + ".yml"), Set.of(name)));
       assertEquals(fresh.unjoined(name), actual.unjoined(name));

@@ -356,13 +356,12 @@ class ProcessesTest extends ProcessFixture {
 
   private List<String> rows() {
     return processes().all().stream()
-        .map(
-            process ->
-                "%s %s %s"
-                    .formatted(
-                        process.client(),
-                        process.application(),
-                        process.instances().stream().map(RegisteredInstance::id).toList()))
+        .map(process ->
+            "%s %s %s"
+                .formatted(
+                    process.client(),
+                    process.application(),
+                    process.instances().stream().map(RegisteredInstance::id).toList()))
         .toList();
   }
 }

@@ -122,17 +122,16 @@ class ChangeRequestsTest extends ChangeRequestFixture {
   @Test
   void validatesAgainstConcurrentlyAddedSchema() {
     long number = createRequest(proposal("x.json", "{\"port\":99999}"));
-    concurrentWrites.add(
-        () ->
-            new SchemaWriter(store)
-                .put(
-                    "n",
-                    "x.json",
-                    Schemas.Scope.ITEM,
-                    Bytes.utf8("{\"properties\":{\"port\":{\"maximum\":65535}}}"),
-                    false,
-                    NONE)
-                .join());
+    concurrentWrites.add(() ->
+        new SchemaWriter(store)
+            .put(
+                "n",
+                "x.json",
+                Schemas.Scope.ITEM,
+                Bytes.utf8("{\"properties\":{\"port\":{\"maximum\":65535}}}"),
+                false,
+                NONE)
+            .join());
     assertRejected(
         ErrorCode.SCHEMA_VIOLATION,
         new ChangeRequests(interleaving).publish("n", number, actor("ann"), null).join());
@@ -161,9 +160,8 @@ class ChangeRequestsTest extends ChangeRequestFixture {
     setReviewPolicy(1);
     long number = createRequest(proposal("x", "good"));
     approve(number, "bob");
-    concurrentWrites.add(
-        () ->
-            requests.revise("n", number, List.of(proposal("x", "bad")), actor("eve"), ANN).join());
+    concurrentWrites.add(() ->
+        requests.revise("n", number, List.of(proposal("x", "bad")), actor("eve"), ANN).join());
     assertRejected(
         ErrorCode.REVIEW_NEEDED,
         new ChangeRequests(interleaving).publish("n", number, actor("ann"), null).join());

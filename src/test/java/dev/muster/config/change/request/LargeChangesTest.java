@@ -101,10 +101,9 @@ class LargeChangesTest extends PipelineFixture {
     for (int i = 0; i < 5; i++) {
       concurrentWrites.add(() -> {});
     }
-    concurrentWrites.add(
-        () -> {
-          throw new IllegalStateException("the server stopped");
-        });
+    concurrentWrites.add(() -> {
+      throw new IllegalStateException("the server stopped");
+    });
 
     assertThrows(CompletionException.class, () -> submission.run().join());
 

@@ -100,11 +100,10 @@ abstract class PipelineFixture {
   /** Plans to mirror a directory. */
   Submission prepare(Map<String, String> files, Route route) {
     Bundle.Builder bundle = new Bundle.Builder();
-    files.forEach(
-        (name, text) -> {
-          byte[] bytes = Bytes.utf8(text).array();
-          bundle.add(name, name, ContentTypes.of(name, bytes), bytes);
-        });
+    files.forEach((name, text) -> {
+      byte[] bytes = Bytes.utf8(text).array();
+      bundle.add(name, name, ContentTypes.of(name, bytes), bytes);
+    });
     return prepare(
         BundleChanges.of(store.local(), "n", "", bundle.build(""), BundleChanges.Mode.MIRROR),
         route);

@@ -65,9 +65,8 @@ class RequestedSecretsTest extends ChangeRequestFixture {
     assertEquals(
         List.of("x", "y"),
         find(1).items().stream()
-            .map(
-                item ->
-                    secrets.decrypt(store.local(), "n", item.name(), item.content().data()).utf8())
+            .map(item ->
+                secrets.decrypt(store.local(), "n", item.name(), item.content().data()).utf8())
             .toList());
   }
 

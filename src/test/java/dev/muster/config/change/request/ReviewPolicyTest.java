@@ -112,11 +112,10 @@ class ReviewPolicyTest extends ChangeRequestFixture {
         "pausing needs no review");
     long servedRevision = servedRevision();
     directWrites(store)
-        .forEach(
-            (name, write) -> {
-              assertRejected(ErrorCode.REVIEW_NEEDED, write.get().join());
-              assertEquals(servedRevision, servedRevision(), name);
-            });
+        .forEach((name, write) -> {
+          assertRejected(ErrorCode.REVIEW_NEEDED, write.get().join());
+          assertEquals(servedRevision, servedRevision(), name);
+        });
     assertInstanceOf(
         WriteResult.Deleted.class,
         rollouts.abort("n", "rolled", Publication.ANONYMOUS, NONE).join());

@@ -256,12 +256,11 @@ class RollbackTest extends PipelineFixture {
             "n", "till.yml", new Content("application/yaml", Bytes.utf8("a: 3")), plan, 0, ANN, ANY)
         .join();
     for (int i = 0; i < 50; i++) {
-      concurrentWrites.add(
-          () -> {
-            List<Change> seat =
-                ChangeRollout.find(store.local(), "n", "till.yml").setRoster(Roster.EMPTY);
-            store.submit(new Command.Transact(List.of(), seat)).join();
-          });
+      concurrentWrites.add(() -> {
+        List<Change> seat =
+            ChangeRollout.find(store.local(), "n", "till.yml").setRoster(Roster.EMPTY);
+        store.submit(new Command.Transact(List.of(), seat)).join();
+      });
     }
     if (isOfOneItem) {
       new DirectChanges(InterleavingStore.wrap(store, concurrentWrites))

@@ -56,10 +56,9 @@ class UnfinishedChangesTest extends PipelineFixture {
     Submission submission = prepare(FILES, DIRECT);
     concurrentWrites.add(() -> {});
     concurrentWrites.add(() -> {});
-    concurrentWrites.add(
-        () -> {
-          throw new IllegalStateException("the server stopped");
-        });
+    concurrentWrites.add(() -> {
+      throw new IllegalStateException("the server stopped");
+    });
     assertThrows(CompletionException.class, () -> submission.run().join());
     assertEquals(300, contents().size());
     return timeline().stream().map(ChangeTimeline.Entry::revision).sorted().toList();
@@ -94,10 +93,9 @@ class UnfinishedChangesTest extends PipelineFixture {
     Submission submission = prepare(FILES, DIRECT);
     concurrentWrites.add(() -> {});
     concurrentWrites.add(() -> {});
-    concurrentWrites.add(
-        () -> {
-          throw new IllegalStateException("the server stopped");
-        });
+    concurrentWrites.add(() -> {
+      throw new IllegalStateException("the server stopped");
+    });
     var event = new AuditedOperation("source.apply", "namespaces/n/source", "", "", "", Map.of());
     assertThrows(
         CompletionException.class,
@@ -112,12 +110,11 @@ class UnfinishedChangesTest extends PipelineFixture {
     Submission submission = prepare(FILES, DIRECT);
     List<String> seen = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      concurrentWrites.add(
-          () -> {
-            skippedMillis += 15_000;
-            seen.addAll(problems());
-            assertEquals(contents().isEmpty() ? 0 : 1, recordsAfterReaping());
-          });
+      concurrentWrites.add(() -> {
+        skippedMillis += 15_000;
+        seen.addAll(problems());
+        assertEquals(contents().isEmpty() ? 0 : 1, recordsAfterReaping());
+      });
     }
 
     assertNull(submission.run().join().rejection());

@@ -107,12 +107,11 @@ class ArchivesTest extends ArchiveFixture {
             "muster.json: Unknown field \"items[0].x\" for version 1.",
             "{\"muster\":1,\"items\":[{}]}",
             "muster.json: items[0] is missing \"name\".")
-        .forEach(
-            (manifest, message) ->
-                assertEquals(
-                    List.of(message),
-                    assertRejected(
-                        BundleFormat.MUSTER, Zips.of("muster.json", manifest, "f", ""), "")));
+        .forEach((manifest, message) ->
+            assertEquals(
+                List.of(message),
+                assertRejected(
+                    BundleFormat.MUSTER, Zips.of("muster.json", manifest, "f", ""), "")));
   }
 
   /** The limits apply while streaming, before the values are materialized. */

@@ -62,13 +62,12 @@ class HugeResponsesTest {
     var server =
         VERTX
             .createHttpServer()
-            .requestHandler(
-                request -> {
-                  HttpServerResponse response = request.response().setStatusCode(status);
-                  response.putHeader("content-type", "application/grpc");
-                  response.write(Buffer.buffer().appendByte((byte) 0).appendInt(messageBytes));
-                  flood(response, CHUNKS_MAX, wasCutOff);
-                })
+            .requestHandler(request -> {
+              HttpServerResponse response = request.response().setStatusCode(status);
+              response.putHeader("content-type", "application/grpc");
+              response.write(Buffer.buffer().appendByte((byte) 0).appendInt(messageBytes));
+              flood(response, CHUNKS_MAX, wasCutOff);
+            })
             .listen(0, "127.0.0.1")
             .toCompletionStage()
             .toCompletableFuture()
@@ -81,13 +80,12 @@ class HugeResponsesTest {
       HttpServerResponse response, int chunks, CompletableFuture<Boolean> wasCutOff) {
     response
         .write(Buffer.buffer(new byte[64 << 10]))
-        .onComplete(
-            written -> {
-              if (written.failed() || chunks == 0) {
-                wasCutOff.complete(written.failed());
-              } else {
-                VERTX.runOnContext(next -> flood(response, chunks - 1, wasCutOff));
-              }
-            });
+        .onComplete(written -> {
+          if (written.failed() || chunks == 0) {
+            wasCutOff.complete(written.failed());
+          } else {
+            VERTX.runOnContext(next -> flood(response, chunks - 1, wasCutOff));
+          }
+        });
   }
 }

@@ -150,11 +150,10 @@ class ProbeTest {
   void sendsConfiguredRequest() throws Exception {
     AtomicReference<String> head = new AtomicReference<>();
     try (TestServer server =
-        TestServer.tcp(
-            socket -> {
-              head.set(TestServer.readHead(socket));
-              TestServer.write(socket, response("200 OK", ""));
-            })) {
+        TestServer.tcp(socket -> {
+          head.set(TestServer.readHead(socket));
+          TestServer.write(socket, response("200 OK", ""));
+        })) {
       CheckSpec.Http spec =
           new CheckSpec.Http(
               settings(20_000),
@@ -186,11 +185,10 @@ class ProbeTest {
             Map.of("authorization", "Bearer hunter2hunter2"));
     for (String page : List.of("Bearer token expired", "Unknown token hunter2h...")) {
       try (TestServer server =
-          TestServer.tcp(
-              socket -> {
-                TestServer.readHead(socket);
-                TestServer.write(socket, response("401 Unauthorized", page));
-              })) {
+          TestServer.tcp(socket -> {
+            TestServer.readHead(socket);
+            TestServer.write(socket, response("401 Unauthorized", page));
+          })) {
         String output = probe(server, spec).output();
         assertTrue(output.startsWith("HTTP 401"), output);
         assertEquals(!page.contains("hunter2"), output.contains(page), output);
@@ -215,13 +213,12 @@ class ProbeTest {
     CountDownLatch asked = new CountDownLatch(1);
     CountDownLatch closed = new CountDownLatch(1);
     try (TestServer server =
-        TestServer.tcp(
-            socket -> {
-              TestServer.readHead(socket);
-              asked.countDown();
-              while (socket.getInputStream().read() >= 0) {}
-              closed.countDown();
-            })) {
+        TestServer.tcp(socket -> {
+          TestServer.readHead(socket);
+          asked.countDown();
+          while (socket.getInputStream().read() >= 0) {}
+          closed.countDown();
+        })) {
       var probe =
           PROBER.probe(
               new Target("127.0.0.1", server.port()), TestChecks.httpGet(settings(60_000), "/"));
@@ -276,18 +273,17 @@ class ProbeTest {
   void followsRedirectsWithinTheOriginOnRequest(String location, Health health, String output)
       throws Exception {
     try (TestServer server =
-        TestServer.tcp(
-            socket -> {
-              String target = TestServer.readHead(socket).split(" ", 3)[1];
-              String status =
-                  switch (target) {
-                    case "/health" -> "302 Found\r\nLocation: " + location;
-                    case "/ok?full=1" -> "200 OK";
-                    default -> "503 Unavailable";
-                  };
-              TestServer.write(
-                  socket, response(status.replace("PORT", "" + socket.getLocalPort()), ""));
-            })) {
+        TestServer.tcp(socket -> {
+          String target = TestServer.readHead(socket).split(" ", 3)[1];
+          String status =
+              switch (target) {
+                case "/health" -> "302 Found\r\nLocation: " + location;
+                case "/ok?full=1" -> "200 OK";
+                default -> "503 Unavailable";
+              };
+          TestServer.write(
+              socket, response(status.replace("PORT", "" + socket.getLocalPort()), ""));
+        })) {
       var spec =
           new CheckSpec.Http(
               settings(20_000),
@@ -306,13 +302,12 @@ class ProbeTest {
   @Test
   void theBodyIsSearched() throws Exception {
     try (TestServer server =
-        TestServer.tcp(
-            socket -> {
-              TestServer.readHead(socket);
-              TestServer.write(socket, "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
-              TestServer.write(socket, "5\r\naaaa\"\r\n");
-              TestServer.write(socket, "6\r\nstatus\r\n4\r\n\":\"U\r\n3\r\nP\"}\r\n0\r\n\r\n");
-            })) {
+        TestServer.tcp(socket -> {
+          TestServer.readHead(socket);
+          TestServer.write(socket, "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
+          TestServer.write(socket, "5\r\naaaa\"\r\n");
+          TestServer.write(socket, "6\r\nstatus\r\n4\r\n\":\"U\r\n3\r\nP\"}\r\n0\r\n\r\n");
+        })) {
       assertResult(
           Health.PASSING, "200", probe(server, get(StatusRanges.SUCCESS, "\"status\":\"UP")));
       assertResult(
@@ -324,19 +319,18 @@ class ProbeTest {
   void limitsReadOfEndlessBody() throws Exception {
     CountDownLatch closed = new CountDownLatch(1);
     try (TestServer server =
-        TestServer.tcp(
-            socket -> {
-              TestServer.readHead(socket);
-              TestServer.write(socket, "HTTP/1.1 200 OK\r\n\r\n");
-              byte[] chunk = "x".repeat(8_192).getBytes(StandardCharsets.US_ASCII);
-              try {
-                while (true) {
-                  socket.getOutputStream().write(chunk);
-                }
-              } finally {
-                closed.countDown();
-              }
-            })) {
+        TestServer.tcp(socket -> {
+          TestServer.readHead(socket);
+          TestServer.write(socket, "HTTP/1.1 200 OK\r\n\r\n");
+          byte[] chunk = "x".repeat(8_192).getBytes(StandardCharsets.US_ASCII);
+          try {
+            while (true) {
+              socket.getOutputStream().write(chunk);
+            }
+          } finally {
+            closed.countDown();
+          }
+        })) {
       assertResult(
           Health.CRITICAL, "first 64 KiB", probe(server, get(StatusRanges.SUCCESS, "never")));
       assertTrue(closed.await(20, TimeUnit.SECONDS), "the connection was not closed");
@@ -377,11 +371,10 @@ class ProbeTest {
   void unresponsiveServerTimesOut() throws Exception {
     AtomicInteger closed = new AtomicInteger();
     try (TestServer server =
-        TestServer.tcp(
-            socket -> {
-              while (socket.getInputStream().read() >= 0) {}
-              closed.incrementAndGet();
-            })) {
+        TestServer.tcp(socket -> {
+          while (socket.getInputStream().read() >= 0) {}
+          closed.incrementAndGet();
+        })) {
       assertUnanswered(
           "",
           assertTimesOut(
@@ -431,14 +424,13 @@ class ProbeTest {
   @Test
   void endlessHeadersFail() throws Exception {
     try (TestServer server =
-        TestServer.tcp(
-            socket -> {
-              TestServer.readHead(socket);
-              TestServer.write(socket, "HTTP/1.1 200 OK\r\n");
-              while (true) {
-                TestServer.write(socket, "x-more: " + "x".repeat(1_000) + "\r\n");
-              }
-            })) {
+        TestServer.tcp(socket -> {
+          TestServer.readHead(socket);
+          TestServer.write(socket, "HTTP/1.1 200 OK\r\n");
+          while (true) {
+            TestServer.write(socket, "x-more: " + "x".repeat(1_000) + "\r\n");
+          }
+        })) {
       assertUnanswered("", probe(server, get()));
     }
   }
@@ -447,11 +439,10 @@ class ProbeTest {
   void outputIsTruncatedAndPrintable() throws Exception {
     String body = "\u001b[31m\u0000" + "é".repeat(5_000);
     try (TestServer server =
-        TestServer.tcp(
-            socket -> {
-              TestServer.readHead(socket);
-              TestServer.write(socket, "HTTP/1.1 500 " + "r".repeat(2_000) + "\r\n\r\n" + body);
-            })) {
+        TestServer.tcp(socket -> {
+          TestServer.readHead(socket);
+          TestServer.write(socket, "HTTP/1.1 500 " + "r".repeat(2_000) + "\r\n\r\n" + body);
+        })) {
       String output = probe(server, get()).output();
       int bytes = output.getBytes(StandardCharsets.UTF_8).length;
       assertTrue(bytes <= CheckLimits.OUTPUT_BYTES_MAX, bytes + " bytes");
@@ -506,11 +497,10 @@ class ProbeTest {
     CheckSpec spec = new CheckSpec.Tcp(settings(20_000));
     CountDownLatch closed = new CountDownLatch(1);
     try (TestServer server =
-        TestServer.tcp(
-            socket -> {
-              while (socket.getInputStream().read() >= 0) {}
-              closed.countDown();
-            })) {
+        TestServer.tcp(socket -> {
+          while (socket.getInputStream().read() >= 0) {}
+          closed.countDown();
+        })) {
       assertEquals(ProbeResult.passing("connected"), probe(server, spec));
       assertTrue(closed.await(20, TimeUnit.SECONDS), "the connection was not closed");
     }

@@ -82,14 +82,13 @@ final class TestServer implements AutoCloseable {
           accepted.notifyAll();
         }
         Thread server =
-            new Thread(
-                () -> {
-                  try (client) {
-                    behavior.serve(client);
-                  } catch (Exception clientGone) {
-                    // Tests assert on the prober's result instead.
-                  }
-                });
+            new Thread(() -> {
+              try (client) {
+                behavior.serve(client);
+              } catch (Exception clientGone) {
+                // Tests assert on the prober's result instead.
+              }
+            });
         server.setDaemon(true);
         server.start();
       } catch (IOException closed) {

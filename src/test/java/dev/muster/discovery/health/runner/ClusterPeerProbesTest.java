@@ -41,11 +41,10 @@ class ClusterPeerProbesTest {
 
   private void respondWith(ProbeResult result) {
     new ClusterPeerProbes(remote)
-        .serve(
-            request -> {
-              received.add(request);
-              return completedFuture(result);
-            });
+        .serve(request -> {
+          received.add(request);
+          return completedFuture(result);
+        });
   }
 
   private ProbeResult ask() {

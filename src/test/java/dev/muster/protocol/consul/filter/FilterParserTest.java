@@ -19,9 +19,9 @@ class FilterParserTest {
   private static final JsonNode ENTRY =
       GoJson.decode(
           """
-      {"Port": 80, "Name": "a \\"b\\"", "Tags": ["x"], "Proxy": {}, "Connect": {}, "Meta": {"a.b": "1.5"},
-       "Checks": [{"Status": "passing"}, {"Status": "warning"}]}
-      """
+          {"Port": 80, "Name": "a \\"b\\"", "Tags": ["x"], "Proxy": {}, "Connect": {}, "Meta": {"a.b": "1.5"},
+           "Checks": [{"Status": "passing"}, {"Status": "warning"}]}
+          """
               .getBytes(StandardCharsets.UTF_8),
           JsonNode.class);
 

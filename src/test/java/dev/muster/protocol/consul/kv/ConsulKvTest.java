@@ -262,15 +262,14 @@ class ConsulKvTest {
     var deleted = new CompletableFuture<HttpResponse<String>>();
     var writers =
         IntStream.range(0, 4)
-            .mapToObj(
-                writer ->
-                    CompletableFuture.runAsync(
-                        () -> {
-                          for (int i = 0; i < 2_000 && !deleted.isDone(); i++) {
-                            api.put("kv/busy/" + writer, "v" + i);
-                          }
-                        },
-                        task -> new Thread(task).start()))
+            .mapToObj(writer ->
+                CompletableFuture.runAsync(
+                    () -> {
+                      for (int i = 0; i < 2_000 && !deleted.isDone(); i++) {
+                        api.put("kv/busy/" + writer, "v" + i);
+                      }
+                    },
+                    task -> new Thread(task).start()))
             .toList();
     Await.until("the writers have started", () -> api.status("kv/busy/3") == 200);
     deleted.complete(api.send("DELETE", "kv/busy/?recurse", ""));

@@ -185,15 +185,14 @@ class ConsulSessionTest {
             "config.unlock c check-failed  " + failed),
         auditEvents().stream()
             .filter(event -> event.subject().startsWith(configs))
-            .map(
-                event ->
-                    String.join(
-                        " ",
-                        event.action(),
-                        event.subject().substring(configs.length()),
-                        event.facts().get("cause"),
-                        event.from(),
-                        event.facts().get("session")))
+            .map(event ->
+                String.join(
+                    " ",
+                    event.action(),
+                    event.subject().substring(configs.length()),
+                    event.facts().get("cause"),
+                    event.from(),
+                    event.facts().get("session")))
             .toList());
   }
 

@@ -72,10 +72,9 @@ class AccessResourceTest extends AccessFixture {
               .get("/q/metrics")
               .asString()
               .lines()
-              .anyMatch(
-                  line ->
-                      line.startsWith("muster_requests_limited_total{limit=\"identityWrites\"")
-                          && !line.endsWith(" 0.0")));
+              .anyMatch(line ->
+                  line.startsWith("muster_requests_limited_total{limit=\"identityWrites\"")
+                      && !line.endsWith(" 0.0")));
     } finally {
       limitWrites(1_000);
     }

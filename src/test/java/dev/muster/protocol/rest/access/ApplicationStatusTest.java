@@ -327,13 +327,12 @@ class ApplicationStatusTest extends AccessFixture {
         CompletableFuture.supplyAsync(() -> poll(client("till@i1"), "/effective/till", etag));
     var status = CompletableFuture.supplyAsync(() -> poll(as(admin), "/applications/till", before));
     Await.that("the client is listed")
-        .untilAsserted(
-            () ->
-                as(admin)
-                    .get(base + "/listeners/" + OWN)
-                    .then()
-                    .body("subscribers.application", contains("till"))
-                    .body("subscribers.instance", contains("i1")));
+        .untilAsserted(() ->
+            as(admin)
+                .get(base + "/listeners/" + OWN)
+                .then()
+                .body("subscribers.application", contains("till"))
+                .body("subscribers.instance", contains("i1")));
     as(admin)
         .get("/api/v1/clients?search=till@i1")
         .then()
@@ -354,20 +353,17 @@ class ApplicationStatusTest extends AccessFixture {
   private Response awaitStatus(String application, String status, String... processes) {
     Response[] last = new Response[1];
     Await.that(application + " is " + status)
-        .untilAsserted(
-            () -> {
-              last[0] = as(admin).get(base + "/applications/" + application);
-              last[0].then().statusCode(200);
-              JsonPath body = last[0].jsonPath();
-              assertEquals(
-                  List.of(processes),
-                  body.<Map<String, Object>>getList("processes").stream()
-                      .map(
-                          at ->
-                              at.get("client") + " " + at.get("instance") + " " + at.get("status"))
-                      .toList());
-              assertEquals(status, body.getString("status"));
-            });
+        .untilAsserted(() -> {
+          last[0] = as(admin).get(base + "/applications/" + application);
+          last[0].then().statusCode(200);
+          JsonPath body = last[0].jsonPath();
+          assertEquals(
+              List.of(processes),
+              body.<Map<String, Object>>getList("processes").stream()
+                  .map(at -> at.get("client") + " " + at.get("instance") + " " + at.get("status"))
+                  .toList());
+          assertEquals(status, body.getString("status"));
+        });
     return last[0];
   }
 

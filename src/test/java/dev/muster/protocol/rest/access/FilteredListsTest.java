@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.Collections;
 import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
@@ -23,8 +22,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -298,7 +297,8 @@ class FilteredListsTest extends AccessFixture {
         role,
         """
         {"grants": [{"verbs": ["admin"], "on": "/hosts"},
-                    {"verbs": ["read"], "on": "/namespaces/%s/services/cart"}]}"""
+                    {"verbs": ["read"], "on": "/namespaces/%s/services/cart"}]}\
+        """
             .formatted(namespace));
     for (Response response :
         List.of(

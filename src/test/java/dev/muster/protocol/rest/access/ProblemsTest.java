@@ -235,15 +235,11 @@ class ProblemsTest extends AccessFixture {
     put(admin, "rollouts/db.yml?percent=1&state=paused", "pool: 2");
     json(admin, Map.of("itemsMax", 2)).put(base).then().statusCode(200);
     Await.that("all are listed")
-        .untilAsserted(
-            () ->
-                assertEquals(
-                    List.of(
-                        "no-healthy-instance",
-                        "quota-near-limit",
-                        "rollout-halted",
-                        "rollout-paused"),
-                    kinds(admin)));
+        .untilAsserted(() ->
+            assertEquals(
+                List.of(
+                    "no-healthy-instance", "quota-near-limit", "rollout-halted", "rollout-paused"),
+                kinds(admin)));
     assertEquals(List.of("no-healthy-instance", "rollout-halted"), kinds(till));
 
     as(admin).delete(base + "/services/till/instances/1");
@@ -320,10 +316,8 @@ class ProblemsTest extends AccessFixture {
     var grants =
         Stream.concat(Stream.of("read,publish configs/till.yml"), Stream.of(more))
             .map(line -> line.split(" ", 2))
-            .map(
-                at ->
-                    Map.of(
-                        "verbs", at[0].split(","), "on", "/namespaces/" + namespace + "/" + at[1]));
+            .map(at ->
+                Map.of("verbs", at[0].split(","), "on", "/namespaces/" + namespace + "/" + at[1]));
     return json(admin, Map.of("grants", grants.toList()))
         .put(ACCESS + "/roles/" + namespace)
         .then();

@@ -314,14 +314,13 @@ class RequestCountsTest extends AccessFixture {
         "problems.findAll { it.kind == 'requests-failing' && it.namespace == '%s' }.summary"
             .formatted(namespace);
     Await.that("the problem is listed")
-        .untilAsserted(
-            () ->
-                problems(reader)
-                    .body(
-                        own,
-                        contains(
-                            containsString(
-                                "till.yml (revision " + revision + "): till failed 41 of 44"))));
+        .untilAsserted(() ->
+            problems(reader)
+                .body(
+                    own,
+                    contains(
+                        containsString(
+                            "till.yml (revision " + revision + "): till failed 41 of 44"))));
     problems(tokenWithGrant("read", "/namespaces/" + namespace + "/services/till"))
         .body(own, contains(not(containsString("till.yml"))));
 

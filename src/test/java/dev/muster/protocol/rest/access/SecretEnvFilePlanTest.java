@@ -40,15 +40,14 @@ class SecretEnvFilePlanTest extends AccessFixture {
     put(admin, "cart.env?secret=true", "PASSWORD=hunter2\nSAME=hunter\nPOOL_SIZE=hunter5");
     put(admin, "cart.properties", "port=1\nurl=db://${PASSWORD:none}");
     Await.that("the process and its read are recorded")
-        .untilAsserted(
-            () -> {
-              as(admin)
-                  .header("Muster-Client", "cart@a")
-                  .get(base + "/effective/cart?envFiles=cart.env")
-                  .then()
-                  .statusCode(200);
-              plan(admin, Map.of("cart.env", NEXT)).body("warnings", contains(LOSS));
-            });
+        .untilAsserted(() -> {
+          as(admin)
+              .header("Muster-Client", "cart@a")
+              .get(base + "/effective/cart?envFiles=cart.env")
+              .then()
+              .statusCode(200);
+          plan(admin, Map.of("cart.env", NEXT)).body("warnings", contains(LOSS));
+        });
   }
 
   @AfterEach

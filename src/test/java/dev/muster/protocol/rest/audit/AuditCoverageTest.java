@@ -82,7 +82,8 @@ class AuditCoverageTest {
           putBridge previewBridge syncBridge deleteBridge supersedeNamespace resumeNamespace \
           putSource previewSource syncSource notifySource deleteSource testWebhook \
           endBake dismissOutage endProtection endProtectionOfZone changePassword \
-          continueApplicationRestarts resendWebhookDelivery"""
+          continueApplicationRestarts resendWebhookDelivery\
+          """
               .split(" ", -1));
 
   /**
@@ -309,10 +310,9 @@ class AuditCoverageTest {
 
   private static List<String> wrongIdentities(Credential credential, Effects effects) {
     return effects.records().stream()
-        .filter(
-            record ->
-                !record.path("who").asText().equals(credential.who())
-                    || !record.path("kind").asText().equals(credential.kind()))
+        .filter(record ->
+            !record.path("who").asText().equals(credential.who())
+                || !record.path("kind").asText().equals(credential.kind()))
         .map(record -> "has another identity in " + record)
         .toList();
   }
@@ -346,7 +346,8 @@ class AuditCoverageTest {
         """
         putConfig patchConfig deleteConfig putProperty putMetadata rollBackConfig rollBackChange \
         importConfigs copyConfigs promoteConfigs restoreNamespace createChangeRequest \
-        advanceChangeRequest changeRollout dropRollout deleteNamespace""";
+        advanceChangeRequest changeRollout dropRollout deleteNamespace\
+        """;
     assertEquals(Set.of(), difference(Set.of(expected.split(" ", -1)), changing));
   }
 

@@ -102,21 +102,18 @@ class AuditExportTest {
     Router router = Router.router(vertx);
     router
         .get()
-        .handler(
-            context -> {
-              Call call =
-                  new Call(null, Caller.unauthenticated("", ""))
-                      .authenticate(
-                          () -> {
-                            onAuthenticate.run();
-                            return Identity.ANYONE;
-                          });
-              Context loop = vertx.getOrCreateContext();
-              context.response().closeHandler(closed -> disconnected.complete(loop));
-              new AuditExport(
-                      context, new AuditReader(call, clusterLog, filter, List.of("n1", "n2")))
-                  .begin();
-            });
+        .handler(context -> {
+          Call call =
+              new Call(null, Caller.unauthenticated("", ""))
+                  .authenticate(() -> {
+                    onAuthenticate.run();
+                    return Identity.ANYONE;
+                  });
+          Context loop = vertx.getOrCreateContext();
+          context.response().closeHandler(closed -> disconnected.complete(loop));
+          new AuditExport(context, new AuditReader(call, clusterLog, filter, List.of("n1", "n2")))
+              .begin();
+        });
     HttpServer server =
         vertx
             .createHttpServer()

@@ -137,13 +137,12 @@ class ConfigPatchResourceTest {
     String namespace = Http.createNamespace();
     put(namespace, "app.yaml", "a0: 0\n");
     int writes = 200;
-    runConcurrently(
-        writer -> {
-          for (int i = 0; i < writes; i++) {
-            String key = (writer == 0 ? "a" : "b") + i;
-            patch(namespace, "app.yaml", "{\"" + key + "\": " + i + "}").statusCode(200);
-          }
-        });
+    runConcurrently(writer -> {
+      for (int i = 0; i < writes; i++) {
+        String key = (writer == 0 ? "a" : "b") + i;
+        patch(namespace, "app.yaml", "{\"" + key + "\": " + i + "}").statusCode(200);
+      }
+    });
     String content = given().get(Http.itemPath(namespace, "app.yaml")).then().extract().asString();
     for (int i = 0; i < writes; i++) {
       assertTrue(content.contains("a" + i + ": " + i + "\n"), "a" + i);
@@ -156,25 +155,24 @@ class ConfigPatchResourceTest {
     String namespace = Http.createNamespace();
     put(namespace, "x", "0");
     int writes = 50;
-    runConcurrently(
-        writer -> {
-          for (int i = 1; i <= writes; i++) {
-            if (writer == 0) {
-              Http.put(namespace, "x", "" + i);
-            } else {
-              given()
-                  .contentType("application/json")
-                  .body("{\"labels\":{\"n\":\"" + i + "\"}}")
-                  .put(Http.API + "/namespaces/" + namespace + "/metadata/x")
-                  .then()
-                  .statusCode(200);
-              given()
-                  .get(Http.API + "/namespaces/" + namespace + "/metadata/x")
-                  .then()
-                  .body("labels.n", equalTo("" + i));
-            }
-          }
-        });
+    runConcurrently(writer -> {
+      for (int i = 1; i <= writes; i++) {
+        if (writer == 0) {
+          Http.put(namespace, "x", "" + i);
+        } else {
+          given()
+              .contentType("application/json")
+              .body("{\"labels\":{\"n\":\"" + i + "\"}}")
+              .put(Http.API + "/namespaces/" + namespace + "/metadata/x")
+              .then()
+              .statusCode(200);
+          given()
+              .get(Http.API + "/namespaces/" + namespace + "/metadata/x")
+              .then()
+              .body("labels.n", equalTo("" + i));
+        }
+      }
+    });
     given().get(Http.itemPath(namespace, "x")).then().body(equalTo("" + writes));
     given()
         .get(Http.API + "/namespaces/" + namespace + "/metadata/x")

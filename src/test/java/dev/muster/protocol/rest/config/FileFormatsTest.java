@@ -239,8 +239,8 @@ class FileFormatsTest {
     put(
             "/schemas/app?scope=prefix",
             """
-        {"required": ["host", "pool"], "properties": {"pool": {"type": "integer"}}}
-        """)
+            {"required": ["host", "pool"], "properties": {"pool": {"type": "integer"}}}
+            """)
         .statusCode(201);
   }
 

@@ -19,11 +19,10 @@ class ItemChangesTest {
   private static Executable changeRequest(String... items) {
     List<ProposedChange> changes =
         Arrays.stream(items)
-            .map(
-                item ->
-                    new ProposedChange(
-                        item, null, "1", null, null, null, null, null, null, null, null, null, null,
-                        null))
+            .map(item ->
+                new ProposedChange(
+                    item, null, "1", null, null, null, null, null, null, null, null, null, null,
+                    null))
             .toList();
     return () -> new ChangeRequestBody(changes).toChanges();
   }

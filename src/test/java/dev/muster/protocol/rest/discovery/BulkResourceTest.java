@@ -49,11 +49,10 @@ class BulkResourceTest {
 
   private static String bulkBody(String action, int count) {
     return IntStream.range(0, count)
-        .mapToObj(
-            i ->
-                action.equals("register")
-                    ? registerEntry("s" + i % 7, "i-" + i)
-                    : "{\"service\":\"s" + i % 7 + "\",\"id\":\"i-" + i + "\"}")
+        .mapToObj(i ->
+            action.equals("register")
+                ? registerEntry("s" + i % 7, "i-" + i)
+                : "{\"service\":\"s" + i % 7 + "\",\"id\":\"i-" + i + "\"}")
         .collect(Collectors.joining(",", "{\"" + action + "\":[", "]}"));
   }
 

@@ -73,10 +73,9 @@ class InstanceJsonTest {
   @Test
   void theRequestAndTheResponseSchemaHaveEveryFieldOfAnInstance() {
     List<String> missing = new ArrayList<>(fields(Instance.class));
-    missing.removeIf(
-        name ->
-            fields(InstanceBody.class).contains(name)
-                && fields(InstanceSchemas.ServiceInstance.class).contains(name));
+    missing.removeIf(name ->
+        fields(InstanceBody.class).contains(name)
+            && fields(InstanceSchemas.ServiceInstance.class).contains(name));
     assertEquals(List.of(), missing);
   }
 

@@ -66,21 +66,16 @@ class MigrationResourceTest extends LongPollTestBase {
             "apollo", "apollo/configfiles/json/cart/default/application",
             "eureka", "eureka/apps",
             "nacos", "nacos/v1/ns/instance/list?serviceName=cart&namespaceId=" + namespace)
-        .forEach(
-            (protocol, path) -> {
-              String name = namespace + "-" + protocol;
-              as("lib/1.2 (x)")
-                  .header("Muster-Client", name)
-                  .get(adapter(path))
-                  .then()
-                  .statusCode(200);
-              client(name)
-                  .body("protocol", equalTo(protocol))
-                  .body("library", equalTo("lib/1.2"))
-                  .body("kind", equalTo("read"))
-                  .body("follows", equalTo(1))
-                  .body("behind", equalTo(0));
-            });
+        .forEach((protocol, path) -> {
+          String name = namespace + "-" + protocol;
+          as("lib/1.2 (x)").header("Muster-Client", name).get(adapter(path)).then().statusCode(200);
+          client(name)
+              .body("protocol", equalTo(protocol))
+              .body("library", equalTo("lib/1.2"))
+              .body("kind", equalTo("read"))
+              .body("follows", equalTo(1))
+              .body("behind", equalTo(0));
+        });
     client(namespace + "-eureka").body("some.service", contains("*"));
 
     Http.put(namespace, "cart/application.properties", "a=2");
@@ -172,7 +167,8 @@ class MigrationResourceTest extends LongPollTestBase {
     String instance =
         """
         {"instance": {"instanceId": "a", "app": "CART", "hostName": "cart-1", "ipAddr": "10.0.0.1",
-         "port": 8080, "lastDirtyTimestamp": 1, "dataCenterInfo": {"name": "MyOwn"}}}""";
+         "port": 8080, "lastDirtyTimestamp": 1, "dataCenterInfo": {"name": "MyOwn"}}}\
+        """;
     as(agent)
         .contentType("application/json")
         .body(instance)

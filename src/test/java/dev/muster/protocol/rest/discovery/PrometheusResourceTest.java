@@ -180,11 +180,10 @@ class PrometheusResourceTest extends LongPollTestBase {
       group
           .get("labels")
           .properties()
-          .forEach(
-              label -> {
-                assertTrue(LABEL.matcher(label.getKey()).matches(), label.getKey());
-                assertTrue(label.getValue().isTextual(), label.getKey());
-              });
+          .forEach(label -> {
+            assertTrue(LABEL.matcher(label.getKey()).matches(), label.getKey());
+            assertTrue(label.getValue().isTextual(), label.getKey());
+          });
     }
   }
 

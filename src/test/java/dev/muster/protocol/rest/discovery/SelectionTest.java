@@ -326,12 +326,11 @@ class SelectionTest extends LongPollTestBase {
     reportCheck("a-1", Health.CRITICAL);
     String etag = list("?health=passing").extract().header("ETag");
     CompletableFuture<Response> poll =
-        CompletableFuture.supplyAsync(
-            () ->
-                given()
-                    .header("If-None-Match", etag)
-                    .header("Prefer", "wait=30")
-                    .get(instances + "?health=passing"));
+        CompletableFuture.supplyAsync(() ->
+            given()
+                .header("If-None-Match", etag)
+                .header("Prefer", "wait=30")
+                .get(instances + "?health=passing"));
     awaitWaitingCalls(1);
     given().delete(instances + "/a-1").then().statusCode(200);
     put("sick", "\"weight\":1,\"tags\":[\"never-passing\"]");
@@ -341,12 +340,11 @@ class SelectionTest extends LongPollTestBase {
     reportCheck("sick", Health.CRITICAL);
 
     CompletableFuture<Response> secondPoll =
-        CompletableFuture.supplyAsync(
-            () ->
-                given()
-                    .header("If-None-Match", list("?health=passing").extract().header("ETag"))
-                    .header("Prefer", "wait=30")
-                    .get(instances + "?health=passing"));
+        CompletableFuture.supplyAsync(() ->
+            given()
+                .header("If-None-Match", list("?health=passing").extract().header("ETag"))
+                .header("Prefer", "wait=30")
+                .get(instances + "?health=passing"));
     awaitWaitingCalls(1);
     given().delete(instances + "/sick").then().statusCode(200);
     Response unchanged;

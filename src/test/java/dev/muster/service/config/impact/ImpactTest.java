@@ -54,17 +54,16 @@ class ImpactTest {
 
   private static List<String> lines(Impact impact) {
     return impact.applications().stream()
-        .map(
-            app ->
-                "%s %s %s %s %s"
-                    .formatted(
-                        app.name(),
-                        app.profiles(),
-                        app.labels(),
-                        app.keys().stream()
-                            .map(key -> key.key() + ":" + key.before() + ">" + key.after())
-                            .collect(Collectors.joining(",")),
-                        app.instances().stream().map(AffectedInstance::id).toList()))
+        .map(app ->
+            "%s %s %s %s %s"
+                .formatted(
+                    app.name(),
+                    app.profiles(),
+                    app.labels(),
+                    app.keys().stream()
+                        .map(key -> key.key() + ":" + key.before() + ">" + key.after())
+                        .collect(Collectors.joining(",")),
+                    app.instances().stream().map(AffectedInstance::id).toList()))
         .toList();
   }
 
@@ -246,11 +245,11 @@ class ImpactTest {
   void aProfileGetsTheValuesOfItsAncestors() {
     String parents =
         """
-     '%openshift.quarkus.config.profile.parent': cloud
-     '%cloud.quarkus.config.profile.parent': prod
-     '%loop.quarkus.config.profile.parent': loop
-     '%openshift.pool': 9
-     """;
+        '%openshift.quarkus.config.profile.parent': cloud
+        '%cloud.quarkus.config.profile.parent': prod
+        '%loop.quarkus.config.profile.parent': loop
+        '%openshift.pool': 9
+        """;
     shop.put("web.yaml", parents + "'%prod': {pool: 1, url: a}");
     assertEquals(
         List.of(

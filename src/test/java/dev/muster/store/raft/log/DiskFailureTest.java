@@ -68,13 +68,12 @@ class DiskFailureTest {
     LogOptions options =
         SMALL
             .withHalt(halts)
-            .withFreeSpace(
-                path -> {
-                  if (broken[0]) {
-                    throw new IOException("Input/output error");
-                  }
-                  return 1L << 40;
-                });
+            .withFreeSpace(path -> {
+              if (broken[0]) {
+                throw new IOException("Input/output error");
+              }
+              return 1L << 40;
+            });
     try (DurableLog log = DurableLog.open(directory, options)) {
       log.append(1, one(1, 1));
       broken[0] = true;
@@ -111,11 +110,10 @@ class DiskFailureTest {
     LogOptions options =
         SMALL
             .withFsync(true)
-            .withFsyncListener(
-                nanos -> {
-                  fsyncs.incrementAndGet();
-                  totalNanos.addAndGet(nanos);
-                });
+            .withFsyncListener(nanos -> {
+              fsyncs.incrementAndGet();
+              totalNanos.addAndGet(nanos);
+            });
     try (DurableLog log = DurableLog.open(directory, options)) {
       log.currentTerm(1);
       long before = fsyncs.get();

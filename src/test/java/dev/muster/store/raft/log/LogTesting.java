@@ -19,10 +19,9 @@ final class LogTesting {
           .withWindowBytes(1024)
           .withReserveBytes(0)
           .withFsync(false)
-          .withHalt(
-              (reason, message, cause) -> {
-                throw new AssertionError("halted: " + reason + ": " + message, cause);
-              });
+          .withHalt((reason, message, cause) -> {
+            throw new AssertionError("halted: " + reason + ": " + message, cause);
+          });
 
   private LogTesting() {}
 

@@ -129,14 +129,13 @@ class SnapshotTest {
       log.commitIndex(10);
       byte[] content = content(3_000_000);
       CompletableFuture<Void> writer =
-          CompletableFuture.runAsync(
-              () -> {
-                try {
-                  takeSnapshot(log, 10, content);
-                } catch (Exception e) {
-                  throw new IllegalStateException(e);
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            try {
+              takeSnapshot(log, 10, content);
+            } catch (Exception e) {
+              throw new IllegalStateException(e);
+            }
+          });
       long index = 10;
       do {
         log.append(++index, one(1, 100));

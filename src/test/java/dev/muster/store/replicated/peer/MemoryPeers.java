@@ -78,10 +78,9 @@ public class MemoryPeers implements Peers {
         hanging.contains(node)
             ? new CompletableFuture<byte[]>().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
             : handler.apply(request);
-    return response.exceptionally(
-        failed -> {
-          throw new PeerRequestException(node, PeerRequestException.Reason.TIMEOUT);
-        });
+    return response.exceptionally(failed -> {
+      throw new PeerRequestException(node, PeerRequestException.Reason.TIMEOUT);
+    });
   }
 
   private static CompletableFuture<byte[]> fail(String node, PeerRequestException.Reason reason) {

@@ -107,20 +107,19 @@ class WriteQueuesTest {
     List<Thread> threads = new ArrayList<>();
     for (int t = 0; t < 4; t++) {
       Thread thread =
-          new Thread(
-              () -> {
-                for (int i = 0; i < 1_000; i++) {
-                  var unused =
-                      queues
-                          .run(
-                              PATH,
-                              () -> {
-                                maxRunning.accumulateAndGet(running.incrementAndGet(), Math::max);
-                                return CompletableFuture.supplyAsync(running::decrementAndGet);
-                              })
-                          .whenComplete((value, failure) -> done.countDown());
-                }
-              });
+          new Thread(() -> {
+            for (int i = 0; i < 1_000; i++) {
+              var unused =
+                  queues
+                      .run(
+                          PATH,
+                          () -> {
+                            maxRunning.accumulateAndGet(running.incrementAndGet(), Math::max);
+                            return CompletableFuture.supplyAsync(running::decrementAndGet);
+                          })
+                      .whenComplete((value, failure) -> done.countDown());
+            }
+          });
       threads.add(thread);
       thread.start();
     }

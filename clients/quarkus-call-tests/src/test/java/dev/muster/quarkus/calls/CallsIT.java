@@ -187,10 +187,9 @@ class CallsIT {
       muster().register("stock", live.instance("live"));
       assertEquals(
           0,
-          FakeProvider.failuresOfTen(
-              () -> {
-                var unused = call.apply(URI.create("stork://stock"));
-              }));
+          FakeProvider.failuresOfTen(() -> {
+            var unused = call.apply(URI.create("stork://stock"));
+          }));
     }
     assertThrows(RuntimeException.class, () -> call.apply(URI.create("stork://misspelt")));
     CountedSources.await(counter, "call:stock=3/14");

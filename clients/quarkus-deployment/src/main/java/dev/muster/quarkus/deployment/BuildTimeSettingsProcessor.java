@@ -70,12 +70,11 @@ class BuildTimeSettingsProcessor {
   private static List<String> conditions(IndexView index) {
     return Stream.of("IfBuildProperty", "UnlessBuildProperty")
         .map(name -> "io.quarkus.arc.properties." + name)
-        .flatMap(
-            name ->
-                Stream.concat(
-                    index.getAnnotations(name).stream(),
-                    index.getAnnotations(name + "$List").stream()
-                        .flatMap(repeated -> Stream.of(repeated.value().asNestedArray()))))
+        .flatMap(name ->
+            Stream.concat(
+                index.getAnnotations(name).stream(),
+                index.getAnnotations(name + "$List").stream()
+                    .flatMap(repeated -> Stream.of(repeated.value().asNestedArray()))))
         .map(condition -> condition.value("name").asString())
         .toList();
   }

@@ -66,9 +66,8 @@ public final class MusterProcessor {
     Function<String, Optional<String>> setting = DevServicesSettings.over(configured);
     setting
         .apply("muster.app")
-        .map(
-            app ->
-                link("Configuration", "sliders", namespace + "/applications/" + encode(app), app))
+        .map(app ->
+            link("Configuration", "sliders", namespace + "/applications/" + encode(app), app))
         .ifPresent(card::addPage);
     String service = setting.apply("muster.registration.service").orElse(name);
     if (setting.apply("muster.registration.enabled").map(Boolean::parseBoolean).orElse(false)) {

@@ -105,11 +105,10 @@ class NativeImageProcessorTest {
                 || late.stream().anyMatch(type -> target.startsWith(type + "."));
     assertEquals(
         late,
-        classesWith(
-            use ->
-                use.method.equals("<clinit>")
-                    && !use.type.startsWith(client)
-                    && needsRunTime.test(use.target)));
+        classesWith(use ->
+            use.method.equals("<clinit>")
+                && !use.type.startsWith(client)
+                && needsRunTime.test(use.target)));
   }
 
   @Test

@@ -40,25 +40,25 @@ final class DepotProcess implements AutoCloseable {
         .put(
             "application.yaml",
             """
-        quarkus.http.port: %1$d
-        self: http://127.0.0.1:%1$d
-        quarkus.rest-client.echo.url: ${self}/echo/a
-        portable/mp-rest/url: ${self}/echo/a
-        quarkus.rest-client.silent: {url: "http://127.0.0.1:%2$d", read-timeout: 10}
-        quarkus.stork.stock.service-discovery: {type: static, address-list: "127.0.0.1:1,127.0.0.1:2"}
-        quarkus.http.cors: {enabled: true, origins: "http://a.test"}
-        quarkus.datasource.jdbc.url: jdbc:h2:mem:a
-        inventory.cron: 0 0 0 1 1 ?
-        filter: {stamp: 1, tags: [a]}
-        fleet.trucks: [{name: van}]
-        rates.eu: 1
-        zone: Europe/Paris
-        followed: a
-        logged: a
-        lazy: a
-        live: a
-        busy: a
-        """
+            quarkus.http.port: %1$d
+            self: http://127.0.0.1:%1$d
+            quarkus.rest-client.echo.url: ${self}/echo/a
+            portable/mp-rest/url: ${self}/echo/a
+            quarkus.rest-client.silent: {url: "http://127.0.0.1:%2$d", read-timeout: 10}
+            quarkus.stork.stock.service-discovery: {type: static, address-list: "127.0.0.1:1,127.0.0.1:2"}
+            quarkus.http.cors: {enabled: true, origins: "http://a.test"}
+            quarkus.datasource.jdbc.url: jdbc:h2:mem:a
+            inventory.cron: 0 0 0 1 1 ?
+            filter: {stamp: 1, tags: [a]}
+            fleet.trucks: [{name: van}]
+            rates.eu: 1
+            zone: Europe/Paris
+            followed: a
+            logged: a
+            lazy: a
+            live: a
+            busy: a
+            """
                 .formatted(port, silent.getLocalPort()))
         .put(ITEM, "{}");
   }

@@ -38,32 +38,32 @@ class ReportsIT {
 
   static List<Case> cases() {
     return """
-        inventory.cron: 0 0 0 1 2 ?                          | needs-restart | inventory | FEBRUARY
-        dev.muster.quarkus.depot.Libraries/attempt/Retry/maxRetries: 1 | needs-restart | attempts | 2
-        quarkus.rest-client.echo.url: ${self}/echo/b         | needs-restart | echo      | b
-        sweep.every: 1h                                      | needs-restart | sweeps    | true
-        portable/mp-rest/url: ${self}/echo/b                 | needs-restart | portable  | b
-        quarkus.rest-client.silent.read-timeout: 20          | needs-restart | timeout   | 20
-        quarkus.stork.stock.load-balancer.type: sticky       | needs-restart | selected  | 1
-        quarkus.stork.stock.service-discovery.address-list: 127.0.0.1:1,127.0.0.1:2,127.0.0.1:3 | needs-restart | providers | 3
-        quarkus.http.cors.origins: http://a.test,http://b.test | needs-restart | cors      | 200
-        quarkus.http.header.Depot.value: b                   | needs-restart | header    | b
-        quarkus.datasource.username: clerk                   | needs-restart | user      | CLERK
-        quarkus.datasource.jdbc.max-size: 7                  | needs-restart | pool      | 7
-        quarkus.datasource.jdbc.url: jdbc:h2:mem:b           | needs-restart | database  | B
-        quarkus.cache.caffeine.prices.expire-after-write: 0s | needs-restart | cached    | false
-        filter.stamp: 2                                      | needs-restart | stamp     | 2
-        fleet.trucks: [{name: bus, seats: 5}]                | needs-restart | trucks    | [bus5]
-        zone: Europe/Rome                                    | needs-restart | zone      | Europe/Rome
-        rates.us: 2                                          | needs-restart | rates     | 2
-        lazy: b                                              | needs-restart | lazy      | b
-        busy: b                                              | needs-restart | busy      | b
-        live: b                                              | applied       | live      | b
-        followed: b                                          | applied       | followed  | b
-        filter.tags: [b, c]                                  | applied       | tags      | [b, c]
-        admins: [ann]                                        | applied       | admins    | [ann]
-        quarkus.log.category."com.acme".level: DEBUG         | applied       | debug     | true
-        """
+    inventory.cron: 0 0 0 1 2 ?                          | needs-restart | inventory | FEBRUARY
+    dev.muster.quarkus.depot.Libraries/attempt/Retry/maxRetries: 1 | needs-restart | attempts | 2
+    quarkus.rest-client.echo.url: ${self}/echo/b         | needs-restart | echo      | b
+    sweep.every: 1h                                      | needs-restart | sweeps    | true
+    portable/mp-rest/url: ${self}/echo/b                 | needs-restart | portable  | b
+    quarkus.rest-client.silent.read-timeout: 20          | needs-restart | timeout   | 20
+    quarkus.stork.stock.load-balancer.type: sticky       | needs-restart | selected  | 1
+    quarkus.stork.stock.service-discovery.address-list: 127.0.0.1:1,127.0.0.1:2,127.0.0.1:3 | needs-restart | providers | 3
+    quarkus.http.cors.origins: http://a.test,http://b.test | needs-restart | cors      | 200
+    quarkus.http.header.Depot.value: b                   | needs-restart | header    | b
+    quarkus.datasource.username: clerk                   | needs-restart | user      | CLERK
+    quarkus.datasource.jdbc.max-size: 7                  | needs-restart | pool      | 7
+    quarkus.datasource.jdbc.url: jdbc:h2:mem:b           | needs-restart | database  | B
+    quarkus.cache.caffeine.prices.expire-after-write: 0s | needs-restart | cached    | false
+    filter.stamp: 2                                      | needs-restart | stamp     | 2
+    fleet.trucks: [{name: bus, seats: 5}]                | needs-restart | trucks    | [bus5]
+    zone: Europe/Rome                                    | needs-restart | zone      | Europe/Rome
+    rates.us: 2                                          | needs-restart | rates     | 2
+    lazy: b                                              | needs-restart | lazy      | b
+    busy: b                                              | needs-restart | busy      | b
+    live: b                                              | applied       | live      | b
+    followed: b                                          | applied       | followed  | b
+    filter.tags: [b, c]                                  | applied       | tags      | [b, c]
+    admins: [ann]                                        | applied       | admins    | [ann]
+    quarkus.log.category."com.acme".level: DEBUG         | applied       | debug     | true
+    """
         .lines()
         .map(line -> line.split(" +\\| ", -1))
         .map(cells -> new Case(cells[0], cells[1], cells[2], cells[3]))

@@ -15,10 +15,9 @@ class Endpoints {
     router.get("/reroute").handler(context -> context.reroute("/throw"));
     router
         .get("/throw")
-        .handler(
-            context -> {
-              throw new IllegalStateException("expected");
-            });
+        .handler(context -> {
+          throw new IllegalStateException("expected");
+        });
     router
         .get("/hidden")
         .handler(context -> context.fail(new IllegalStateException("expected")))
@@ -26,10 +25,9 @@ class Endpoints {
     router.get("/hang").handler(context -> released.thenRun(() -> context.fail(500)));
     router
         .get("/stream")
-        .handler(
-            context -> {
-              context.response().setChunked(true).write("first");
-              released.thenAccept(context::end);
-            });
+        .handler(context -> {
+          context.response().setChunked(true).write("first");
+          released.thenAccept(context::end);
+        });
   }
 }

@@ -78,9 +78,8 @@ final class BeanScanner {
       }
       // Initializers, observers and disposers. Skip producers: ArC may have removed them as unused.
       Arrays.stream(type.getDeclaredMethods())
-          .filter(
-              method ->
-                  method.getReturnType() == void.class || method.isAnnotationPresent(Inject.class))
+          .filter(method ->
+              method.getReturnType() == void.class || method.isAnnotationPresent(Inject.class))
           .forEach(this::scanParameters);
     }
   }

@@ -41,38 +41,36 @@ record ConfigValues(
     Set<String> secretNames = new HashSet<>();
     config
         .properties()
-        .forEach(
-            (key, property) -> {
-              String name = nameOf(key);
-              ConfigValue value =
-                  ConfigValue.builder()
-                      .withName(name)
-                      .withValue(property.value())
-                      .withRawValue(property.value())
-                      .withConfigSourceName(
-                          namespace + "/" + property.layer() + (config.isStale() ? " (stale)" : ""))
-                      .withConfigSourceOrdinal(ordinal)
-                      .build();
-              if (name.equals(key)) {
-                values.put(name, value);
-              } else {
-                values.putIfAbsent(name, value);
-                aliases.put(key, value);
-                aliases.put(renameBrackets(key, part -> "[" + part + "]"), value);
-              }
-              if (property.layer().isSecret()) {
-                secretNames.add(name);
-              }
-            });
-    Set<String> names = Set.copyOf(values.keySet());
-    values.forEach(
-        (name, first) -> {
-          if (name.endsWith(FIRST_ELEMENT)) {
-            String list = name.substring(0, name.length() - FIRST_ELEMENT.length());
-            String joined = join(list, values);
-            aliases.put(list, first.from().withValue(joined).withRawValue(joined).build());
+        .forEach((key, property) -> {
+          String name = nameOf(key);
+          ConfigValue value =
+              ConfigValue.builder()
+                  .withName(name)
+                  .withValue(property.value())
+                  .withRawValue(property.value())
+                  .withConfigSourceName(
+                      namespace + "/" + property.layer() + (config.isStale() ? " (stale)" : ""))
+                  .withConfigSourceOrdinal(ordinal)
+                  .build();
+          if (name.equals(key)) {
+            values.put(name, value);
+          } else {
+            values.putIfAbsent(name, value);
+            aliases.put(key, value);
+            aliases.put(renameBrackets(key, part -> "[" + part + "]"), value);
+          }
+          if (property.layer().isSecret()) {
+            secretNames.add(name);
           }
         });
+    Set<String> names = Set.copyOf(values.keySet());
+    values.forEach((name, first) -> {
+      if (name.endsWith(FIRST_ELEMENT)) {
+        String list = name.substring(0, name.length() - FIRST_ELEMENT.length());
+        String joined = join(list, values);
+        aliases.put(list, first.from().withValue(joined).withRawValue(joined).build());
+      }
+    });
     aliases.forEach((alias, value) -> values.putIfAbsent(alias, value.withName(alias)));
     return new ConfigValues(names, Map.copyOf(values), Set.copyOf(secretNames), lists(values));
   }
@@ -85,27 +83,25 @@ record ConfigValues(
   /** A first element defines a list, and so does a plain value, such as the empty one. */
   private static Map<String, ConfigValue> lists(Map<String, ConfigValue> values) {
     Map<String, ConfigValue> lists = new HashMap<>();
-    values.forEach(
-        (name, value) -> {
-          String list = Objects.requireNonNullElse(ListReplacement.listOf(name), name);
-          if (name.equals(list) || name.startsWith(list + FIRST_ELEMENT)) {
-            ConfigValue answer = value.from().withValue("true").withRawValue("true").build();
-            lists.put(list + ListReplacement.NAMES, answer);
-            lists.put(list + ListReplacement.VALUES, answer);
-          }
-        });
+    values.forEach((name, value) -> {
+      String list = Objects.requireNonNullElse(ListReplacement.listOf(name), name);
+      if (name.equals(list) || name.startsWith(list + FIRST_ELEMENT)) {
+        ConfigValue answer = value.from().withValue("true").withRawValue("true").build();
+        lists.put(list + ListReplacement.NAMES, answer);
+        lists.put(list + ListReplacement.VALUES, answer);
+      }
+    });
     return lists;
   }
 
   private static String renameBrackets(String key, Function<String, String> segment) {
     return BRACKET_NAME
         .matcher(key)
-        .replaceAll(
-            match ->
-                Matcher.quoteReplacement(
-                    match.group(1) == null
-                        ? match.group()
-                        : (match.start() == 0 ? "" : ".") + segment.apply(match.group(1))));
+        .replaceAll(match ->
+            Matcher.quoteReplacement(
+                match.group(1) == null
+                    ? match.group()
+                    : (match.start() == 0 ? "" : ".") + segment.apply(match.group(1))));
   }
 
   /** Returns the comma-separated form of a list, which arrays and expressions read. */

@@ -22,10 +22,9 @@ record InjectionPoints(Set<Property> properties, Set<ConfigClass> configClasses)
   boolean includes(String key) {
     return names(key)
         || properties.stream()
-            .anyMatch(
-                point ->
-                    key.startsWith(point.name + ".")
-                        && point.type.getTypeName().contains(Map.class.getName()));
+            .anyMatch(point ->
+                key.startsWith(point.name + ".")
+                    && point.type.getTypeName().contains(Map.class.getName()));
   }
 
   /**

@@ -60,13 +60,12 @@ record ListReplacement() implements ConfigSourceInterceptor {
       ConfigSourceInterceptorContext context, String name, String suffix) {
     String list = listOf(name);
     return list != null
-        && SecretKeys.doUnlocked(
-            () -> {
-              ConfigValue replacement = context.proceed(list + suffix);
-              ConfigValue element = replacement == null ? null : context.proceed(name);
-              return replacement != null
-                  && element != null
-                  && element.getConfigSourceOrdinal() < replacement.getConfigSourceOrdinal();
-            });
+        && SecretKeys.doUnlocked(() -> {
+          ConfigValue replacement = context.proceed(list + suffix);
+          ConfigValue element = replacement == null ? null : context.proceed(name);
+          return replacement != null
+              && element != null
+              && element.getConfigSourceOrdinal() < replacement.getConfigSourceOrdinal();
+        });
   }
 }

@@ -283,18 +283,17 @@ final class MusterConfigSource extends ValuesConfigSource {
   /** Returns the values that the application sees, after overrides and expressions. */
   private Map<String, String> resolve(SmallRyeConfig config) {
     Map<String, String> resolved = new HashMap<>();
-    SecretKeys.doUnlocked(
-        () -> {
-          Set<String> keys = new HashSet<>(current().values().keySet());
-          config.getLatestPropertyNames().forEach(keys::add);
-          for (String key : keys) {
-            try {
-              resolved.put(key, config.getConfigValue(key).getValue());
-            } catch (RuntimeException unresolvable) {
-              // Counts as unset. Validation has covered the keys that the application injects.
-            }
-          }
-        });
+    SecretKeys.doUnlocked(() -> {
+      Set<String> keys = new HashSet<>(current().values().keySet());
+      config.getLatestPropertyNames().forEach(keys::add);
+      for (String key : keys) {
+        try {
+          resolved.put(key, config.getConfigValue(key).getValue());
+        } catch (RuntimeException unresolvable) {
+          // Counts as unset. Validation has covered the keys that the application injects.
+        }
+      }
+    });
     return resolved;
   }
 

@@ -62,15 +62,14 @@ record Settings(
     }
     Connection connection =
         Connection.of(configured)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        (app.isPresent() ? APP : ITEMS)
-                            + " requires "
-                            + Connection.URL
-                            + ", for example "
-                            + Connection.URL
-                            + "=http://10.0.0.1:8080"));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    (app.isPresent() ? APP : ITEMS)
+                        + " requires "
+                        + Connection.URL
+                        + ", for example "
+                        + Connection.URL
+                        + "=http://10.0.0.1:8080"));
     return Optional.of(
         new Settings(
             connection,

@@ -65,10 +65,9 @@ final class TrialConfigs {
     }
     List<ConfigSource> factories =
         template.getSources().stream()
-            .filter(
-                source ->
-                    source instanceof ConfigurableConfigSource
-                        && !MusterConfigCustomizer.isMusterFactory(source))
+            .filter(source ->
+                source instanceof ConfigurableConfigSource
+                    && !MusterConfigCustomizer.isMusterFactory(source))
             .toList();
     useSourcesOf(base(new SmallRyeConfigBuilder()).withSources(factories).build());
     return true;

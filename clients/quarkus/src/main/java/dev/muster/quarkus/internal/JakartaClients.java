@@ -50,13 +50,12 @@ public final class JakartaClients {
 
   private static String callingClass() {
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .map(StackWalker.StackFrame::getClassName)
-                    .dropWhile(JakartaClients.class.getName()::equals)
-                    .dropWhile(name -> FRAMEWORK.matcher(name).lookingAt())
-                    .findFirst())
+        .walk(frames ->
+            frames
+                .map(StackWalker.StackFrame::getClassName)
+                .dropWhile(JakartaClients.class.getName()::equals)
+                .dropWhile(name -> FRAMEWORK.matcher(name).lookingAt())
+                .findFirst())
         .orElse(SourceCounter.OTHERS);
   }
 }

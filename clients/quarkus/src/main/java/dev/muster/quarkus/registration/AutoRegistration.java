@@ -38,10 +38,9 @@ final class AutoRegistration {
     }
     Connection connection =
         Connection.from(config)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        RegistrationSettings.ENABLED + " requires " + Connection.URL));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    RegistrationSettings.ENABLED + " requires " + Connection.URL));
     settings.validate();
     Duration interval = settings.readinessInterval();
     Duration drainTimeout = settings.drainTimeout();
@@ -75,11 +74,10 @@ final class AutoRegistration {
 
   /** Returns the result of the monitor's last readiness check or, without a monitor, runs one. */
   boolean isReady() {
-    return wasReady.orElseGet(
-        () -> {
-          lastFailure = Readiness.failure();
-          return lastFailure.isEmpty();
-        });
+    return wasReady.orElseGet(() -> {
+      lastFailure = Readiness.failure();
+      return lastFailure.isEmpty();
+    });
   }
 
   /** Returns why the last readiness check has failed, if it has. */

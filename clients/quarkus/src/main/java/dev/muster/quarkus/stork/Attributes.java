@@ -46,10 +46,9 @@ final class Attributes extends InstanceSettings {
   /** Returns the application's connection, with any settings that these attributes override. */
   Connection connection() {
     Config application = ConfigProvider.getConfig();
-    return Connection.of(
-            key ->
-                get(key.replaceFirst("^muster\\.", ""))
-                    .or(() -> application.getOptionalValue(key, String.class)))
+    return Connection.of(key ->
+            get(key.replaceFirst("^muster\\.", ""))
+                .or(() -> application.getOptionalValue(key, String.class)))
         .orElseThrow(() -> invalid("url", "is required unless " + Connection.URL + " is set"));
   }
 }

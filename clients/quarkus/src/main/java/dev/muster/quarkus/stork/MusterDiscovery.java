@@ -139,9 +139,8 @@ final class MusterDiscovery implements ServiceDiscovery {
   /** Returns the listed instance that a URI addresses. */
   Optional<ServiceInstance> instanceAt(URI uri) {
     return instances.stream()
-        .filter(
-            instance ->
-                instance.getPort() == uri.getPort() && uriHost(instance).equals(uri.getHost()))
+        .filter(instance ->
+            instance.getPort() == uri.getPort() && uriHost(instance).equals(uri.getHost()))
         .findFirst();
   }
 
@@ -167,12 +166,11 @@ final class MusterDiscovery implements ServiceDiscovery {
             Infrastructure.getDefaultWorkerPool()) // Subscribers may block the client's threads.
         .ifNoItem()
         .after(FIRST_LIST_TIMEOUT)
-        .failWith(
-            () ->
-                new IllegalStateException(
-                    "Muster returned no instance list and none is cached for service '"
-                        + service
-                        + "'"));
+        .failWith(() ->
+            new IllegalStateException(
+                "Muster returned no instance list and none is cached for service '"
+                    + service
+                    + "'"));
   }
 
   @Override

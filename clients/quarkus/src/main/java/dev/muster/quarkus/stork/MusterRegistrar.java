@@ -78,11 +78,10 @@ final class MusterRegistrar implements ServiceRegistrar<DefaultMetadataKey> {
 
   private static Uni<Void> onWorker(Runnable action) {
     return Uni.createFrom()
-        .<Void>item(
-            () -> {
-              action.run();
-              return null;
-            })
+        .<Void>item(() -> {
+          action.run();
+          return null;
+        })
         .runSubscriptionOn(Infrastructure.getDefaultWorkerPool());
   }
 }

@@ -74,12 +74,11 @@ final class RestCall implements ClientRestHandler {
     var unused =
         context
             .getResult()
-            .whenComplete(
-                (response, failure) -> {
-                  if (context.getVertxClientResponse() != null) {
-                    discovery.selector.ended(instance, null);
-                  }
-                });
+            .whenComplete((response, failure) -> {
+              if (context.getVertxClientResponse() != null) {
+                discovery.selector.ended(instance, null);
+              }
+            });
   }
 
   @Override

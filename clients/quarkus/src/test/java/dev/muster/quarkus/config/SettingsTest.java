@@ -32,11 +32,10 @@ class SettingsTest {
   private Optional<Settings> parse(Map<String, String> base, Map<String, String> overrides) {
     Map<String, String> values = new HashMap<>(base);
     values.putAll(overrides);
-    return Settings.of(
-        key -> {
-          read.add(key);
-          return Optional.ofNullable(values.get(key)).filter(value -> !value.isEmpty());
-        });
+    return Settings.of(key -> {
+      read.add(key);
+      return Optional.ofNullable(values.get(key)).filter(value -> !value.isEmpty());
+    });
   }
 
   @Test

@@ -49,11 +49,10 @@ final class HealthConfiguration {
   /** Runs indicators, given by their beans' names, and names them as the endpoint does. */
   private static <T> Result ask(Map<String, T> contributors, Function<T, Stream<String>> statuses) {
     Map<String, String> indicators = new LinkedHashMap<>();
-    contributors.forEach(
-        (bean, contributor) ->
-            indicators.put(
-                bean.replaceFirst("Health(Indicator|Contributor)$", ""),
-                ActuatorHealth.worst(statuses.apply(contributor))));
+    contributors.forEach((bean, contributor) ->
+        indicators.put(
+            bean.replaceFirst("Health(Indicator|Contributor)$", ""),
+            ActuatorHealth.worst(statuses.apply(contributor))));
     return new Result(ActuatorHealth.worst(indicators.values().stream()), indicators);
   }
 
@@ -64,13 +63,12 @@ final class HealthConfiguration {
       Map<String, Object> details = new LinkedHashMap<>();
       beans
           .getBeanProvider(LiveConfiguration.class)
-          .ifAvailable(
-              configuration -> {
-                details.putAll(configuration.details());
-                configuration
-                    .failure()
-                    .ifPresent(failure -> details.put("error", failure.getMessage()));
-              });
+          .ifAvailable(configuration -> {
+            details.putAll(configuration.details());
+            configuration
+                .failure()
+                .ifPresent(failure -> details.put("error", failure.getMessage()));
+          });
       beans
           .getBeanProvider(SelfRegistration.class)
           .ifAvailable(self -> self.state().ifPresent(state -> details.put("registration", state)));
@@ -150,13 +148,11 @@ final class HealthConfiguration {
               endpoint.stream()
                   .findAny()
                   .map(each -> resultOf(each.health()))
-                  .orElseGet(
-                      () ->
-                          ask(
-                              beans.getBeansOfType(
-                                  org.springframework.boot.health.contributor.HealthContributor
-                                      .class),
-                              Boot4::statuses));
+                  .orElseGet(() ->
+                      ask(
+                          beans.getBeansOfType(
+                              org.springframework.boot.health.contributor.HealthContributor.class),
+                          Boot4::statuses));
     }
 
     private static Result resultOf(HealthDescriptor health) {

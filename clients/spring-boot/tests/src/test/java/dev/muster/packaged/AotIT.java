@@ -91,21 +91,18 @@ class AotIT {
       "--muster.restart=exit", "--muster.restart-single=true", "--muster.restart-delay=0s"
     };
     Process first = start(restarts);
-    eventually(
-        () ->
-            assertThat(get("/discovered")).isEqualTo("{cents=1, closings=0, doors=4, sign=none}"));
+    eventually(() ->
+        assertThat(get("/discovered")).isEqualTo("{cents=1, closings=0, doors=4, sign=none}"));
     assertThat(get("/beans/onMuster")).isEqualTo("true");
     assertThat(get("/advice")).isEqualTo("LockedScopedProxyFactoryBean");
 
     publish("{\"depot.bays\": 3, \"tariff.cents\": 5}");
     awaitStatus("current", List.of());
     assertThat(get("/state")).isEqualTo("{cents=5, closings=1, doors=6, sign=none}");
-    eventually(
-        () -> {
-          get("/state");
-          assertThat(send("GET", "/traffic/depot", "").toString())
-              .containsPattern("requests=[1-9]");
-        });
+    eventually(() -> {
+      get("/state");
+      assertThat(send("GET", "/traffic/depot", "").toString()).containsPattern("requests=[1-9]");
+    });
 
     String rollout = "/rollouts/depot-prod.yml";
     send("PUT", rollout + "?percent=100", "{\"depot.bays\": 4, \"tariff.cents\": -1}");
@@ -216,13 +213,12 @@ class AotIT {
   }
 
   private void awaitStatus(String status, List<String> buildKeys) {
-    eventually(
-        () -> {
-          Map<?, ?> process = process();
-          assertThat(process.get("status")).as("%s", process).isEqualTo(status);
-          assertThat(process.containsKey("buildKeys") ? process.get("buildKeys") : List.of())
-              .isEqualTo(buildKeys);
-        });
+    eventually(() -> {
+      Map<?, ?> process = process();
+      assertThat(process.get("status")).as("%s", process).isEqualTo(status);
+      assertThat(process.containsKey("buildKeys") ? process.get("buildKeys") : List.of())
+          .isEqualTo(buildKeys);
+    });
   }
 
   private Map<?, ?> process() throws Exception {

@@ -224,13 +224,12 @@ class Bank {
   /** Makes a call with each client, within an observation. */
   void call() {
     Observation.createNotStarted("job", tracing())
-        .observe(
-            () -> {
-              callWithRestClients();
-              callWithTemplates();
-              callWithWebClients();
-              context.getBean(Rates.class).post();
-            });
+        .observe(() -> {
+          callWithRestClients();
+          callWithTemplates();
+          callWithWebClients();
+          context.getBean(Rates.class).post();
+        });
   }
 
   private void callWithRestClients() {
@@ -277,17 +276,15 @@ class Bank {
   private void callWithWebClients() {
     WebClient.Builder builder = context.getBean("webBuilder", WebClient.Builder.class);
     WebClient first = builder.build();
-    builder.filters(
-        filters -> {
-          String others = Integer.toString(filters.size());
-          filters.add(
-              (request, next) ->
-                  next.exchange(
-                      ClientRequest.from(request)
-                          .header("Filters", others)
-                          .header("Current", current())
-                          .build()));
-        });
+    builder.filters(filters -> {
+      String others = Integer.toString(filters.size());
+      filters.add((request, next) ->
+          next.exchange(
+              ClientRequest.from(request)
+                  .header("Filters", others)
+                  .header("Current", current())
+                  .build()));
+    });
     for (WebClient client : List.of(first, builder.build(), context.getBean(WebClient.class))) {
       client.post().uri(url + "/web").bodyValue("tea").retrieve().toBodilessEntity().block();
     }

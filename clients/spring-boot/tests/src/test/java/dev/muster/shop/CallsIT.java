@@ -134,12 +134,11 @@ class CallsIT extends Fixture {
     }
     return switch (kind) {
       case REST_TEMPLATE ->
-          new Calls(
-              (method, body) ->
-                  context
-                      .getBean(RestTemplate.class)
-                      .exchange(url, method, new HttpEntity<>(body), String.class)
-                      .getBody());
+          new Calls((method, body) ->
+              context
+                  .getBean(RestTemplate.class)
+                  .exchange(url, method, new HttpEntity<>(body), String.class)
+                  .getBody());
       case REST_CLIENT -> restClient(url, new JdkClientHttpRequestFactory());
       case REST_CLIENT_WITH_REDIRECTS ->
           restClient(url, new JdkClientHttpRequestFactory(REDIRECTING));
@@ -162,11 +161,10 @@ class CallsIT extends Fixture {
             .clone()
             .requestFactory(factory)
             .build();
-    return new Calls(
-        (method, body) -> {
-          var request = client.method(method).uri(url);
-          return (body == null ? request : request.body(body)).retrieve().body(String.class);
-        });
+    return new Calls((method, body) -> {
+      var request = client.method(method).uri(url);
+      return (body == null ? request : request.body(body)).retrieve().body(String.class);
+    });
   }
 
   private Echo webClient(String url, ClientHttpConnector connector) {
@@ -176,14 +174,13 @@ class CallsIT extends Fixture {
             .clone()
             .clientConnector(connector)
             .build();
-    return new Calls(
-        (method, body) -> {
-          var request = client.method(method).uri(url);
-          return (body == null ? request : request.bodyValue(body))
-              .retrieve()
-              .bodyToMono(String.class)
-              .block();
-        });
+    return new Calls((method, body) -> {
+      var request = client.method(method).uri(url);
+      return (body == null ? request : request.bodyValue(body))
+          .retrieve()
+          .bodyToMono(String.class)
+          .block();
+    });
   }
 
   @Test

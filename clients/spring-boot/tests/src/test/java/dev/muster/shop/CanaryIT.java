@@ -64,10 +64,9 @@ class CanaryIT extends Fixture {
     operator.canary("shop.yml", "shop.pool-size: 4");
     awaitBatches(25);
     operator.promote("shop.yml");
-    eventually(
-        () ->
-            assertThat(appliers())
-                .containsExactlyInAnyOrder("shop@shop-1", "shop@shop-2", "shop@shop-3"));
+    eventually(() ->
+        assertThat(appliers())
+            .containsExactlyInAnyOrder("shop@shop-1", "shop@shop-2", "shop@shop-3"));
 
     shops.get(0).destroy();
     shops.get(0).onExit().get(60, TimeUnit.SECONDS);
@@ -99,10 +98,9 @@ class CanaryIT extends Fixture {
     return ((List<?>) page.get("reports"))
         .stream()
             .map(report -> (Map<?, ?>) report)
-            .filter(
-                report ->
-                    report.get("revision").equals(page.get("current"))
-                        && report.get("result").equals("applied"))
+            .filter(report ->
+                report.get("revision").equals(page.get("current"))
+                    && report.get("result").equals("applied"))
             .<Object>map(report -> report.get("client"))
             .toList();
   }

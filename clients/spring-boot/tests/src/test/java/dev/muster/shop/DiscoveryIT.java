@@ -58,10 +58,9 @@ class DiscoveryIT extends Fixture {
         .isEqualTo(self);
     RestClient shop = context.getBean(RestClient.Builder.class).baseUrl("http://shop").build();
     // The watch can show the instance before the registration has its response.
-    eventually(
-        () ->
-            assertThat(shop.get().uri("/actuator/health/muster").retrieve().body(String.class))
-                .contains("\"UP\"", "REGISTERED"));
+    eventually(() ->
+        assertThat(shop.get().uri("/actuator/health/muster").retrieve().body(String.class))
+            .contains("\"UP\"", "REGISTERED"));
 
     Files.delete(disk);
     eventually(() -> assertThat(instances("health")).containsExactly("critical"));
@@ -95,12 +94,11 @@ class DiscoveryIT extends Fixture {
     DiscoveryClient discovery = context.getBean(DiscoveryClient.class);
     // A gateway builds its routes from what it can see at each heartbeat.
     List<String> announced = new CopyOnWriteArrayList<>();
-    context.addApplicationListener(
-        event -> {
-          if (event instanceof HeartbeatEvent) {
-            announced.addAll(discovery.getServices());
-          }
-        });
+    context.addApplicationListener(event -> {
+      if (event instanceof HeartbeatEvent) {
+        announced.addAll(discovery.getServices());
+      }
+    });
     assertThat(discovery.getServices()).isEmpty();
 
     Muster client = context.getBean(Muster.class);
@@ -152,19 +150,17 @@ class DiscoveryIT extends Fixture {
   void registersItsManagementAndGrpcPorts() {
     var application =
         new SpringApplicationBuilder(Shop.class)
-            .initializers(
-                (GenericApplicationContext starting) ->
-                    starting.addApplicationListener(
-                        event -> {
-                          if (event instanceof ApplicationStartedEvent) {
-                            starting.publishEvent(
-                                new GrpcServerStartedEvent(
-                                    mock(GrpcServerLifecycle.class),
-                                    mock(Server.class),
-                                    "127.0.0.1",
-                                    9090));
-                          }
-                        }));
+            .initializers((GenericApplicationContext starting) ->
+                starting.addApplicationListener(event -> {
+                  if (event instanceof ApplicationStartedEvent) {
+                    starting.publishEvent(
+                        new GrpcServerStartedEvent(
+                            mock(GrpcServerLifecycle.class),
+                            mock(Server.class),
+                            "127.0.0.1",
+                            9090));
+                  }
+                }));
     var context =
         start(application, "management.server.port=0", "management.server.address=127.0.0.1");
     String management = context.getEnvironment().getRequiredProperty("local.management.port");

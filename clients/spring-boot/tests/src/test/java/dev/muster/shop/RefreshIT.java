@@ -80,14 +80,13 @@ class RefreshIT extends Fixture {
       var application =
           new SpringApplicationBuilder(Shop.class)
               .web(WebApplicationType.NONE)
-              .initializers(
-                  starting -> {
-                    configuration.set(
-                        new LiveConfiguration(
-                            client, starting.getEnvironment(), LogFactory.getLog(getClass())));
-                    configuration.get().load(Duration.ofSeconds(60), false);
-                    configuration.get().prepare(starting.getBeanFactory());
-                  });
+              .initializers(starting -> {
+                configuration.set(
+                    new LiveConfiguration(
+                        client, starting.getEnvironment(), LogFactory.getLog(getClass())));
+                configuration.get().load(Duration.ofSeconds(60), false);
+                configuration.get().prepare(starting.getBeanFactory());
+              });
       try (var context = application.run(arguments("muster.enabled=false"))) {
         configuration.get().start(context);
         operator.awaitReport("shop.yml", "applied");

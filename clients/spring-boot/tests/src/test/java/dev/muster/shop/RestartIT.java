@@ -34,10 +34,9 @@ class RestartIT extends Fixture {
             "management.endpoint.health.probes.enabled=true",
             "muster.registration.health-interval=100ms");
     assertThat(hasOptedIn(context)).isTrue();
-    eventually(
-        () ->
-            assertThat(context.getBean(SelfRegistration.class).state())
-                .contains(Registration.State.REGISTERED));
+    eventually(() ->
+        assertThat(context.getBean(SelfRegistration.class).state())
+            .contains(Registration.State.REGISTERED));
     ActuatorHealth health = context.getBean(ActuatorHealth.class);
     SelfRestart restart = new SelfRestart(context);
 
@@ -89,11 +88,10 @@ class RestartIT extends Fixture {
             "muster.registration.port=1",
             "management.health.diskspace.threshold=999999TB");
     SelfRestart restart = new SelfRestart(context);
-    eventually(
-        () -> {
-          assertThat(restart.isReady()).isFalse();
-          assertThat(restart.lastFailure()).contains("Actuator's health is DOWN: diskSpace");
-        });
+    eventually(() -> {
+      assertThat(restart.isReady()).isFalse();
+      assertThat(restart.lastFailure()).contains("Actuator's health is DOWN: diskSpace");
+    });
   }
 
   /** A watch that has a consent refuses a second one. Without the opt-in, the call does nothing. */

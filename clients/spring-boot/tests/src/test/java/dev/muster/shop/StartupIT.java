@@ -120,11 +120,9 @@ class StartupIT extends Fixture {
     assertThatThrownBy(() -> start("muster.url=")).hasMessageContaining("muster.url is not set");
     assertThatThrownBy(() -> start("spring.config.import=muster:http://127.0.0.1"))
         .isInstanceOf(StartupException.class);
-    assertThatThrownBy(
-            () ->
-                start(
-                    "muster.local.enabled=true",
-                    "muster.local.server=" + directory.resolve("missing")))
+    assertThatThrownBy(() ->
+            start(
+                "muster.local.enabled=true", "muster.local.server=" + directory.resolve("missing")))
         .hasMessageContaining("Cannot start a local");
     assertThatThrownBy(() -> start("muster.instance-id=a@b"))
         .hasMessageContaining("muster.instance-id");

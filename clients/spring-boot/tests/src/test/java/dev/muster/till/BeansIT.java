@@ -47,13 +47,12 @@ class BeansIT extends Fixture {
     Till till = start(Till.application()).getBean(Till.class);
     AtomicBoolean isDone = new AtomicBoolean();
     var reads =
-        CompletableFuture.runAsync(
-            () -> {
-              while (!isDone.get()) {
-                List<Integer> bounds = till.range.bounds();
-                assertThat(bounds.get(1)).isEqualTo(bounds.get(0) + 1);
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          while (!isDone.get()) {
+            List<Integer> bounds = till.range.bounds();
+            assertThat(bounds.get(1)).isEqualTo(bounds.get(0) + 1);
+          }
+        });
     try {
       for (int low = 10; low <= 50; low += 10) {
         publish("till: {low: %d, high: %d}".formatted(low, low + 1), "applied");

@@ -85,12 +85,12 @@ class ReadsIT extends Fixture {
     Map<?, ?> report =
         report(
             """
-        till: {lanes: '${count}', Timeout: 2, labels.New_Key: a, cashiers: [ann], printer.widht: 3}
-        till.till.zone: UTC
-        logging.level.com.Acme: info
-        count: 2
-        overtime: 1
-        """);
+            till: {lanes: '${count}', Timeout: 2, labels.New_Key: a, cashiers: [ann], printer.widht: 3}
+            till.till.zone: UTC
+            logging.level.com.Acme: info
+            count: 2
+            overtime: 1
+            """);
     assertThat(report.get("result")).isEqualTo("applied");
     var misspelt = Map.of("key", "till.printer.widht", "similar", "till.printer.width");
     var misplaced = Map.of("key", "till.till.zone", "similar", "till.zone");
@@ -98,10 +98,9 @@ class ReadsIT extends Fixture {
         .isEqualTo(List.of(Map.of("key", "overtime"), misspelt, misplaced));
 
     assertThat(context.getEnvironment().getProperty("overtime")).isEqualTo("1");
-    eventually(
-        () ->
-            assertThat(operator.awaitReportOf("shop@one", "shop.yml").get("unreadKeys"))
-                .isEqualTo(List.of(misspelt, misplaced)));
+    eventually(() ->
+        assertThat(operator.awaitReportOf("shop@one", "shop.yml").get("unreadKeys"))
+            .isEqualTo(List.of(misspelt, misplaced)));
   }
 
   @Test

@@ -29,9 +29,8 @@ public final class CallerBench {
     System.setProperty(Program.POOL_SIZE, "4");
     Runtime.getRuntime()
         .addShutdownHook(
-            new Thread(
-                () ->
-                    ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
+            new Thread(() ->
+                ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
 
     List<Trial> trials =
         inParallel(

@@ -52,13 +52,12 @@ record Trial(Stack stack, Fault fault, Program caller, List<Program> providers) 
     Set<String> reached = new HashSet<>();
     await(stack.directory().toString())
         .atMost(Duration.ofMinutes(3))
-        .until(
-            () -> {
-              var response = caller.post("/call/" + fault.service()).get();
-              return response.statusCode() == 200
-                  && reached.add(response.body())
-                  && reached.size() == providers.size();
-            });
+        .until(() -> {
+          var response = caller.post("/call/" + fault.service()).get();
+          return response.statusCode() == 200
+              && reached.add(response.body())
+              && reached.size() == providers.size();
+        });
     for (int i = 0; i < WARM_UP_CALLS; i++) {
       call().failedNanos.join();
     }
@@ -103,11 +102,10 @@ record Trial(Stack stack, Fault fault, Program caller, List<Program> providers) 
         System.nanoTime(),
         caller
             .post("/call/" + fault.service())
-            .handle(
-                (response, failure) ->
-                    response != null && response.statusCode() == 200
-                        ? Long.MIN_VALUE
-                        : System.nanoTime()));
+            .handle((response, failure) ->
+                response != null && response.statusCode() == 200
+                    ? Long.MIN_VALUE
+                    : System.nanoTime()));
   }
 
   private void inject() throws Exception {

@@ -151,12 +151,11 @@ final class Application {
     await()
         .during(duration)
         .atMost(Duration.ofMinutes(2))
-        .until(
-            () ->
-                Servers.get(api + "/services/till/instances?health=passing")
-                    .json()
-                    .path("instances")
-                    .isEmpty());
+        .until(() ->
+            Servers.get(api + "/services/till/instances?health=passing")
+                .json()
+                .path("instances")
+                .isEmpty());
     Files.delete(pauseFile());
   }
 

@@ -62,13 +62,12 @@ class BadCommitsIT {
       servers.start(ports(applications, false), ports(applications, true));
       List<Future<Boolean>> runs =
           applications.stream()
-              .map(
-                  application -> {
-                    var unused =
-                        threads.scheduleWithFixedDelay(
-                            application::sendTraffic, 0, 250, TimeUnit.MILLISECONDS);
-                    return threads.submit(() -> makeMistakes(application));
-                  })
+              .map(application -> {
+                var unused =
+                    threads.scheduleWithFixedDelay(
+                        application::sendTraffic, 0, 250, TimeUnit.MILLISECONDS);
+                return threads.submit(() -> makeMistakes(application));
+              })
               .toList();
       assertAll(runs.stream().map(run -> run::get));
     } finally {

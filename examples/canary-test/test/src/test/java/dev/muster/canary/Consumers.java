@@ -181,17 +181,16 @@ final class Consumers implements AutoCloseable {
         .dontCatchUncaughtExceptions()
         .pollInterval(Duration.ofSeconds(2))
         .atMost(Duration.ofMinutes(10))
-        .until(
-            () -> {
-              JsonNode restarts = restarts();
-              haveRestartsStopped |= restarts.findValuesAsText("state").contains("stopped");
-              String status = rollout().path("why").asText() + " " + restarts.findPath("why");
-              if (!status.equals(lastStatus)) {
-                lastStatus = status;
-                log(status);
-              }
-              return condition.call();
-            });
+        .until(() -> {
+          JsonNode restarts = restarts();
+          haveRestartsStopped |= restarts.findValuesAsText("state").contains("stopped");
+          String status = rollout().path("why").asText() + " " + restarts.findPath("why");
+          if (!status.equals(lastStatus)) {
+            lastStatus = status;
+            log(status);
+          }
+          return condition.call();
+        });
   }
 
   JsonNode send(String method, String path, String body) {

@@ -29,20 +29,20 @@ class HiddenFailuresIT {
       Map.of(
           Kind.STARTER,
           """
-      spring.cloud.gateway.server.webmvc.routes:
-        - {id: stock, uri: "lb://stock", predicates: ["Path=/api/**"], filters: [StripPrefix=1]}
-      server.servlet.context-path: /
-      home.title: Shop
-      sessions.database: 0
-      sign-in.hash: SHA-256
-      stock.url: http://127.0.0.1:PORT/stock
-      export.url: http://127.0.0.1:PORT/stock/export
-      """,
+          spring.cloud.gateway.server.webmvc.routes:
+            - {id: stock, uri: "lb://stock", predicates: ["Path=/api/**"], filters: [StripPrefix=1]}
+          server.servlet.context-path: /
+          home.title: Shop
+          sessions.database: 0
+          sign-in.hash: SHA-256
+          stock.url: http://127.0.0.1:PORT/stock
+          export.url: http://127.0.0.1:PORT/stock/export
+          """,
           Kind.QUARKUS,
           """
-      quarkus.rest-client.stock.url: http://127.0.0.1:PORT
-      database.user: shop
-      """);
+          quarkus.rest-client.stock.url: http://127.0.0.1:PORT
+          database.user: shop
+          """);
 
   private static final List<String> PAGES = List.of("/home", "/stock", "/session");
   private static final List<String> RARE_SIGN_IN =
@@ -130,22 +130,18 @@ class HiddenFailuresIT {
         }
       }
       List<Future<?>> starts = new ArrayList<>();
-      pairs.forEach(
-          (scenario, pair) ->
-              starts.add(
-                  threads.submit(
-                      () ->
-                          pair.deploy(
-                              withPort(Objects.requireNonNull(GOOD.get(scenario.kind)), pair)))));
+      pairs.forEach((scenario, pair) ->
+          starts.add(
+              threads.submit(() ->
+                  pair.deploy(withPort(Objects.requireNonNull(GOOD.get(scenario.kind)), pair)))));
       assertAll(starts.stream().map(start -> start::get));
 
       List<Future<?>> runs = new ArrayList<>();
-      pairs.forEach(
-          (scenario, pair) -> {
-            pair.stock.restart(); // The callers are up before their provider.
-            pair.startTraffic();
-            runs.add(threads.schedule(() -> run(scenario, pair), PAST_SECONDS, TimeUnit.SECONDS));
-          });
+      pairs.forEach((scenario, pair) -> {
+        pair.stock.restart(); // The callers are up before their provider.
+        pair.startTraffic();
+        runs.add(threads.schedule(() -> run(scenario, pair), PAST_SECONDS, TimeUnit.SECONDS));
+      });
       assertAll(runs.stream().map(run -> run::get));
     }
   }

@@ -63,12 +63,11 @@ class KafkaConsumersIT {
       String readiness = servers.nodes.get(0) + "/q/health/ready";
       Servers.until("Muster is ready", () -> Servers.get(readiness).status() == 200);
       KINDS.parallelStream()
-          .forEach(
-              kind -> {
-                try (var consumers = new Consumers(servers, broker, kind, kind.module())) {
-                  consumers.train();
-                }
-              });
+          .forEach(kind -> {
+            try (var consumers = new Consumers(servers, broker, kind, kind.module())) {
+              consumers.train();
+            }
+          });
       List<Future<?>> runs = new ArrayList<>();
       for (Scenario scenario : scenarios) {
         for (Kind kind : KINDS) {

@@ -150,12 +150,11 @@ final class Ledgers implements AutoCloseable {
         .dontCatchUncaughtExceptions()
         .pollInterval(Duration.ofSeconds(Shop.QUIET_SECONDS))
         .atMost(Duration.ofMinutes(5))
-        .until(
-            () -> {
-              Balancer.Counts counts = balancer.counts();
-              balancer.reset();
-              return counts.failures() == 0 && balancer.allReady();
-            });
+        .until(() -> {
+          Balancer.Counts counts = balancer.counts();
+          balancer.reset();
+          return counts.failures() == 0 && balancer.allReady();
+        });
     pods.forEach(Pod::resetExitCodes);
   }
 
@@ -216,11 +215,10 @@ final class Ledgers implements AutoCloseable {
         .dontCatchUncaughtExceptions()
         .pollInterval(Duration.ofSeconds(2))
         .atMost(Duration.ofMinutes(8))
-        .until(
-            () -> {
-              logStatus();
-              return condition.call();
-            });
+        .until(() -> {
+          logStatus();
+          return condition.call();
+        });
   }
 
   /** Repeats an assertion for some time, and fails as soon as it does. */

@@ -175,11 +175,10 @@ class RestartsIT {
     ledgers.write(larger);
     ledgers.until("the first successor serves", () -> ledgers.serving(larger) == 1);
     ledgers.log("the database pauses");
-    ledgers.database.pauseDuring(
-        () ->
-            ledgers.holds(
-                NEXT_RESTART.plusSeconds(30),
-                () -> assertTrue(ledgers.exits().size() <= 2, "the pause may cost one exit")));
+    ledgers.database.pauseDuring(() ->
+        ledgers.holds(
+            NEXT_RESTART.plusSeconds(30),
+            () -> assertTrue(ledgers.exits().size() <= 2, "the pause may cost one exit")));
     ledgers.log("the database is back");
     ledgers.awaitAllServe(larger);
     // A successor's start may have failed during the pause.

@@ -38,10 +38,9 @@ class HelloTest {
   void registersItself() {
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                get(muster + "/api/v1/namespaces/default/services/hello/instances")
-                    .then()
-                    .body("instances.port", contains(RestAssured.port)));
+        .untilAsserted(() ->
+            get(muster + "/api/v1/namespaces/default/services/hello/instances")
+                .then()
+                .body("instances.port", contains(RestAssured.port)));
   }
 }

@@ -185,9 +185,8 @@ public class EffectiveResource {
     return (asApplication
             ? applicationRules.apply(call, query, options).flatMap(resolve::apply)
             : resolve.apply(query))
-        .map(
-            result ->
-                HttpResult.from(result, (head, value) -> respond(head, format, value, isMinimal)));
+        .map(result ->
+            HttpResult.from(result, (head, value) -> respond(head, format, value, isMinimal)));
   }
 
   private static HttpResult respond(
@@ -224,9 +223,8 @@ public class EffectiveResource {
     String prefix = params.variablePrefix();
     return configs
         .preview(call(), params.query(), body.edits(), body.appNamedLayers(), diff, read.options())
-        .flatMap(
-            result ->
-                Workers.run(result.large(), () -> previewResponse(result, params.as(), prefix)));
+        .flatMap(result ->
+            Workers.run(result.large(), () -> previewResponse(result, params.as(), prefix)));
   }
 
   private static HttpResult previewResponse(

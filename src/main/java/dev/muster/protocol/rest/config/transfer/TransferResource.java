@@ -150,17 +150,14 @@ public class TransferResource {
       @BeanParam ReadParams read) {
     return transfers
         .export(call(), namespace, requireNonNullElse(prefix, ""), read.options())
-        .flatMap(
-            result ->
-                Workers.run(
-                    true,
-                    () ->
-                        HttpResult.from(
-                            result, (head, zip) -> head.withBody(ZIP, Buffer.buffer(zip)))))
-        .map(
-            zip ->
-                zip.withHeader(
-                    "Content-Disposition", "attachment; filename=\"" + namespace + ".zip\""));
+        .flatMap(result ->
+            Workers.run(
+                true,
+                () ->
+                    HttpResult.from(result, (head, zip) -> head.withBody(ZIP, Buffer.buffer(zip)))))
+        .map(zip ->
+            zip.withHeader(
+                "Content-Disposition", "attachment; filename=\"" + namespace + ".zip\""));
   }
 
   @POST

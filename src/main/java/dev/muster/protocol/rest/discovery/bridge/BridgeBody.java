@@ -107,13 +107,12 @@ public record BridgeBody(
 
   private static List<String> requireNoNulls(String field, List<@Nullable String> values) {
     return values.stream()
-        .map(
-            value -> {
-              if (value == null) {
-                throw MusterException.invalidField(field, "must not contain null");
-              }
-              return value;
-            })
+        .map(value -> {
+          if (value == null) {
+            throw MusterException.invalidField(field, "must not contain null");
+          }
+          return value;
+        })
         .toList();
   }
 
@@ -121,10 +120,9 @@ public record BridgeBody(
     return Stream.of(values)
         .filter(value -> name.apply(value).equals(text))
         .findFirst()
-        .orElseThrow(
-            () ->
-                MusterException.invalidField(
-                    field, "must be one of " + Stream.of(values).map(name).toList()));
+        .orElseThrow(() ->
+            MusterException.invalidField(
+                field, "must be one of " + Stream.of(values).map(name).toList()));
   }
 
   @Override

@@ -42,7 +42,8 @@ class EffectivePreviewsTest extends EffectiveConfigTestBase {
                   {"item": "new/shared.yaml", "content": "shared: yes", "contentType": "text/yaml"},
                   {"item": "x/application.yaml", "delete": true},
                   {"item": "application-prod.properties", "content": "port=8080"}
-                ]}"""
+                ]}\
+                """
                     .formatted(
                         new String(Json.encode(yaml), java.nio.charset.StandardCharsets.UTF_8)))
             .statusCode(200)
@@ -64,9 +65,9 @@ class EffectivePreviewsTest extends EffectiveConfigTestBase {
             "cart",
             "?as=flat",
             """
-        {"changes": [{"item": "cart.properties", "content": "city=K\\u00f6ln",
-                      "contentType": "text/plain; charset=ISO-8859-1"}]}
-        """)
+            {"changes": [{"item": "cart.properties", "content": "city=K\\u00f6ln",
+                          "contentType": "text/plain; charset=ISO-8859-1"}]}
+            """)
         .body("city", equalTo("Köln"));
   }
 

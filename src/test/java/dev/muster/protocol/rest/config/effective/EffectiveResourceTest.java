@@ -259,7 +259,8 @@ class EffectiveResourceTest extends EffectiveConfigTestBase {
         "{debug: false, a: True, b: [1, .5, +01.e3, -.5], pin: 007, c: '1', d: {e: '${debug}'}}");
     assertEquals(
         """
-        {"a":true,"b":[1,0.5,1.0e3,-0.5],"c":"1","d":{"e":false},"debug":false,"pin":"007"}""",
+        {"a":true,"b":[1,0.5,1.0e3,-0.5],"c":"1","d":{"e":false},"debug":false,"pin":"007"}\
+        """,
         get("x", "?as=typed")
             .contentType("application/json")
             .extract()
@@ -272,13 +273,15 @@ class EffectiveResourceTest extends EffectiveConfigTestBase {
     put(
         "application.json",
         """
-        {"shop.example": 1, "shop": 2, "hosts": {"a.b": {"port": 1, "ids": [{"c.d": 1}]}}}""");
+        {"shop.example": 1, "shop": 2, "hosts": {"a.b": {"port": 1, "ids": [{"c.d": 1}]}}}\
+        """);
     put("x.yaml", "{server.port: 1, 'y.z': 1, '%default': {'p.q': 1}, '%prod': {'r.s': 1}}");
     put("x-prod.properties", "hosts.a.b.port=2\nhosts.a.b.name=n\nhosts.e.f=g");
     assertEquals(
         """
         {"hosts":{"a.b":{"ids":[{"c.d":1}],"name":"n","port":2},"e":{"f":"g"}},\
-        "r.s":1,"server":{"port":1},"shop":2,"shop.example":1,"y.z":1}""",
+        "r.s":1,"server":{"port":1},"shop":2,"shop.example":1,"y.z":1}\
+        """,
         get("x", "?as=typed&profile=prod").extract().asString().replaceAll("\\s", ""));
   }
 
@@ -289,7 +292,8 @@ class EffectiveResourceTest extends EffectiveConfigTestBase {
     put("x-prod.properties", "open=false\ncopy=${open}");
     assertEquals(
         """
-        {"copy":false,"d":2.5,"n":2,"off":"0","open":false,"pin":"007","r":3,"s":"true","z":"4"}""",
+        {"copy":false,"d":2.5,"n":2,"off":"0","open":false,"pin":"007","r":3,"s":"true","z":"4"}\
+        """,
         get("x", "?as=typed&profile=prod").extract().asString().replaceAll("\\s", ""));
   }
 

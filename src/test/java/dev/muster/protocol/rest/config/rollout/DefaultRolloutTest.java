@@ -176,12 +176,11 @@ class DefaultRolloutTest {
   private void startProcess(String application, String path) {
     given().header("Muster-Client", application + "@1").get(url + path).then().statusCode(200);
     Await.that("the process is recorded")
-        .untilAsserted(
-            () ->
-                given()
-                    .get(url + "/applications/" + application)
-                    .then()
-                    .body("counts.total", equalTo(1)));
+        .untilAsserted(() ->
+            given()
+                .get(url + "/applications/" + application)
+                .then()
+                .body("counts.total", equalTo(1)));
   }
 
   @Test

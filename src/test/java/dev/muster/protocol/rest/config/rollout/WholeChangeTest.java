@@ -94,16 +94,15 @@ class WholeChangeTest {
   void anAbortWakesTheCanaries() {
     var polls =
         Stream.of(effective(), url + "/configs/cart-prod.yml")
-            .map(
-                path ->
-                    Http.getAsync(
-                        path,
-                        "Prefer",
-                        "wait=30",
-                        "Muster-Client",
-                        CANARY,
-                        "If-None-Match",
-                        read(path, CANARY).headers().firstValue("ETag").orElseThrow()))
+            .map(path ->
+                Http.getAsync(
+                    path,
+                    "Prefer",
+                    "wait=30",
+                    "Muster-Client",
+                    CANARY,
+                    "If-None-Match",
+                    read(path, CANARY).headers().firstValue("ETag").orElseThrow()))
             .toList();
     given().delete(url + "/rollouts/application.yml").then().statusCode(200);
     assertEquals(Map.of("pool", "1", "old", "1"), values(polls.get(0).join()));
@@ -172,25 +171,18 @@ class WholeChangeTest {
             "/api/v1/change-requests?limit=1000",
             "requests.find { '%s'.endsWith('/' + it.namespace) }.request.outcome".formatted(url));
     Map<String, String> tags = new HashMap<>();
-    outcomes.forEach(
-        (list, outcome) ->
-            tags.put(
-                list,
-                given()
-                    .get(list)
-                    .then()
-                    .body(outcome, equalTo("untried"))
-                    .extract()
-                    .header("ETag")));
+    outcomes.forEach((list, outcome) ->
+        tags.put(
+            list,
+            given().get(list).then().body(outcome, equalTo("untried")).extract().header("ETag")));
     post(rollback).statusCode(200);
-    outcomes.forEach(
-        (list, outcome) ->
-            given()
-                .header("If-None-Match", tags.get(list))
-                .get(list)
-                .then()
-                .statusCode(200)
-                .body(outcome, equalTo("rolled-back")));
+    outcomes.forEach((list, outcome) ->
+        given()
+            .header("If-None-Match", tags.get(list))
+            .get(list)
+            .then()
+            .statusCode(200)
+            .body(outcome, equalTo("rolled-back")));
     assertEquals(Map.of("pool", "1", "old", "1"), values(read(effective(), "other")));
     post(rollback).statusCode(200).body("steps.size()", equalTo(0));
     post("/rollback?revision=1").statusCode(404).body("code", equalTo("unknown-release"));

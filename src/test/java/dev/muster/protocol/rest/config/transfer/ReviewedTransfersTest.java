@@ -100,7 +100,8 @@ class ReviewedTransfersTest {
     configure(
         """
         {"approvals": 1, "freezes": [
-          {"from": "2020-01-01T00:00:00Z", "until": "2999-01-01T00:00:00Z", "reason": "sale"}]}""");
+          {"from": "2020-01-01T00:00:00Z", "until": "2999-01-01T00:00:00Z", "reason": "sale"}]}\
+        """);
     post("/import?dryRun=true", archive)
         .statusCode(200)
         .body("opensRequest", equalTo(false))
@@ -217,12 +218,14 @@ class ReviewedTransfersTest {
   @Test
   void previewsAChangeRequest() {
     Http.put(namespace, "a.yaml", "a: 1\n");
-    
+
     Function<String, ValidatableResponse> preview =
         content ->
             given()
                 .contentType(ContentType.JSON)
-                .body("{\"changes\": [{\"item\": \"a.yaml\", \"content\": \"%s\", \"owner\": \"ann\"}]}".formatted(content))
+                .body(
+                    "{\"changes\": [{\"item\": \"a.yaml\", \"content\": \"%s\", \"owner\": \"ann\"}]}"
+                        .formatted(content))
                 .post(url + "/change-requests?dryRun=true&diff=true")
                 .then();
     preview

@@ -49,14 +49,13 @@ class TransferRacesTest {
     importArchive(namespace, archive).then().statusCode(200);
     AtomicBoolean stopped = new AtomicBoolean();
     CompletableFuture<Long> writer =
-        CompletableFuture.supplyAsync(
-            () -> {
-              long last = 0;
-              for (int i = 0; !stopped.get(); i++) {
-                last = Http.put(namespace, "contested", "written " + i);
-              }
-              return last;
-            });
+        CompletableFuture.supplyAsync(() -> {
+          long last = 0;
+          for (int i = 0; !stopped.get(); i++) {
+            last = Http.put(namespace, "contested", "written " + i);
+          }
+          return last;
+        });
     Response rejected;
     try {
       rejected =
@@ -132,18 +131,17 @@ class TransferRacesTest {
    * Restarts stalled imports that were rejected because a probing export briefly held their slot.
    */
   private static void restartRejectedImports(String namespace, List<Socket> stalled) {
-    stalled.replaceAll(
-        socket -> {
-          try {
-            if (socket.getInputStream().available() == 0) {
-              return socket;
-            }
-            socket.close();
-            return startStalledImport(namespace);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    stalled.replaceAll(socket -> {
+      try {
+        if (socket.getInputStream().available() == 0) {
+          return socket;
+        }
+        socket.close();
+        return startStalledImport(namespace);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
   }
 
   private static Response export(String namespace) {

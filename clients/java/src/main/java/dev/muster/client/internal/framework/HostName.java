@@ -24,11 +24,10 @@ public final class HostName {
     return variable("HOSTNAME")
         .or(() -> variable("COMPUTERNAME"))
         .or(HostName::ofLinux)
-        .orElseGet(
-            () ->
-                CompletableFuture.supplyAsync(HostName::lookUp)
-                    .completeOnTimeout(UNKNOWN, LOOKUP_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                    .join());
+        .orElseGet(() ->
+            CompletableFuture.supplyAsync(HostName::lookUp)
+                .completeOnTimeout(UNKNOWN, LOOKUP_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                .join());
   }
 
   private static Optional<String> variable(String name) {

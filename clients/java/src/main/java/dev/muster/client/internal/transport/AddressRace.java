@@ -50,17 +50,16 @@ final class AddressRace {
   }
 
   void tryNextAddress() {
-    executor.execute(
-        () -> {
-          try {
-            Route route = winner.isDone() ? null : claim(resolver.get());
-            if (route != null) {
-              send(route);
-            }
-          } catch (Throwable e) {
-            response.completeExceptionally(e);
-          }
-        });
+    executor.execute(() -> {
+      try {
+        Route route = winner.isDone() ? null : claim(resolver.get());
+        if (route != null) {
+          send(route);
+        }
+      } catch (Throwable e) {
+        response.completeExceptionally(e);
+      }
+    });
   }
 
   /** Adds another address at this interval, until one has connected. */

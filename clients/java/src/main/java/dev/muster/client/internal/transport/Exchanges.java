@@ -30,23 +30,21 @@ final class Exchanges {
                 HttpTransport.RESPONSE_BYTES_MAX,
                 head.headers().allValues("Content-Encoding").contains("gzip"),
                 body ->
-                    started.thenAccept(
-                        exchange -> {
-                          T response = convert.apply(head, body);
-                          // After a 204, only the JDK's future shows that the connection is free.
-                          if (head.statusCode() != 204) {
-                            exchange.complete(null);
-                          }
-                          var unused = exchange.thenRun(() -> result.complete(response));
-                        }));
+                    started.thenAccept(exchange -> {
+                      T response = convert.apply(head, body);
+                      // After a 204, only the JDK's future shows that the connection is free.
+                      if (head.statusCode() != 204) {
+                        exchange.complete(null);
+                      }
+                      var unused = exchange.thenRun(() -> result.complete(response));
+                    }));
     CompletableFuture<?> exchange = client.sendAsync(request, handler);
     var unused =
-        exchange.whenComplete(
-            (ignored, failure) -> {
-              if (failure != null) {
-                result.completeExceptionally(failure);
-              }
-            });
+        exchange.whenComplete((ignored, failure) -> {
+          if (failure != null) {
+            result.completeExceptionally(failure);
+          }
+        });
     var unusedAfter = result.whenComplete((ignored, failure) -> exchange.cancel(true));
     started.complete(exchange);
     return result;

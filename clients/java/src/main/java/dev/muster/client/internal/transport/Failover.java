@@ -106,17 +106,16 @@ public abstract class Failover<R> {
   }
 
   private void step(Runnable action) {
-    steps.execute(
-        () -> {
-          try {
-            action.run();
-            if (awaited == null && !result.isDone()) {
-              tryNextServer();
-            }
-          } catch (Throwable e) { // The caller would otherwise wait forever.
-            result.completeExceptionally(e);
-          }
-        });
+    steps.execute(() -> {
+      try {
+        action.run();
+        if (awaited == null && !result.isDone()) {
+          tryNextServer();
+        }
+      } catch (Throwable e) { // The caller would otherwise wait forever.
+        result.completeExceptionally(e);
+      }
+    });
   }
 
   /** Asks for the order each time, because other calls may have moved to another server. */
@@ -201,14 +200,13 @@ public abstract class Failover<R> {
       CompletableFuture<R> request =
           send(server, call, () -> maySend(exchange, hasAlternative), exchange.overdue);
       var unusedAfter =
-          exchange.response.whenComplete(
-              (response, failure) -> {
-                connections.onEnd(exchange);
-                request.cancel(true);
-                if (failure != null) {
-                  step(() -> onConnectFailure(exchange, failure));
-                }
-              });
+          exchange.response.whenComplete((response, failure) -> {
+            connections.onEnd(exchange);
+            request.cancel(true);
+            if (failure != null) {
+              step(() -> onConnectFailure(exchange, failure));
+            }
+          });
       var unused =
           request.whenComplete((response, failure) -> complete(exchange, response, failure));
     }
@@ -310,16 +308,14 @@ public abstract class Failover<R> {
     awaited = outcome;
     inFlight++;
     var unusedAfter =
-        result.whenComplete(
-            (ignored, failure) -> {
-              if (result.isCancelled() || !exchange.call.mayOutliveCaller()) {
-                exchange.abort();
-              }
-            });
+        result.whenComplete((ignored, failure) -> {
+          if (result.isCancelled() || !exchange.call.mayOutliveCaller()) {
+            exchange.abort();
+          }
+        });
     var unused =
-        outcome.whenComplete(
-            (response, failure) ->
-                step(() -> onOutcome(exchange.server, outcome, response, failure)));
+        outcome.whenComplete((response, failure) ->
+            step(() -> onOutcome(exchange.server, outcome, response, failure)));
   }
 
   private void onOverdue(Exchange<R> exchange, long millis) {

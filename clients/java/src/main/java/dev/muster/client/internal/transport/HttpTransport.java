@@ -109,17 +109,16 @@ public final class HttpTransport {
       race.tryNextAddress();
       return cancelling(
           race.response,
-          race.response.whenComplete(
-              (response, failure) -> {
-                if (response != null) {
-                  interceptor.onResponse(call, response);
-                }
-                if (response == null
-                    ? isBroken(failure)
-                    : isStopping(response) || !isFromWorkingNode(response)) {
-                  leave.run();
-                }
-              }));
+          race.response.whenComplete((response, failure) -> {
+            if (response != null) {
+              interceptor.onResponse(call, response);
+            }
+            if (response == null
+                ? isBroken(failure)
+                : isStopping(response) || !isFromWorkingNode(response)) {
+              leave.run();
+            }
+          }));
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -130,12 +129,11 @@ public final class HttpTransport {
         HttpRequest.newBuilder(URI.create(server + "/api/v1/" + call.path()));
     request.setHeader("User-Agent", USER_AGENT);
     call.headers()
-        .forEach(
-            (name, value) -> {
-              if (!(name.equals(Call.CLUSTER) && value.isEmpty())) {
-                request.setHeader(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!(name.equals(Call.CLUSTER) && value.isEmpty())) {
+            request.setHeader(name, value);
+          }
+        });
     if (call.isMinimal()) {
       request.header("Prefer", "return=minimal");
     }

@@ -36,11 +36,10 @@ final class RetryGate {
   synchronized void open() {
     backoff.reset();
     opensMillis = timer.nowMillis();
-    waiting.replaceAll(
-        (retry, scheduled) -> {
-          scheduled.cancel();
-          return timer.after(0, retry);
-        });
+    waiting.replaceAll((retry, scheduled) -> {
+      scheduled.cancel();
+      return timer.after(0, retry);
+    });
   }
 
   private synchronized boolean remove(Retry retry) {

@@ -122,14 +122,12 @@ class DiskCacheTest {
     int last = 40;
     List<Thread> threads =
         caches.stream()
-            .map(
-                each ->
-                    new Thread(
-                        () -> {
-                          for (int i = 1; i <= last; i++) {
-                            each.write(ITEM, snapshot(i, "revision " + i));
-                          }
-                        }))
+            .map(each ->
+                new Thread(() -> {
+                  for (int i = 1; i <= last; i++) {
+                    each.write(ITEM, snapshot(i, "revision " + i));
+                  }
+                }))
             .toList();
     threads.forEach(Thread::start);
     for (Thread thread : threads) {

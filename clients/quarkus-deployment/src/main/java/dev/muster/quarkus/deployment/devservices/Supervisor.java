@@ -26,11 +26,10 @@ final class Supervisor {
     List<Process> started = new CopyOnWriteArrayList<>();
     Runtime.getRuntime()
         .addShutdownHook(
-            new Thread(
-                () -> {
-                  started.forEach(Supervisor::kill);
-                  delete(directory);
-                }));
+            new Thread(() -> {
+              started.forEach(Supervisor::kill);
+              delete(directory);
+            }));
     Process server =
         new ProcessBuilder(List.of(arguments).subList(1, arguments.length))
             .directory(directory.toFile())

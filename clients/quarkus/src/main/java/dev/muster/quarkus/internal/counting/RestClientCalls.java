@@ -51,14 +51,13 @@ public final class RestClientCalls implements RestClientListener {
       var unused =
           request
               .getResult()
-              .whenComplete(
-                  (response, failure) -> {
-                    if (failure == null) {
-                      call.finish(response.getStatus());
-                    } else {
-                      call.fail();
-                    }
-                  });
+              .whenComplete((response, failure) -> {
+                if (failure == null) {
+                  call.finish(response.getStatus());
+                } else {
+                  call.fail();
+                }
+              });
     }
   }
 }

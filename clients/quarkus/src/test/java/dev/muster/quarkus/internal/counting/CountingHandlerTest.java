@@ -61,16 +61,15 @@ class CountingHandlerTest {
     List<String> hooks = new CopyOnWriteArrayList<>();
     router
         .route()
-        .handler(
-            context -> {
-              context.response().headersEndHandler(unused -> hooks.add("response's headers"));
-              context.response().endHandler(unused -> hooks.add("response's end"));
-              if (context.request().path().equals("/both")) {
-                context.addHeadersEndHandler(unused -> hooks.add("router's headers"));
-                context.addEndHandler(unused -> hooks.add("router's end"));
-              }
-              context.end();
-            });
+        .handler(context -> {
+          context.response().headersEndHandler(unused -> hooks.add("response's headers"));
+          context.response().endHandler(unused -> hooks.add("response's end"));
+          if (context.request().path().equals("/both")) {
+            context.addHeadersEndHandler(unused -> hooks.add("router's headers"));
+            context.addEndHandler(unused -> hooks.add("router's end"));
+          }
+          context.end();
+        });
     for (int round = 0; round < 2; round++) {
       await(request("/one").send());
       await(request("/both").send());
@@ -89,11 +88,10 @@ class CountingHandlerTest {
     Promise<Void> left = Promise.promise();
     router
         .route("/hang")
-        .handler(
-            context -> {
-              context.addEndHandler(unused -> left.complete());
-              arrived.complete();
-            });
+        .handler(context -> {
+          context.addEndHandler(unused -> left.complete());
+          arrived.complete();
+        });
     await(request("/missing").send());
     HttpClientRequest hanging = request("/hang");
     hanging.end();
@@ -108,12 +106,8 @@ class CountingHandlerTest {
   void countsAGrpcCallOnlyIfTheRouterRefusesIt() throws Exception {
     router
         .route("/:status")
-        .blockingHandler(
-            context ->
-                context
-                    .response()
-                    .setStatusCode(Integer.parseInt(context.pathParam("status")))
-                    .end());
+        .blockingHandler(context ->
+            context.response().setStatusCode(Integer.parseInt(context.pathParam("status"))).end());
     await(request("/200").putHeader("Content-Type", "application/grpc").send());
     await(request("/401").putHeader("Content-Type", "application/grpc").send());
     assertCounts(1, 0, 1);

@@ -38,16 +38,15 @@ record BeanProperty(String name, @Nullable Method getter, List<Method> setters) 
                     TreeMap::new,
                     Collectors.toList()));
     List<BeanProperty> properties = new ArrayList<>();
-    accessors.forEach(
-        (name, methods) ->
-            properties.add(
-                new BeanProperty(
-                    name,
-                    methods.stream()
-                        .filter(method -> method.getParameterCount() == 0)
-                        .findFirst()
-                        .orElse(null),
-                    methods.stream().filter(method -> method.getParameterCount() == 1).toList())));
+    accessors.forEach((name, methods) ->
+        properties.add(
+            new BeanProperty(
+                name,
+                methods.stream()
+                    .filter(method -> method.getParameterCount() == 0)
+                    .findFirst()
+                    .orElse(null),
+                methods.stream().filter(method -> method.getParameterCount() == 1).toList())));
     return properties;
   }
 
@@ -76,9 +75,8 @@ record BeanProperty(String name, @Nullable Method getter, List<Method> setters) 
   static boolean isBacking(Field field) {
     return of(field.getDeclaringClass()).stream()
         .filter(property -> property.name.equalsIgnoreCase(field.getName()))
-        .anyMatch(
-            property ->
-                !property.setters.isEmpty() || !BeanUtils.isSimpleValueType(field.getType()));
+        .anyMatch(property ->
+            !property.setters.isEmpty() || !BeanUtils.isSimpleValueType(field.getType()));
   }
 
   /** Returns null if the property has no getter. */

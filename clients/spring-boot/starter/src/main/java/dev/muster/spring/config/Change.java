@@ -18,10 +18,9 @@ record Change(Values before, Values after, Set<ConfigurationPropertyName> names)
         before,
         after,
         Stream.concat(before.names().stream(), after.names().stream())
-            .filter(
-                name ->
-                    !before.comparable(name).equals(after.comparable(name))
-                        || !before.spellings(name).equals(after.spellings(name)))
+            .filter(name ->
+                !before.comparable(name).equals(after.comparable(name))
+                    || !before.spellings(name).equals(after.spellings(name)))
             .collect(Collectors.toSet()));
   }
 

@@ -144,11 +144,10 @@ record ConfiguredBean(
     return Stream.of(AutoCloseable.class, DisposableBean.class, Lifecycle.class)
             .anyMatch(closeable -> closeable.isAssignableFrom(type))
         || Stream.of(destroyMethods == null ? new String[0] : destroyMethods)
-            .flatMap(
-                method ->
-                    method.equals(AbstractBeanDefinition.INFER_METHOD)
-                        ? Stream.of("close", "shutdown")
-                        : Stream.of(method))
+            .flatMap(method ->
+                method.equals(AbstractBeanDefinition.INFER_METHOD)
+                    ? Stream.of("close", "shutdown")
+                    : Stream.of(method))
             .anyMatch(method -> ReflectionUtils.findMethod(type, method) != null)
         || methods().anyMatch(method -> method.isAnnotationPresent(PreDestroy.class));
   }
@@ -162,10 +161,9 @@ record ConfiguredBean(
         creationCode().flatMap(code -> Stream.of(code.getParameterTypes()));
     return held.stream().anyMatch(Environment.class::isAssignableFrom)
         || Stream.concat(held.stream(), parameters)
-            .anyMatch(
-                lookup ->
-                    BeanFactory.class.isAssignableFrom(lookup)
-                        || ObjectFactory.class.isAssignableFrom(lookup));
+            .anyMatch(lookup ->
+                BeanFactory.class.isAssignableFrom(lookup)
+                    || ObjectFactory.class.isAssignableFrom(lookup));
   }
 
   /** Returns the constructors and methods that Spring may call to create the bean. */
@@ -174,13 +172,11 @@ record ConfiguredBean(
     List<String> named = List.of(initMethods == null ? new String[0] : initMethods);
     Stream<Method> callbacks =
         methods()
-            .filter(
-                method ->
-                    named.contains(method.getName())
-                        || method.getName().equals("afterPropertiesSet")
-                        || Stream.of(
-                                PostConstruct.class, Resource.class, Autowired.class, Value.class)
-                            .anyMatch(method::isAnnotationPresent));
+            .filter(method ->
+                named.contains(method.getName())
+                    || method.getName().equals("afterPropertiesSet")
+                    || Stream.of(PostConstruct.class, Resource.class, Autowired.class, Value.class)
+                        .anyMatch(method::isAnnotationPresent));
     return Stream.concat(
         Stream.concat(Stream.ofNullable(definition.getResolvedFactoryMethod()), callbacks),
         Stream.of(type.getDeclaredConstructors()));

@@ -53,11 +53,10 @@ final class Documents {
   private static Map<String, Object> values(Source document) {
     Map<String, Object> values = new LinkedHashMap<>(document.values());
     values.keySet().removeIf(Documents::isCondition);
-    values.replaceAll(
-        (key, value) ->
-            value instanceof Long number && number == number.intValue()
-                ? (Object) number.intValue()
-                : value);
+    values.replaceAll((key, value) ->
+        value instanceof Long number && number == number.intValue()
+            ? (Object) number.intValue()
+            : value);
     return values;
   }
 

@@ -122,9 +122,8 @@ final class FieldAccesses {
         },
         field ->
             Stream.of(type, field.getDeclaringClass())
-                .map(
-                    owner ->
-                        new Access(Opcodes.GETFIELD, Type.getInternalName(owner), field.getName()))
+                .map(owner ->
+                    new Access(Opcodes.GETFIELD, Type.getInternalName(owner), field.getName()))
                 .anyMatch(accesses::contains));
     enclosing.remove(type);
   }
@@ -149,13 +148,12 @@ final class FieldAccesses {
             .flatMap(property -> property.setters().stream());
     return reachableFrom(Stream.concat(bean.creationCode(), setters)).stream()
         .filter(access -> access.opcode == Opcodes.PUTSTATIC && isOwn(access.owner))
-        .flatMap(
-            access ->
-                Stream.ofNullable(
-                    ReflectionUtils.findField(
-                        ClassUtils.resolveClassName(
-                            access.owner.replace('/', '.'), context.getClassLoader()),
-                        access.member)))
+        .flatMap(access ->
+            Stream.ofNullable(
+                ReflectionUtils.findField(
+                    ClassUtils.resolveClassName(
+                        access.owner.replace('/', '.'), context.getClassLoader()),
+                    access.member)))
         .toList();
   }
 

@@ -170,9 +170,8 @@ final class GatewayRoutes implements ApplicationListener<RefreshRoutesResultEven
 
   private Set<String> weightedRoutes() {
     return definitions(context.getBean(GatewayProperties.class))
-        .filter(
-            route ->
-                route.getPredicates().stream().anyMatch(each -> "Weight".equals(each.getName())))
+        .filter(route ->
+            route.getPredicates().stream().anyMatch(each -> "Weight".equals(each.getName())))
         .toStream()
         .map(RouteDefinition::getId)
         .collect(Collectors.toCollection(HashSet::new));

@@ -276,12 +276,11 @@ final class KeyReaders implements InstantiationAwareBeanPostProcessor {
   Stream<ConfigurationPropertyName> changedFor(Reads reader, Change change) {
     return change.names().stream()
         .filter(reader::include)
-        .filter(
-            name ->
-                !change.isOnlyRespelt(name)
-                    || mayBeInMap(reader, name)
-                    || lookups.isReadLiterally(change.before().key(name))
-                    || lookups.isReadLiterally(change.after().key(name)));
+        .filter(name ->
+            !change.isOnlyRespelt(name)
+                || mayBeInMap(reader, name)
+                || lookups.isReadLiterally(change.before().key(name))
+                || lookups.isReadLiterally(change.after().key(name)));
   }
 
   private boolean mayBeInMap(Reads reader, ConfigurationPropertyName name) {

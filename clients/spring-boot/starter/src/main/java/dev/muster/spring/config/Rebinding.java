@@ -139,15 +139,13 @@ final class Rebinding {
   private void keepRandomEntries(
       ConfigurationPropertyName name, @Nullable Object old, @Nullable Object value) {
     if (old instanceof Map<?, ?> oldEntries && value instanceof Map<?, ?> entries) {
-      oldEntries.forEach(
-          (key, oldEntry) -> {
-            ConfigurationPropertyName entry =
-                name.append(ConfigurationPropertyName.adapt(String.valueOf(key), '.'));
-            if (!change.touches(entry)
-                && change.setWithin(entry).anyMatch(change.after()::isRandom)) {
-              ((Map<Object, Object>) entries).replace(key, oldEntry);
-            }
-          });
+      oldEntries.forEach((key, oldEntry) -> {
+        ConfigurationPropertyName entry =
+            name.append(ConfigurationPropertyName.adapt(String.valueOf(key), '.'));
+        if (!change.touches(entry) && change.setWithin(entry).anyMatch(change.after()::isRandom)) {
+          ((Map<Object, Object>) entries).replace(key, oldEntry);
+        }
+      });
     }
   }
 

@@ -92,11 +92,10 @@ final class Refresher {
    * @throws ConfigRejectedException if one of them would fail
    */
   void validateUncreatedBeans() {
-    withApplicationClassLoader(
-        () -> {
-          validateUncreatedBeans(reloader.current());
-          isValidated = true;
-        });
+    withApplicationClassLoader(() -> {
+      validateUncreatedBeans(reloader.current());
+      isValidated = true;
+    });
   }
 
   private void validateUncreatedBeans(ConfigurableEnvironment environment) {
@@ -118,17 +117,16 @@ final class Refresher {
    * @throws ConfigRejectedException if it is invalid; the application then has the previous values
    */
   void refresh(ConfigData documents, List<EffectiveConfig.Source> sources) {
-    withApplicationClassLoader(
-        () -> {
-          ConfigurableEnvironment previous = reloader.current();
-          ConfigurableEnvironment next = load(documents);
-          try {
-            validateAndApply(previous, next);
-          } catch (ConfigRejectedException e) {
-            Rejections.logCause(e, new SecretWords(sources, new Values(next)));
-            throw e;
-          }
-        });
+    withApplicationClassLoader(() -> {
+      ConfigurableEnvironment previous = reloader.current();
+      ConfigurableEnvironment next = load(documents);
+      try {
+        validateAndApply(previous, next);
+      } catch (ConfigRejectedException e) {
+        Rejections.logCause(e, new SecretWords(sources, new Values(next)));
+        throw e;
+      }
+    });
   }
 
   private void withApplicationClassLoader(Runnable action) {
@@ -217,10 +215,9 @@ final class Refresher {
       }
     }
     return all.stream()
-        .filter(
-            bean ->
-                direct.contains(bean.name())
-                    || (bean.isRefreshScoped() && dependents.contains(bean.name())))
+        .filter(bean ->
+            direct.contains(bean.name())
+                || (bean.isRefreshScoped() && dependents.contains(bean.name())))
         .toList();
   }
 
@@ -248,13 +245,12 @@ final class Refresher {
       Map<String, ConfigRejectedException> known = trial(previous, beans).failures();
       trial
           .failures()
-          .forEach(
-              (check, failure) -> {
-                ConfigRejectedException before = known.get(check);
-                if (before == null || !Objects.equals(failure.getMessage(), before.getMessage())) {
-                  throw failure;
-                }
-              });
+          .forEach((check, failure) -> {
+            ConfigRejectedException before = known.get(check);
+            if (before == null || !Objects.equals(failure.getMessage(), before.getMessage())) {
+              throw failure;
+            }
+          });
     }
     return trial;
   }

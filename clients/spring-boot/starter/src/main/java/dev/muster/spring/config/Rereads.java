@@ -44,13 +44,12 @@ final class Rereads {
     ConfigurationPropertyName name = ConfigurationPropertyName.adapt(key, '.');
     if (names.contains(name)) {
       StackWalker.getInstance()
-          .forEach(
-              frame -> {
-                Reread read = new Reread(frame.getClassName(), name);
-                if (awaited.contains(read) && seen.add(read)) {
-                  listener.run();
-                }
-              });
+          .forEach(frame -> {
+            Reread read = new Reread(frame.getClassName(), name);
+            if (awaited.contains(read) && seen.add(read)) {
+              listener.run();
+            }
+          });
     }
   }
 

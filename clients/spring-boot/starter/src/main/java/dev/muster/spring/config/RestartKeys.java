@@ -63,15 +63,11 @@ final class RestartKeys {
   void onRebound(ConfiguredBean bean, Change change, Set<ConfigurationPropertyName> left) {
     unapplied
         .keySet()
-        .removeIf(
-            old ->
-                old.bean.equals(bean.name())
-                    && change.touches(old.name)
-                    && !left.contains(old.name));
-    left.forEach(
-        name ->
-            unapplied.putIfAbsent(
-                new Property(bean.name(), name), new Reads(Set.of(name), change.before())));
+        .removeIf(old ->
+            old.bean.equals(bean.name()) && change.touches(old.name) && !left.contains(old.name));
+    left.forEach(name ->
+        unapplied.putIfAbsent(
+            new Property(bean.name(), name), new Reads(Set.of(name), change.before())));
   }
 
   /** Returns the keys that a reader holds with an old value, each with its current one. */
@@ -95,20 +91,18 @@ final class RestartKeys {
     }
     Map<String, String> keys = new TreeMap<>();
     Map<ConfigurationPropertyName, Set<String>> awaited = new HashMap<>();
-    held.forEach(
-        (reader, reads) -> {
-          Change change = since.apply(reads);
-          ConfiguredBean library = libraries.get(reader);
-          for (ConfigurationPropertyName name :
-              library == null ? outdated(reads, change) : outdatedIn(library, reads, change)) {
-            Optional<String> type = lookingUp(reader, name, beans);
-            if (type.isEmpty() || !readers.rereads().follows(type.get(), name)) {
-              keys.put(change.key(name), pending(current, name));
-              type.ifPresent(
-                  each -> awaited.computeIfAbsent(name, any -> new HashSet<>()).add(each));
-            }
-          }
-        });
+    held.forEach((reader, reads) -> {
+      Change change = since.apply(reads);
+      ConfiguredBean library = libraries.get(reader);
+      for (ConfigurationPropertyName name :
+          library == null ? outdated(reads, change) : outdatedIn(library, reads, change)) {
+        Optional<String> type = lookingUp(reader, name, beans);
+        if (type.isEmpty() || !readers.rereads().follows(type.get(), name)) {
+          keys.put(change.key(name), pending(current, name));
+          type.ifPresent(each -> awaited.computeIfAbsent(name, any -> new HashSet<>()).add(each));
+        }
+      }
+    });
     readers.rereads().await(awaited);
     List<Reads> derived = new ArrayList<>(copies.values());
     derived.addAll(unapplied.values());

@@ -34,9 +34,8 @@ final class RestartOptIn {
   private static boolean isDevelopment(Environment local) {
     return local.getProperty("muster.local.enabled", boolean.class, false)
         || StackWalker.getInstance()
-            .walk(
-                frames ->
-                    frames.anyMatch(
-                        frame -> LAUNCHERS.stream().anyMatch(frame.getClassName()::startsWith)));
+            .walk(frames ->
+                frames.anyMatch(
+                    frame -> LAUNCHERS.stream().anyMatch(frame.getClassName()::startsWith)));
   }
 }

@@ -32,15 +32,13 @@ final class SecretWords {
       boolean isSecret = document.layer() == null || document.layer().isSecret();
       document
           .values()
-          .forEach(
-              (key, value) -> {
-                (isSecret ? secrets : plain).addAll(words(value.toString()));
-                added.addAll(words(resolved.text(ConfigurationPropertyName.adapt(key, '.'))));
-                if (isSecret && value.toString().isEmpty()) {
-                  secrets.addAll(
-                      words(key)); // A missing separator makes the value part of its key.
-                }
-              });
+          .forEach((key, value) -> {
+            (isSecret ? secrets : plain).addAll(words(value.toString()));
+            added.addAll(words(resolved.text(ConfigurationPropertyName.adapt(key, '.'))));
+            if (isSecret && value.toString().isEmpty()) {
+              secrets.addAll(words(key)); // A missing separator makes the value part of its key.
+            }
+          });
     }
     added.removeAll(plain);
     secrets.addAll(added);

@@ -90,9 +90,8 @@ final class Trial {
         check(bean.name(), "", () -> beans.getBean(ConfiguredBean.injectedName(bean.name())));
       }
       if (Libraries.hasGateway(application)) {
-        copies.forEach(
-            (name, copy) ->
-                check(name, "", () -> GatewayRoutes.validate(application, copy.instance)));
+        copies.forEach((name, copy) ->
+            check(name, "", () -> GatewayRoutes.validate(application, copy.instance)));
       }
     } finally {
       statics.forEach((field, value) -> ReflectionUtils.setField(field, null, value.orElse(null)));

@@ -77,11 +77,10 @@ final class MusterDiscoveryClient
     String lowerCase = service.toLowerCase(Locale.ROOT);
     return lookup
         .apply(service)
-        .flatMap(
-            list ->
-                list.instances().isEmpty() && !lowerCase.equals(service)
-                    ? lookup.apply(lowerCase)
-                    : Optional.of(list))
+        .flatMap(list ->
+            list.instances().isEmpty() && !lowerCase.equals(service)
+                ? lookup.apply(lowerCase)
+                : Optional.of(list))
         .map(MusterDiscoveryClient::convert);
   }
 
@@ -104,11 +103,10 @@ final class MusterDiscoveryClient
   public List<String> getServices() {
     if (!isWatchingNames.getAndSet(true)) {
       var unused =
-          client.watchServices(
-              latest -> {
-                names = latest;
-                heartbeat();
-              });
+          client.watchServices(latest -> {
+            names = latest;
+            heartbeat();
+          });
     }
     List<String> known = names;
     try {
@@ -161,12 +159,11 @@ final class MusterDiscoveryClient
             "region", instance.region(),
             "version", instance.version(),
             "tags", String.join(",", new TreeSet<>(instance.tags())))
-        .forEach(
-            (key, value) -> {
-              if (!value.isEmpty()) {
-                metadata.putIfAbsent(key, value);
-              }
-            });
+        .forEach((key, value) -> {
+          if (!value.isEmpty()) {
+            metadata.putIfAbsent(key, value);
+          }
+        });
     if (instance.standing().isKept()) {
       metadata.put(KEPT, "true");
     }

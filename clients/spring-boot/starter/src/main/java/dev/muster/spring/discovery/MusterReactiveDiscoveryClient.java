@@ -18,12 +18,11 @@ record MusterReactiveDiscoveryClient(MusterDiscoveryClient blocking)
 
   @Override
   public Flux<ServiceInstance> getInstances(String service) {
-    return Flux.defer(
-        () ->
-            blocking
-                .watched(service)
-                .map(Flux::fromIterable)
-                .orElseGet(() -> offload(() -> blocking.getInstances(service))));
+    return Flux.defer(() ->
+        blocking
+            .watched(service)
+            .map(Flux::fromIterable)
+            .orElseGet(() -> offload(() -> blocking.getInstances(service))));
   }
 
   @Override

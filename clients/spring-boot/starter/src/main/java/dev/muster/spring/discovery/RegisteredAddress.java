@@ -44,10 +44,9 @@ record RegisteredAddress(Environment environment, @Nullable String configured) {
     }
     return LocalAddress.facing(list("muster.url", URI.class))
         .filter(facing -> LocalAddress.isExternal(facing) && isOnAnotherInterface(facing))
-        .map(
-            facing ->
-                "Registering %s, but this host reaches Muster from %s. Choose the address that callers can reach with %s or muster.registration.address"
-                    .formatted(value(), LocalAddress.text(facing), PREFERRED_NETWORKS));
+        .map(facing ->
+            "Registering %s, but this host reaches Muster from %s. Choose the address that callers can reach with %s or muster.registration.address"
+                .formatted(value(), LocalAddress.text(facing), PREFERRED_NETWORKS));
   }
 
   private boolean isOnAnotherInterface(InetAddress address) {

@@ -47,22 +47,20 @@ final class CountingDecorator
   private Mono<Void> count(
       HttpHandler next, ServerHttpRequest request, ServerHttpResponse response) {
     RequestCounter.Request counted = counter.start();
-    response.beforeCommit(
-        () -> {
-          HttpStatusCode status = response.getStatusCode();
-          counted.finish(status == null ? 200 : status.value());
-          return Mono.empty();
-        });
+    response.beforeCommit(() -> {
+      HttpStatusCode status = response.getStatusCode();
+      counted.finish(status == null ? 200 : status.value());
+      return Mono.empty();
+    });
     return next.handle(request, response)
         .contextWrite(context -> context.put(RequestCounter.Request.class, counted))
-        .doFinally(
-            signal -> {
-              if (signal == SignalType.ON_ERROR) {
-                counted.finish(500);
-              } else {
-                counted.abandon();
-              }
-            });
+        .doFinally(signal -> {
+          if (signal == SignalType.ON_ERROR) {
+            counted.finish(500);
+          } else {
+            counted.abandon();
+          }
+        });
   }
 
   private boolean isProbe(ServerHttpRequest request) {

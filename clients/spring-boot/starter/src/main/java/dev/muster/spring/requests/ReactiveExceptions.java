@@ -16,14 +16,13 @@ final class ReactiveExceptions implements WebExceptionHandler, PriorityOrdered {
 
   @Override
   public Mono<Void> handle(ServerWebExchange exchange, Throwable exception) {
-    return Mono.deferContextual(
-        context -> {
-          if (!DisconnectedClientHelper.isClientDisconnectedException(exception)) {
-            context
-                .<RequestCounter.Request>getOrEmpty(RequestCounter.Request.class)
-                .ifPresent(RequestCounter.Request::exceptionThrown);
-          }
-          return Mono.error(exception);
-        });
+    return Mono.deferContextual(context -> {
+      if (!DisconnectedClientHelper.isClientDisconnectedException(exception)) {
+        context
+            .<RequestCounter.Request>getOrEmpty(RequestCounter.Request.class)
+            .ifPresent(RequestCounter.Request::exceptionThrown);
+      }
+      return Mono.error(exception);
+    });
   }
 }

@@ -38,11 +38,10 @@ class SecretWordsTest {
             "find a name");
     var environment = new AbstractEnvironment() {};
     List.of(local, secret, plain)
-        .forEach(
-            values ->
-                environment
-                    .getPropertySources()
-                    .addLast(new MapPropertySource(values.keySet().toString(), values)));
+        .forEach(values ->
+            environment
+                .getPropertySources()
+                .addLast(new MapPropertySource(values.keySet().toString(), values)));
     List<Source> documents =
         List.of(
             new Source(new Layer("a.yml", 1, false, false), plain),

@@ -83,15 +83,14 @@ final class DecisionRecorder {
     List<Decision.Condition> added = new ArrayList<>();
     ConditionEvaluationReport.get(beans)
         .getConditionAndOutcomesBySource()
-        .forEach(
-            (source, outcomes) -> {
-              for (ConditionAndOutcome each : outcomes) {
-                // While one condition of a source fails, the outcomes of its others do not matter.
-                if (outcomes.isFullMatch() || !each.getOutcome().isMatch()) {
-                  replay(source, each, added);
-                }
-              }
-            });
+        .forEach((source, outcomes) -> {
+          for (ConditionAndOutcome each : outcomes) {
+            // While one condition of a source fails, the outcomes of its others do not matter.
+            if (outcomes.isFullMatch() || !each.getOutcome().isMatch()) {
+              replay(source, each, added);
+            }
+          }
+        });
     conditions.addAll(added);
     return added;
   }

@@ -31,14 +31,12 @@ final class RefreshScopeProxies {
     forEach(
         beans,
         (target, proxy) ->
-            proxy.setInstanceSupplier(
-                () -> {
-                  var factory =
-                      new LockedScopedProxyFactoryBean<>(beans.getBean(RefreshScope.class));
-                  factory.setTargetBeanName(target);
-                  factory.setBeanFactory(beans);
-                  return factory;
-                }));
+            proxy.setInstanceSupplier(() -> {
+              var factory = new LockedScopedProxyFactoryBean<>(beans.getBean(RefreshScope.class));
+              factory.setTargetBeanName(target);
+              factory.setBeanFactory(beans);
+              return factory;
+            }));
   }
 
   /** Passes the name of each proxied bean of the refresh scope, and the definition of its proxy. */

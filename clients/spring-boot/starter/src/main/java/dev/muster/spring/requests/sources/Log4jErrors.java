@@ -45,15 +45,14 @@ final class Log4jErrors extends AbstractAppender implements LoggedErrors {
     Map<String, LoggerConfig> configured = new HashMap<>(configuration.getLoggers());
     configured.put("", configuration.getRootLogger());
     Map<String, Boolean> logsErrors = new HashMap<>();
-    configured.forEach(
-        (name, logger) -> {
-          if (isDetached || (logger.isAdditive() && !name.isEmpty())) {
-            logger.removeAppender(getName());
-          } else if (!logger.getAppenders().containsKey(getName())) {
-            logger.addAppender(this, Level.ERROR, null);
-          }
-          logsErrors.put(name, Level.ERROR.isMoreSpecificThan(logger.getLevel()));
-        });
+    configured.forEach((name, logger) -> {
+      if (isDetached || (logger.isAdditive() && !name.isEmpty())) {
+        logger.removeAppender(getName());
+      } else if (!logger.getAppenders().containsKey(getName())) {
+        logger.addAppender(this, Level.ERROR, null);
+      }
+      logsErrors.put(name, Level.ERROR.isMoreSpecificThan(logger.getLevel()));
+    });
     return logsErrors;
   }
 
