@@ -18,7 +18,7 @@
   <properties>
     <!-- Builds the dashboard with the machine's Node.js and serves it; -Dquarkus.quinoa=false leaves it out. -->
     <quinoa.version>2.8.3</quinoa.version>
-    <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
+    <jgroups-raft.version>1.1.6.Final</jgroups-raft.version>
     <!-- The line that jgroups-raft was built with; the Quarkus BOM does not manage it. -->
     <jgroups.version>5.4.13.Final</jgroups.version>
     <!-- Newer releases of libraries in the Quarkus BOM that see network input. Remove each once the BOM has caught up.

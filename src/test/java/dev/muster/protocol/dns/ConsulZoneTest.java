@@ -82,7 +82,7 @@ class ConsulZoneTest {
           admin.port.db.service.consul     | SRV  | NOERROR 1 1 9187 db1.node.dc1.consul.
           other.port.db.service.consul     | SRV  | NXDOMAIN
           db1.node.dc1.consul              | A    | NOERROR 10.0.0.9
-          db1.node.consul                  | TXT  | NOERROR "rack=r1"
+          db1.node.consul                  | TXT  | NOERROR rack=r1
           saas.service.consul              | A    | NOERROR db.example.com.
           saas.service.consul              | CNAME | NOERROR db.example.com.
           saas.service.consul              | TXT  | NOERROR db.example.com.
@@ -111,7 +111,7 @@ class ConsulZoneTest {
     assertEquals("NOERROR 10.0.0.1, 10.0.0.2", resolve("my app.shop.muster", "A"));
     assertEquals("NOERROR 0 1 80 0a000001.addr.muster.", resolve("my app.shop.muster", "SRV"));
     assertEquals(
-        "NOERROR \"id=worker\" \"address=10.0.0.2\" \"port=0\" \"weight=1\" \"metadata.short=y\"",
+        "NOERROR id=worker address=10.0.0.2 port=0 weight=1 metadata.short=y",
         resolve("worker.id.my app.shop.muster", "TXT"));
   }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Reproduces the faults of jgroups-raft 1.1.4 (numbered as in docs/internals/raft.md) on the stock
+ * Reproduces the faults of jgroups-raft 1.1.6 (numbered as in docs/internals/raft.md) on the stock
  * protocol, and shows that the same messages do not cause them in GuardedRaft.
  */
 class RaftFaultsTest {

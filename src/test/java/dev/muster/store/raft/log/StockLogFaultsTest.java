@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Shows faults 3 and 4 (docs/internals/raft.md) in jgroups-raft 1.1.4's FileBasedLog, and their
+ * Shows faults 3 and 4 (docs/internals/raft.md) in jgroups-raft 1.1.6's FileBasedLog, and their
  * absence from DurableLog. If a check of the stock log fails after an upgrade, the library has been
  * fixed.
  */
