@@ -101,12 +101,14 @@ public final class DyingProvider {
       }
       readBody(request, headers);
       if (point != Point.AFTER_EXECUTION) {
-        String redirect =
-            "HTTP/1.1 %d Moved\r\nLocation: http://127.0.0.1:%d/next\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
+
         int status = point == Point.AFTER_303_TO_ITSELF ? 303 : 307;
         connection
             .getOutputStream()
-            .write(redirect.formatted(status, instance.port()).getBytes(ISO_8859_1));
+            .write(
+                "HTTP/1.1 %d Moved\r\nLocation: http://127.0.0.1:%d/next\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+                    .formatted(status, instance.port())
+                    .getBytes(ISO_8859_1));
       }
     } catch (IOException e) {
       // The test has ended, or the caller has left.

@@ -36,12 +36,15 @@ class EffectiveWatchTest extends ClientFixture {
   }
 
   private static Response version(long clusterRevision, long itemRevision, String retries) {
-    String json =
-        """
-        {"layers":[{"item":"a.yaml","revision":%d}],"ignored":[],
-         "properties":[{"key":"retries","value":"%s","item":"a.yaml"}]}\
-        """;
-    return FakeServer.json(200, clusterRevision, json.formatted(itemRevision, retries))
+
+    return FakeServer.json(
+            200,
+            clusterRevision,
+            """
+            {"layers":[{"item":"a.yaml","revision":%d}],"ignored":[],
+             "properties":[{"key":"retries","value":"%s","item":"a.yaml"}]}\
+            """
+                .formatted(itemRevision, retries))
         .with("ETag", "\"v" + itemRevision + "\"");
   }
 
@@ -367,12 +370,17 @@ class EffectiveWatchTest extends ClientFixture {
   }
 
   private void respondWithSecret(String expectedEtag, long revision, String key) throws Exception {
-    String json =
-        """
-        {"layers":[{"item":"a.yaml","revision":%d,"secret":true}],"ignored":[],
-         "properties":[{"key":"%s","value":"","item":"a.yaml"}]}\
-        """;
-    respond(expectedEtag, FakeServer.json(200, revision, json.formatted(revision, key)));
+
+    respond(
+        expectedEtag,
+        FakeServer.json(
+            200,
+            revision,
+            """
+            {"layers":[{"item":"a.yaml","revision":%d,"secret":true}],"ignored":[],
+             "properties":[{"key":"%s","value":"","item":"a.yaml"}]}\
+            """
+                .formatted(revision, key)));
   }
 
   @Test

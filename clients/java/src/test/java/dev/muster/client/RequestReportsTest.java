@@ -35,11 +35,15 @@ class RequestReportsTest extends ClientFixture {
 
   /** Responds to the open poll, and to any that it has replaced. Returns the next poll. */
   private Request respond(int revision) throws InterruptedException {
-    String json =
-        "{\"layers\":[{\"item\":\"a\",\"revision\":%d}],\"ignored\":[],\"properties\":[]}";
+
     String previous = etag;
     etag = "\"" + ++responses + "\"";
-    Response response = json(100 + responses, json.formatted(revision)).with("ETag", etag);
+    Response response =
+        json(
+                100 + responses,
+                "{\"layers\":[{\"item\":\"a\",\"revision\":%d}],\"ignored\":[],\"properties\":[]}"
+                    .formatted(revision))
+            .with("ETag", etag);
     Await.until(
         "the next poll",
         () -> {

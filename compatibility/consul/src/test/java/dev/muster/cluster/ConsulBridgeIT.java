@@ -27,12 +27,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** Moves Spring Cloud Consul applications between a real Consul and Muster. */
 class ConsulBridgeIT {
   private static final String DISCOVERY = "spring.cloud.consul.discovery.";
-  private static final String SERVICE =
-      """
-      {"Name": "%s", "ID": "my id", "Address": "127.0.0.2", "Port": 8080, "Tags": ["b", "a=1,2"],
-       "Meta": {"zone": "eu-1", "secure": "true"}, "Weights": {"Passing": 7, "Warning": 2},
-       "EnableTagOverride": true, "Check": {"TTL": "10m"}}
-      """;
 
   @EnableAutoConfiguration
   static class Application {}
@@ -68,7 +62,16 @@ class ConsulBridgeIT {
     try (var bridge = new TestBridge(muster, "consul", Servers.consul(), "copied-*")) {
       for (URI origin : List.of(Servers.consul(), muster)) {
         String name = "copied-" + origin.getPort();
-        HTTP.put(origin, "/v1/agent/service/register", SERVICE.formatted(name)).expect(200);
+        HTTP.put(
+                origin,
+                "/v1/agent/service/register",
+                """
+                {"Name": "%s", "ID": "my id", "Address": "127.0.0.2", "Port": 8080, "Tags": ["b", "a=1,2"],
+                 "Meta": {"zone": "eu-1", "secure": "true"}, "Weights": {"Passing": 7, "Warning": 2},
+                 "EnableTagOverride": true, "Check": {"TTL": "10m"}}
+                """
+                    .formatted(name))
+            .expect(200);
         for (String status : List.of("warn", "pass")) {
           HTTP.put(origin, "/v1/agent/check/" + status + "/service:my%20id", "").expect(200);
           bridge.awaitSame(registry -> shown(registry, name), origin);

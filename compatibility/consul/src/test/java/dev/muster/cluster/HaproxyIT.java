@@ -22,38 +22,6 @@ class HaproxyIT {
    * The migration guide's configuration, plus {@code balance first} so that the test knows which
    * node serves it.
    */
-  private static final String AGENT =
-      """
-      defaults
-        mode http
-        timeout connect 1s
-        timeout client 10m
-        timeout server 10m
-      listen consul
-        bind %s
-        balance first
-        option httpchk GET /q/health/ready
-        option redispatch 1
-        retry-on conn-failure empty-response
-        http-request disable-l7-retry unless METH_GET
-        default-server check inter 1s
-      """;
-
-  private static final String BALANCER =
-      """
-      resolvers muster
-        nameserver n1 127.0.0.1:%d
-        accepted_payload_size 8192
-      defaults
-        mode http
-        timeout connect 1s
-        timeout client 10s
-        timeout server 10s
-      listen web
-        bind %s
-        server-template web 2 _balanced._primary.service.consul resolvers muster init-addr none
-      """;
-
   private final URI proxy = URI.create("http://127.0.0.1:" + Ports.free());
 
   @Test
@@ -80,7 +48,21 @@ class HaproxyIT {
                 List.of("primary")))
         .expect(200);
     try (Program haproxy =
-        haproxy(BALANCER.formatted(Servers.dnsPorts().get(0), proxy.getAuthority()))) {
+        haproxy(
+            """
+            resolvers muster
+              nameserver n1 127.0.0.1:%d
+              accepted_payload_size 8192
+            defaults
+              mode http
+              timeout connect 1s
+              timeout client 10s
+              timeout server 10s
+            listen web
+              bind %s
+              server-template web 2 _balanced._primary.service.consul resolvers muster init-addr none
+            """
+                .formatted(Servers.dnsPorts().get(0), proxy.getAuthority()))) {
       Await.until(
           TIMEOUT,
           () -> "a response from the backend: " + haproxy.output(),
@@ -101,7 +83,25 @@ class HaproxyIT {
     Path finish = Servers.newDirectory("restart").resolve("finish");
     String job =
         "echo holds; until [ -e '%s' ]; do sleep 0.1; done; echo finished".formatted(finish);
-    try (Program haproxy = haproxy(AGENT.formatted(proxy.getAuthority()) + servers)) {
+    try (Program haproxy =
+        haproxy(
+            """
+            defaults
+              mode http
+              timeout connect 1s
+              timeout client 10m
+              timeout server 10m
+            listen consul
+              bind %s
+              balance first
+              option httpchk GET /q/health/ready
+              option redispatch 1
+              retry-on conn-failure empty-response
+              http-request disable-l7-retry unless METH_GET
+              default-server check inter 1s
+            """
+                    .formatted(proxy.getAuthority())
+                + servers)) {
       Await.until(
           TIMEOUT,
           () -> "the proxy serves: " + haproxy.output(),

@@ -13,19 +13,6 @@ import org.junit.jupiter.api.Test;
 
 /** Stores OpenTofu's state and lock through its Consul backend. It needs no provider. */
 class OpenTofuIT {
-  private static final String MODULE =
-      """
-      terraform {
-        backend "consul" {
-          address = "%s"
-          path    = "tofu/state"
-        }
-      }
-      output "large" {
-        value     = file("large.txt")
-        sensitive = true
-      }
-      """;
 
   private final Path directory = Servers.newDirectory("module");
 
@@ -36,7 +23,20 @@ class OpenTofuIT {
     String large = HexFormat.of().formatHex(random);
     Files.writeString(directory.resolve("large.txt"), large);
     Files.writeString(
-        directory.resolve("main.tf"), MODULE.formatted(Servers.muster().getAuthority()));
+        directory.resolve("main.tf"),
+        """
+        terraform {
+          backend "consul" {
+            address = "%s"
+            path    = "tofu/state"
+          }
+        }
+        output "large" {
+          value     = file("large.txt")
+          sensitive = true
+        }
+        """
+            .formatted(Servers.muster().getAuthority()));
 
     tofu("init", "-input=false");
     tofu("apply", "-input=false", "-auto-approve");

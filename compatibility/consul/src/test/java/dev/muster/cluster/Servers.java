@@ -14,14 +14,6 @@ final class Servers {
   static final Duration TIMEOUT = Duration.ofSeconds(60);
   static final MusterClient HTTP = new MusterClient(TIMEOUT);
 
-  private static final String CONSUL_CONFIG =
-      """
-      disable_update_check = true
-      check_update_interval = "0s"
-      connect { enabled = false }
-      ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1, grpc = -1 }
-      """;
-
   private static final List<Integer> DNS_PORTS = new ArrayList<>();
   private static MusterCluster cluster;
   private static URI consul;
@@ -72,7 +64,14 @@ final class Servers {
               "-bind=127.0.0.1",
               "-client=127.0.0.1",
               "-node=reference",
-              "-hcl=" + CONSUL_CONFIG.formatted(address.getPort(), Ports.free(), Ports.free()));
+              "-hcl="
+                  + """
+                  disable_update_check = true
+                  check_update_interval = "0s"
+                  connect { enabled = false }
+                  ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1, grpc = -1 }
+                  """
+                      .formatted(address.getPort(), Ports.free(), Ports.free()));
       Await.until(
           TIMEOUT,
           () -> "Consul is ready: " + agent.output(),

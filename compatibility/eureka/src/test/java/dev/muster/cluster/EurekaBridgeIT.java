@@ -28,15 +28,6 @@ class EurekaBridgeIT {
   private static final MusterClient HTTP = new MusterClient(Duration.ofMinutes(1));
   private static final long LEASE_SECONDS = Tuning.TIMEOUT.toSeconds() / 2;
   private static final String JSON = "application/json";
-  private static final String INSTANCE =
-      """
-      {"instance": {"app": "%s", "status": "%s", "instanceId": "my host:8080", "hostName": "cart.example",
-        "ipAddr": "127.0.0.2", "port": {"$": 8080, "@enabled": "true"}, "securePort": {"$": 8443, "@enabled": "true"},
-        "vipAddress": "Cart,shop", "secureVipAddress": "secure-cart", "appGroupName": "SHOP",
-        "homePageUrl": "http://cart.example/", "lastDirtyTimestamp": "1000",
-        "dataCenterInfo": {"@class": "com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo", "name": "MyOwn"},
-        "metadata": {"zone": "eu-1", "weight": "7", "management.port": "9090"}}}
-      """;
 
   private static MusterCluster cluster;
   private static ConfigurableApplicationContext server;
@@ -100,7 +91,16 @@ class EurekaBridgeIT {
   }
 
   private static void register(URI registry, String app, String status) throws IOException {
-    String body = INSTANCE.formatted(app, status);
+    String body =
+        """
+        {"instance": {"app": "%s", "status": "%s", "instanceId": "my host:8080", "hostName": "cart.example",
+          "ipAddr": "127.0.0.2", "port": {"$": 8080, "@enabled": "true"}, "securePort": {"$": 8443, "@enabled": "true"},
+          "vipAddress": "Cart,shop", "secureVipAddress": "secure-cart", "appGroupName": "SHOP",
+          "homePageUrl": "http://cart.example/", "lastDirtyTimestamp": "1000",
+          "dataCenterInfo": {"@class": "com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo", "name": "MyOwn"},
+          "metadata": {"zone": "eu-1", "weight": "7", "management.port": "9090"}}}
+        """
+            .formatted(app, status);
     HTTP.send(registry, "POST", "/eureka/apps/" + app, body, "Content-Type", JSON).expect(204);
   }
 

@@ -13,13 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that {@code muster compare eureka} finds the differences from Netflix's server. */
 class EurekaCompareIT {
   private static final MusterClient HTTP = new MusterClient(Duration.ofMinutes(1));
-  private static final String INSTANCE =
-      """
-      {"instance": {"instanceId": "%s", "status": "UP", "app": "CART", "hostName": "localhost",
-        "ipAddr": "127.0.0.1", "port": {"$": 8080, "@enabled": "true"}, "vipAddress": "cart", "secureVipAddress": "cart",
-        "dataCenterInfo": {"@class": "com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo", "name": "MyOwn"},
-        "leaseInfo": {"renewalIntervalInSecs": 30, "durationInSecs": 600}, "metadata": {%s}}}
-      """;
 
   @Test
   void reportsChangedAndMissingInstances(@TempDir Path data) throws IOException {
@@ -54,7 +47,14 @@ class EurekaCompareIT {
   }
 
   private static void register(URI server, String id, String metadata) throws IOException {
-    String body = INSTANCE.formatted(id, metadata);
+    String body =
+        """
+        {"instance": {"instanceId": "%s", "status": "UP", "app": "CART", "hostName": "localhost",
+          "ipAddr": "127.0.0.1", "port": {"$": 8080, "@enabled": "true"}, "vipAddress": "cart", "secureVipAddress": "cart",
+          "dataCenterInfo": {"@class": "com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo", "name": "MyOwn"},
+          "leaseInfo": {"renewalIntervalInSecs": 30, "durationInSecs": 600}, "metadata": {%s}}}
+        """
+            .formatted(id, metadata);
     HTTP.send(server, "POST", "/eureka/apps/CART", body, "Content-Type", "application/json")
         .expect(204);
   }

@@ -53,9 +53,12 @@ class TrainingRunIT {
 
     // Quarkus ignores a failed training run, whose archive lacks classes. This one must exit with
     // 0.
-    String run = "%s/bin/java -Dquarkus.appcds.generate=true -jar %squarkus-run.jar";
+
     assertThat(
-        CatalogBuild.run(run.formatted(jdk, APPLICATION), Map.of()),
+        CatalogBuild.run(
+            "%s/bin/java -Dquarkus.appcds.generate=true -jar %squarkus-run.jar"
+                .formatted(System.getProperty("java.home"), APPLICATION),
+            Map.of()),
         not(containsString("Exception")));
   }
 }

@@ -97,7 +97,7 @@ class TutorialIT {
             .directory(Shop.ROOT.toFile())
             .redirectErrorStream(true)
             .start();
-    var unused =
+    var _ =
         shell.onExit().completeOnTimeout(shell, 10, TimeUnit.MINUTES).thenAccept(TutorialIT::kill);
     String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
     String transcript = "$ " + step.command() + "\n" + output;

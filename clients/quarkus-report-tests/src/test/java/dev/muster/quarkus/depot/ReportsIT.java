@@ -30,7 +30,7 @@ class ReportsIT {
   private static Properties initial;
 
   /** A change, its report, and the behavior that shows whether the application uses it. */
-  private record Case(String yaml, String result, String aspect, String changed) {
+  record Case(String yaml, String result, String aspect, String changed) {
     String key() {
       return yaml.substring(0, yaml.indexOf(':'));
     }

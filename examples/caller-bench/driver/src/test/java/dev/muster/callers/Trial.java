@@ -67,7 +67,7 @@ record Trial(Stack stack, Fault fault, Program caller, List<Program> providers) 
   String run() throws Exception {
     Queue<Call> calls = new ConcurrentLinkedQueue<>();
     var timer = Executors.newSingleThreadScheduledExecutor();
-    var unused =
+    var _ =
         timer.scheduleAtFixedRate(
             () -> calls.add(call()), 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     long faultNanos;

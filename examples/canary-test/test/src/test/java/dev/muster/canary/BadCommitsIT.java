@@ -63,7 +63,7 @@ class BadCommitsIT {
       List<Future<Boolean>> runs =
           applications.stream()
               .map(application -> {
-                var unused =
+                var _ =
                     threads.scheduleWithFixedDelay(
                         application::sendTraffic, 0, 250, TimeUnit.MILLISECONDS);
                 return threads.submit(() -> makeMistakes(application));

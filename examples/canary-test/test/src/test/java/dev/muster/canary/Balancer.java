@@ -36,14 +36,14 @@ final class Balancer implements AutoCloseable {
 
   void start(String probePath) {
     for (Pod pod : pods) {
-      var unused =
+      var _ =
           timer.scheduleWithFixedDelay(
               () -> onProbe(pod, pod.send("GET", probePath).status() == 200),
               0,
               1,
               TimeUnit.SECONDS);
     }
-    var unused =
+    var _ =
         timer.scheduleAtFixedRate(
             () -> callers.execute(this::call), 0, 1_000 / CALLS_PER_SECOND, TimeUnit.MILLISECONDS);
   }

@@ -20,19 +20,6 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** A Kafka broker in a process of its own, and what it knows about its consumers. */
 final class Broker implements AutoCloseable {
-  private static final String SETTINGS =
-      """
-      node.id=1
-      process.roles=broker,controller
-      listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d
-      controller.listener.names=CONTROLLER
-      controller.quorum.voters=1@127.0.0.1:%2$d
-      log.dirs=%3$s
-      log.cleaner.dedupe.buffer.size=2097152
-      offsets.topic.num.partitions=1
-      offsets.topic.replication.factor=1
-      group.initial.rebalance.delay.ms=0
-      """;
 
   final int port = Servers.freePort();
 
@@ -42,7 +29,19 @@ final class Broker implements AutoCloseable {
 
   Broker(Servers servers) throws IOException {
     String settings =
-        SETTINGS.formatted(port, Servers.freePort(), servers.directory.resolve("kafka"));
+        """
+        node.id=1
+        process.roles=broker,controller
+        listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d
+        controller.listener.names=CONTROLLER
+        controller.quorum.voters=1@127.0.0.1:%2$d
+        log.dirs=%3$s
+        log.cleaner.dedupe.buffer.size=2097152
+        offsets.topic.num.partitions=1
+        offsets.topic.replication.factor=1
+        group.initial.rebalance.delay.ms=0
+        """
+            .formatted(port, Servers.freePort(), servers.directory.resolve("kafka"));
     String file = Files.writeString(servers.directory.resolve("kafka.conf"), settings).toString();
     String cluster = Uuid.randomUuid().toString();
     servers.run("kafka", java("kafka.tools.StorageTool", "format", "-t", cluster, "-c", file));
@@ -67,7 +66,7 @@ final class Broker implements AutoCloseable {
   void feed(String topic) {
     for (var partition : producer.partitionsFor(topic)) {
       var order = new ProducerRecord<>(topic, partition.partition(), "", "tea");
-      var unused =
+      var _ =
           timer.scheduleWithFixedDelay(
               () -> {
                 var unusedResult = producer.send(order);

@@ -149,7 +149,7 @@ class HiddenFailuresIT {
   private void run(Scenario scenario, Pair pair) {
     try (pair) {
       if (scenario.outcome.equals(PUBLISHED)) {
-        var unused = threads.schedule(pair.stock::restart, 1, TimeUnit.MINUTES);
+        var _ = threads.schedule(pair.stock::restart, 1, TimeUnit.MINUTES);
       }
       String outcome =
           pair.rollOut(

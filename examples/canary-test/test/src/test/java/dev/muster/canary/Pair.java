@@ -122,7 +122,7 @@ final class Pair implements AutoCloseable {
           ManagedChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
       channels.add(channel);
       var calls = new AtomicInteger();
-      var unused =
+      var _ =
           timer.scheduleWithFixedDelay(
               () -> call(port, channel, paths.get(calls.getAndIncrement() % paths.size())),
               0,
@@ -134,7 +134,7 @@ final class Pair implements AutoCloseable {
   private static void call(int port, ManagedChannel channel, String path) {
     if (path.equals(GRPC)) {
       channel.resetConnectBackoff();
-      var unused =
+      var _ =
           ClientCalls.futureUnaryCall(
               channel.newCall(FIND, CallOptions.DEFAULT), Empty.getDefaultInstance());
     } else {

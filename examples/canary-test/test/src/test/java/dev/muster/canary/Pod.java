@@ -58,8 +58,7 @@ final class Pod implements AutoCloseable {
       starts++;
       Process started = launcher.apply(processName());
       process = Optional.of(started);
-      var unused =
-          started.onExit().thenAcceptAsync(this::onExit).thenRunAsync(this::launch, BACKOFF);
+      var _ = started.onExit().thenAcceptAsync(this::onExit).thenRunAsync(this::launch, BACKOFF);
     }
   }
 

@@ -16,24 +16,18 @@ final class Shop implements AutoCloseable {
   static final int QUIET_SECONDS = 15;
 
   /** What the application needs to start, and a default URL that does not work. */
-  private static final String DEFAULTS =
-      """
-      till: {version: first, lanes: 1, password: secret, zone: UTC, fails: false}
-      checkout.url: %s/sandbox
-      """;
+  final String name;
 
-  private static final String GOOD =
+  final Payments payments = new Payments();
+  final String goodFile =
       """
       checkout:
         enabled: true
         url: %s/pay
         pause-millis: 0
         price-cents: 350
-      """;
-
-  final String name;
-  final Payments payments = new Payments();
-  final String goodFile = GOOD.formatted(payments.url());
+      """
+          .formatted(payments.url());
   final List<Shopper> shoppers;
   final List<Pod> pods;
 
@@ -59,7 +53,14 @@ final class Shop implements AutoCloseable {
   /** Starts the processes one after the other, and returns when all of them serve requests. */
   void deploy() {
     send("PUT", "", "{}");
-    send("PUT", "/configs/application.yml", DEFAULTS.formatted(payments.url()));
+    send(
+        "PUT",
+        "/configs/application.yml",
+        """
+        till: {version: first, lanes: 1, password: secret, zone: UTC, fails: false}
+        checkout.url: %s/sandbox
+        """
+            .formatted(payments.url()));
     send("PUT", "/configs/till.yml", goodFile);
     token = cluster.createToken(name);
     pods.forEach(Pod::restart);

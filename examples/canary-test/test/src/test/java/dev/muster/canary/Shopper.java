@@ -22,7 +22,7 @@ final class Shopper {
   }
 
   void start(ScheduledExecutorService timer, Executor callers) {
-    var unused =
+    var _ =
         timer.scheduleAtFixedRate(
             () -> callers.execute(this::call), 0, 1_000 / CALLS_PER_SECOND, TimeUnit.MILLISECONDS);
   }

@@ -77,7 +77,7 @@ class StartupValuesIT {
   /** Sends each process five GET and two POST requests a second. */
   private void startTraffic(Shop shop) {
     shop.shoppers.forEach(shopper -> shopper.start(timer, threads));
-    var unused =
+    var _ =
         timer.scheduleAtFixedRate(
             () -> threads.execute(() -> tablesInUse(shop)), 0, 500, TimeUnit.MILLISECONDS);
   }

@@ -24,7 +24,7 @@ final class Stock implements AutoCloseable {
         exchange -> {
           long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - restartedNanos);
           int status = seconds < DOWN_SECONDS || random.nextInt(10) == 0 ? 503 : 200;
-          var unused =
+          var _ =
               timer.schedule(
                   () -> {
                     try (exchange) {

@@ -63,7 +63,7 @@ public final class LocalAddress {
       return InetAddress.getLocalHost();
     } catch (UnknownHostException e) {
       return NetworkInterface.networkInterfaces()
-          .sorted(Comparator.comparing(NetworkInterface::getIndex))
+          .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
           .flatMap(NetworkInterface::inetAddresses)
           .filter(address -> isExternal(address) && !address.isLinkLocalAddress())
           .min(Comparator.comparing(Inet6Address.class::isInstance))

@@ -2,6 +2,7 @@ package dev.muster.client.internal.framework;
 
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +44,7 @@ public final class SimilarKeys {
       boolean isAffordable = (long) similar.size() * candidates.size() < COMPARISONS_MAX;
       similar.put(key, isAffordable ? closest(Key.of(key), candidates) : "");
     }
-    return similar;
+    return Collections.unmodifiableMap(similar);
   }
 
   private static String closest(Key key, List<Key> candidates) {

@@ -52,7 +52,7 @@ public final class CountingInterceptor implements ServerInterceptor, Prioritized
           super.onCancel();
         }
 
-        /** The request is still open only if the server has closed the call for an exception. */
+        // The request is still open only if the server has closed the call for an exception.
         @Override
         public void onComplete() {
           request.finish(500);

@@ -147,7 +147,7 @@ final class Trial {
       ConfigurableApplicationContext application, ConfigurableEnvironment environment) {
     DefaultListableBeanFactory factory =
         new DefaultListableBeanFactory(application.getBeanFactory()) {
-          /** A bean method may return the object that is in use, which a trial must not bind. */
+          // A bean method may return the object that is in use, which a trial must not bind.
           @Override
           protected BeanWrapper createBeanInstance(
               String name, RootBeanDefinition definition, @Nullable Object @Nullable [] arguments) {

@@ -28,7 +28,7 @@ public class Empty {
   /** The control: the least that a handler must do to learn how long a response took. */
   private void time(RoutingContext context) {
     long start = System.nanoTime();
-    context.addHeadersEndHandler(unused -> nanos.add(System.nanoTime() - start));
+    context.addHeadersEndHandler(_ -> nanos.add(System.nanoTime() - start));
     context.next();
   }
 
