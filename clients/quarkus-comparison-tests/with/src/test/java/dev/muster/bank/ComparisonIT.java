@@ -41,8 +41,12 @@ class ComparisonIT {
           .toList();
     }
 
+    /** The JVM's warnings name jars, which each application has in its own folder. */
     List<String> warnings() {
-      return output.stream().filter(line -> line.matches("(WARN|ERROR).*")).toList();
+      return output.stream()
+          .filter(line -> line.matches("(WARN|ERROR).*"))
+          .map(line -> line.replaceAll("/with(out)?/target/", "/"))
+          .toList();
     }
 
     /** Replaces the random identifiers of the job's trace and of others. */
