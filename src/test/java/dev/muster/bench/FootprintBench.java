@@ -82,7 +82,6 @@ public final class FootprintBench {
   /** Returns the mean CPU time of a command, which the shell reports for its children. */
   private static double cpuMillis(URI server, String... command)
       throws IOException, InterruptedException {
-
     ProcessBuilder builder =
         new ProcessBuilder(
             "bash",

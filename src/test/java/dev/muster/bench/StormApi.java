@@ -9,7 +9,6 @@ enum StormApi {
   REST {
     @Override
     Call register(String service, int serial) {
-
       return new Call(
           "PUT",
           path(service, serial),
@@ -43,7 +42,6 @@ enum StormApi {
   CONSUL {
     @Override
     Call register(String service, int serial) {
-
       return new Call(
           "PUT",
           "/v1/catalog/register",
@@ -81,7 +79,6 @@ enum StormApi {
   EUREKA {
     @Override
     Call register(String service, int serial) {
-
       String app = service.toUpperCase(Locale.ROOT);
       return new Call(
           "POST",

@@ -17,7 +17,6 @@ class SecretsProducerTest {
 
   @Test
   void mixesInlineAndCommandKeys() {
-
     assertEquals(
         "b",
         keys("muster.secrets.keys=b:command,%s muster.secrets.key-command=/bin/sh"

@@ -65,8 +65,10 @@ class StartupCacheIT {
     Path cache = caches().get(0);
     assertEquals(CONTENT, output(start("")));
 
-    String classes = output(start("-Xlog:class+load"));
-    assertTrue(isCached(classes));
+    assertTrue(isCached(output(start("-Xlog:class+load"))));
+    // With the cache, the JVM loads all of its classes at once.
+    String classes = output(start("-Xshare:auto -Xlog:class+load"));
+    assertTrue(classes.contains(ApiClient.class.getName()));
     assertEquals(
         List.of(),
         classes

@@ -212,7 +212,6 @@ class FailoverIT {
 
   @Test
   void instancesArriveWholeInBothDirections() throws IOException {
-
     for (Region from : List.of(here, there)) {
       Region to = from == here ? there : here;
       String id = from == here ? "own" : "other";
@@ -220,9 +219,9 @@ class FailoverIT {
       from.write(
           "PUT",
           path,
-          "{'address':'%s','ports':[{'name':'grpc','port':90,'protocol':'grpc'}],'weight':7,'zone':'a',"
-              + "'region':'r','version':'2','tags':['t'],'metadata':{'k':'ü\\\\'},'ephemeral':false}"
-                  .formatted(from == here ? OWN : OTHER));
+          ("{'address':'%s','ports':[{'name':'grpc','port':90,'protocol':'grpc'}],'weight':7,'zone':'a',"
+                  + "'region':'r','version':'2','tags':['t'],'metadata':{'k':'ü\\\\'},'ephemeral':false}")
+              .formatted(from == here ? OWN : OTHER));
       from.write("PUT", path + "/drain", "");
       Region.awaitEqual("the drain", true, () -> to.get(path).path("draining").asBoolean());
       JsonNode original = from.get(path);

@@ -87,7 +87,6 @@ class LargeFetchesIT {
   }
 
   private static String eureka(int instances) {
-
     String metadata =
         IntStream.range(0, 12)
             .mapToObj(i -> "'key" + i + "':'" + "v".repeat(60) + "'")

@@ -18,7 +18,6 @@ import java.util.Map;
 
 /** The {@code gitea} on the PATH, offline on 127.0.0.1, with the administrator {@code ann}. */
 final class Gitea implements AutoCloseable {
-
   private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
   private final URI uri = URI.create("http://127.0.0.1:" + Ports.free() + "/");
   private final Path directory;

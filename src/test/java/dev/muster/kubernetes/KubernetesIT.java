@@ -309,7 +309,6 @@ class KubernetesIT {
   }
 
   private static void putRole(String name, String holder) throws IOException {
-
     admin(
             "PUT",
             "/api/v1/access/roles/" + name,

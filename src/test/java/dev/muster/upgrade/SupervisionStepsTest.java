@@ -124,7 +124,6 @@ class SupervisionStepsTest {
   }
 
   private void putRecord(String end, String reason) {
-
     put(
         RECORD,
         """

@@ -20,7 +20,6 @@ public final class SeenRevision {
     if (overwrites
         || seen > plan.state().revision()
         || plan.endedRollouts().stream().anyMatch(at -> at.first().revision() > seen)) {
-
       throw new MusterException(
           ErrorCode.REVISION_CONFLICT,
           "Precondition failed: the rollback is not the one of revision %d any more. Repeat the dry run."

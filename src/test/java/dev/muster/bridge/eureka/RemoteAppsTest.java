@@ -27,7 +27,6 @@ class RemoteAppsTest {
 
   /** Returns a response with instances such as {@code a UP ADDED}. */
   private static String document(String hashCode, String... instances) {
-
     return "{'applications':{'apps__hashcode':'%s','application':[{'instance':[%s]}]}}"
         .formatted(
             hashCode,

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 
 /** A standby goes on from the progress that 0.3.0 has written, which had no backlog. */
 class RegionMigrationTest extends RegionFixture {
-
   private final ChangeRequests requests = new ChangeRequests(standby.store, standby.secrets);
 
   @BeforeEach

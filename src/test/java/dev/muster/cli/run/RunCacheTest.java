@@ -49,7 +49,6 @@ class RunCacheTest {
   }
 
   private static EffectiveResponse response(boolean isSecret) throws IOException {
-
     return new EffectiveResponse(
         ApiClient.JSON.readTree(
             """

@@ -63,7 +63,6 @@ class EventStreamsTest extends LongPollTestBase {
   void headReturnsHeadersOfPlainResponse() throws IOException {
     String namespace = Http.createNamespace();
     try (Socket socket = Http.connect()) {
-
       Http.write(
           socket,
           "HEAD %s HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n"

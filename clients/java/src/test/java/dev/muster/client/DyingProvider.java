@@ -101,7 +101,6 @@ public final class DyingProvider {
       }
       readBody(request, headers);
       if (point != Point.AFTER_EXECUTION) {
-
         int status = point == Point.AFTER_303_TO_ITSELF ? 303 : 307;
         connection
             .getOutputStream()

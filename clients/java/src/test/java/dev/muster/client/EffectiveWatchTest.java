@@ -36,7 +36,6 @@ class EffectiveWatchTest extends ClientFixture {
   }
 
   private static Response version(long clusterRevision, long itemRevision, String retries) {
-
     return FakeServer.json(
             200,
             clusterRevision,
@@ -370,7 +369,6 @@ class EffectiveWatchTest extends ClientFixture {
   }
 
   private void respondWithSecret(String expectedEtag, long revision, String key) throws Exception {
-
     respond(
         expectedEtag,
         FakeServer.json(

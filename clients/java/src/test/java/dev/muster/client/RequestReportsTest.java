@@ -35,7 +35,6 @@ class RequestReportsTest extends ClientFixture {
 
   /** Responds to the open poll, and to any that it has replaced. Returns the next poll. */
   private Request respond(int revision) throws InterruptedException {
-
     String previous = etag;
     etag = "\"" + ++responses + "\"";
     Response response =

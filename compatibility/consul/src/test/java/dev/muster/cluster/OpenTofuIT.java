@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 
 /** Stores OpenTofu's state and lock through its Consul backend. It needs no provider. */
 class OpenTofuIT {
-
   private final Path directory = Servers.newDirectory("module");
 
   @Test

@@ -20,7 +20,6 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** A Kafka broker in a process of its own, and what it knows about its consumers. */
 final class Broker implements AutoCloseable {
-
   final int port = Servers.freePort();
 
   private final Admin admin;
