@@ -150,7 +150,7 @@ abstract class SimulatedProcess {
       try {
         if (failure != null || response.isRetryable()) {
           onFailure.run();
-        } else if (response.status() < 400 || (response.status() == 404 && isHeartbeat(target))) {
+        } else if (response.status() < 400 || (response.status() == 404 && mayBeGone(target))) {
           then.accept(response);
         } else {
           throw new IllegalStateException(target + " got " + response);
@@ -159,5 +159,10 @@ abstract class SimulatedProcess {
         fleet.failure = e;
       }
     });
+  }
+
+  /** A lease can expire, and an item can be deleted before the report on it arrives. */
+  private static boolean mayBeGone(String target) {
+    return isHeartbeat(target) || target.contains("/reports/");
   }
 }
