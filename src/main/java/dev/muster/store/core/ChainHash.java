@@ -54,36 +54,24 @@ final class ChainHash {
    * Hashes the effects that produce no event: changes to sessions, features and the data budget.
    */
   private static long mixCommand(long chain, Command command) {
-    switch (command) {
+    return switch (command) {
       case Command.OpenSession open -> {
         long hash = mix(mix(chain, open.id()), open.ttlMillis());
-        return mix(mix(hash, open.owner().hashCode()), checksum(open.secret()));
+        yield mix(mix(hash, open.owner().hashCode()), checksum(open.secret()));
       }
       case Command.CloseSessions close -> {
         long hash = chain;
         for (long id : close.ids()) {
           hash = mix(hash, id);
         }
-        return hash;
+        yield hash;
       }
-      case Command.HoldSession hold -> {
-        return mix(mix(chain, hold.id()), hold.holder());
-      }
-      case Command.SetTimeToLive set -> {
-        return mix(mix(chain, set.id()), set.ttlMillis());
-      }
-      case Command.SetDataBudget budget -> {
-        return mix(chain, budget.bytes());
-      }
-      case Command.EnableFeature enable -> {
-        return mix(chain, enable.feature().number());
-      }
-      case Command.SetClock set -> {
-        return mix(mix(chain, set.steadyMillis()), set.timeMillis());
-      }
-      case Command.UseReserve reserved -> {
-        return mixCommand(chain, reserved.transaction());
-      }
+      case Command.HoldSession hold -> mix(mix(chain, hold.id()), hold.holder());
+      case Command.SetTimeToLive set -> mix(mix(chain, set.id()), set.ttlMillis());
+      case Command.SetDataBudget budget -> mix(chain, budget.bytes());
+      case Command.EnableFeature enable -> mix(chain, enable.feature().number());
+      case Command.SetClock set -> mix(mix(chain, set.steadyMillis()), set.timeMillis());
+      case Command.UseReserve reserved -> mixCommand(chain, reserved.transaction());
       case Command.Transact transact -> {
         long hash = chain;
         for (Change change : transact.changes()) {
@@ -91,12 +79,10 @@ final class ChainHash {
             hash = mix(hash, budget.bytes());
           }
         }
-        return hash;
+        yield hash;
       }
-      default -> {
-        return chain;
-      }
-    }
+      default -> chain;
+    };
   }
 
   private static long mixEvent(long chain, Event event) {
