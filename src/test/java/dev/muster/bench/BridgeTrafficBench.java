@@ -184,16 +184,15 @@ public final class BridgeTrafficBench {
             String path = "/v1/ns/instance?serviceName=%s&ip=%s&port=80&metadata=%s";
             yield send("POST", RemoteServer.encode(path, service, address, NACOS_METADATA), null);
           }
-          default -> {
-            yield send(
-                "PUT",
-                "/api/v1/namespaces/muster-old/services/%s/instances/%s"
-                    .formatted(service, address),
-                """
-                {"address":"%s","port":80,"metadata":{"team":"shop"},"ttlSeconds":3600}
-                """
-                    .formatted(address));
-          }
+          default ->
+              send(
+                  "PUT",
+                  "/api/v1/namespaces/muster-old/services/%s/instances/%s"
+                      .formatted(service, address),
+                  """
+                  {"address":"%s","port":80,"metadata":{"team":"shop"},"ttlSeconds":3600}
+                  """
+                      .formatted(address));
         };
     response.expect(200, 201, 204);
   }

@@ -24,6 +24,9 @@ public final class FleetBench {
   /** Lets the server take up the polls that the processes have sent. */
   private static final long SETTLE_MILLIS = 1_500;
 
+  /** Longer than the server caches a version that nobody reads. */
+  private static final long CACHED_MILLIS = 65_000;
+
   private final Subject subject;
   private final FleetServer server;
   private final Fleet fleet;
@@ -104,8 +107,8 @@ public final class FleetBench {
     for (int done = 1; done <= publishes && subject != Subject.CONSUL; done++) {
       publish();
       if (done % Math.max(1, publishes / 4) == 0) {
-        // A cache drops the values of collected keys only when it is next written.
-        Jvm.liveHeapBytes(server.node.pid());
+        Thread.sleep(CACHED_MILLIS);
+        // A cache drops its expired entries when it is next written.
         publish();
         settle();
         long liveBytes = Jvm.liveHeapBytes(server.node.pid());
