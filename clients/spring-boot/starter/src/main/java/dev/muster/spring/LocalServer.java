@@ -151,7 +151,7 @@ final class LocalServer implements AutoCloseable {
     if (process != null) {
       List<ProcessHandle> descendants = process.descendants().toList();
       descendants.forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly().onExit().join();
+      process.destroyForcibly().onExit().completeOnTimeout(process, 5, TimeUnit.SECONDS).join();
       // On Windows, the server is a child of the script, and its open files cannot be deleted.
       descendants.forEach(
           each -> each.onExit().completeOnTimeout(each, 5, TimeUnit.SECONDS).join());

@@ -47,7 +47,12 @@ final class Supervisor {
     List<ProcessHandle> descendants = server.descendants().toList();
     server.destroyForcibly();
     descendants.forEach(ProcessHandle::destroyForcibly);
-    server.onExit().join();
+    try {
+      // onExit() would need a thread of the common pool, whose only one may be calling System.exit.
+      server.waitFor();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   static void delete(Path directory) {
