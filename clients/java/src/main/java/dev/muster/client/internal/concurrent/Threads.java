@@ -13,10 +13,16 @@ public final class Threads {
 
   private Threads() {}
 
+  /**
+   * The threads get the caller's context class loader. They would otherwise inherit that of the
+   * thread that happens to start them, and the common pool's cannot load an application's classes.
+   */
   public static ThreadFactory named(String prefix) {
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
     return task -> {
       Thread thread = new Thread(task, prefix + "-" + COUNT.incrementAndGet());
       thread.setDaemon(true);
+      thread.setContextClassLoader(loader);
       return thread;
     };
   }

@@ -132,7 +132,8 @@ final class Refresher {
   private void withApplicationClassLoader(Runnable action) {
     Thread thread = Thread.currentThread();
     ClassLoader original = thread.getContextClassLoader();
-    thread.setContextClassLoader(context.getClassLoader());
+    // context.getClassLoader() would return the loader that this thread has already.
+    thread.setContextClassLoader(context.getBeanFactory().getBeanClassLoader());
     try {
       action.run();
     } finally {
