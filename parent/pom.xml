@@ -33,6 +33,10 @@
     <junit.version>6.1.3</junit.version>
     <surefire-plugin.version>3.7.0</surefire-plugin.version>
 
+    <!-- Failsafe itself ignores -DskipTests. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
+
     <!-- Test JVMs exit before the optimizing compiler pays off. Huge pages, which only Linux has, save page faults. -->
     <tests.base-jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</tests.base-jvm>
     <!-- For tests of the server: skipping bytecode verification shortens every start. PackageIT and MemoryIT do not skip it. -->
