@@ -3,6 +3,7 @@ package dev.muster.spring;
 import dev.muster.client.Muster;
 import dev.muster.client.MusterException;
 import dev.muster.client.Precondition;
+import dev.muster.client.internal.framework.ServerJvm;
 import dev.muster.spring.config.StartupException;
 import java.io.File;
 import java.io.IOException;
@@ -73,18 +74,19 @@ final class LocalServer implements AutoCloseable {
     return isWindows && !new File(server).getName().contains(".") ? server + ".cmd" : server;
   }
 
-  private static ProcessBuilder processFor(String server) {
+  private static ProcessBuilder processFor(String server) throws IOException {
     Path file = Path.of(server).toAbsolutePath();
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    ServerJvm jvm = ServerJvm.ofThisMachine();
     ProcessBuilder builder =
         server.endsWith(".jar")
             ? new ProcessBuilder(
-                java, "-Xmx512m", "-XX:TieredStopAtLevel=1", "-jar", file.toString())
+                jvm.command(), "-Xmx512m", "-XX:TieredStopAtLevel=1", "-jar", file.toString())
             : new ProcessBuilder(Files.isRegularFile(file) ? file.toString() : server, "server");
     byte[] masterKey = new byte[32];
     new SecureRandom().nextBytes(masterKey);
     Map<String, String> variables = builder.environment();
     variables.keySet().removeIf(name -> name.startsWith("MUSTER_") || name.startsWith("QUARKUS_"));
+    jvm.home().ifPresent(home -> variables.put("JAVA_HOME", home.toString()));
     variables.put("QUARKUS_HTTP_HOST", "127.0.0.1");
     variables.put("QUARKUS_HTTP_PORT", "0");
     variables.put("MUSTER_ZOOKEEPER_ENABLED", "false");

@@ -1,5 +1,6 @@
 package dev.muster.quarkus.deployment.devservices;
 
+import dev.muster.client.internal.framework.ServerJvm;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,8 +14,6 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 
 /** Finds the command that runs an installed server. */
 final class ServerCommand {
-  static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-
   private static final String JAR = "lib/quarkus-run.jar";
 
   private ServerCommand() {}
@@ -33,7 +32,7 @@ final class ServerCommand {
     Path program = Files.isDirectory(home) ? home.resolve(JAR) : home;
     if (Files.isRegularFile(program) && program.toString().endsWith(".jar")) {
       return List.of(
-          JAVA,
+          ServerJvm.ofThisMachine().command(),
           "-Xmx512m",
           "-XX:TieredStopAtLevel=1",
           "-XX:+UseSerialGC",

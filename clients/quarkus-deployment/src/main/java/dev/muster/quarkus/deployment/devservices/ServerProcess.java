@@ -25,6 +25,8 @@ import org.jboss.logging.Logger;
 
 /** A server in a temporary directory. Both end with this JVM at the latest, however it exits. */
 final class ServerProcess implements AutoCloseable {
+  static final String OWN_JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
   private static final Logger LOG = Logger.getLogger(ServerProcess.class);
   private static final Pattern LISTENING =
       Pattern.compile("Listening on: (http://127\\.0\\.0\\.1:\\d+)");
@@ -83,7 +85,7 @@ final class ServerProcess implements AutoCloseable {
       // Ctrl-C signals the whole process group, but the application needs the server to deregister.
       command.addAll(List.of(SHELL.toString(), "-c", "trap '' INT; exec \"$@\"", "sh"));
     }
-    command.addAll(List.of(ServerCommand.JAVA, "-Xmx32m", "-Xint", "-XX:+UseSerialGC"));
+    command.addAll(List.of(OWN_JAVA, "-Xmx32m", "-Xint", "-XX:+UseSerialGC"));
     command.addAll(List.of("-cp", directory.toString(), name, directory.toString()));
     return command;
   }

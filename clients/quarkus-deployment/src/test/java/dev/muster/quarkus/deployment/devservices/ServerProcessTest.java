@@ -44,7 +44,7 @@ class ServerProcessTest {
     String classPath = System.getProperty("java.class.path");
     Process owner =
         new ProcessBuilder(
-                ServerCommand.JAVA, "-cp", classPath, Owner.class.getName(), server.toString())
+                ServerProcess.OWN_JAVA, "-cp", classPath, Owner.class.getName(), server.toString())
             .start();
     Path data = Path.of(owner.inputReader().readLine());
     ProcessHandle running =
