@@ -87,7 +87,7 @@ public final class LockCommand implements Callable<Integer> {
       throw new CliException("Interrupted.");
     }
     guard = new OrphanGuard();
-    child = new ChildProcess(builder);
+    child = new ChildProcess(builder.inheritIO());
     guard.guard(List.of(child.pid()));
     return child;
   }

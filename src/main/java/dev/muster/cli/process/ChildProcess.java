@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A command that shares this process's standard streams, with the processes that it starts. */
+/** A command, with the processes that it starts. */
 public final class ChildProcess {
   private static final long POLL_NANOS = Duration.ofMillis(50).toNanos();
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
@@ -36,7 +36,7 @@ public final class ChildProcess {
   public ChildProcess(ProcessBuilder builder, Consumer<List<ProcessHandle>> onTracked)
       throws IOException {
     this.onTracked = onTracked;
-    process = builder.inheritIO().start();
+    process = builder.start();
   }
 
   /** Fails unless a command is an executable file, by its path or in the {@code PATH}. */

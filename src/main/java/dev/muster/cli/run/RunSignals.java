@@ -48,7 +48,8 @@ final class RunSignals implements AutoCloseable {
   ChildProcess start(ProcessBuilder builder) throws IOException {
     ChildProcess child =
         new ChildProcess(
-            builder, processes -> guard.guard(processes.stream().map(ProcessHandle::pid).toList()));
+            builder.inheritIO(),
+            processes -> guard.guard(processes.stream().map(ProcessHandle::pid).toList()));
     program = child;
     child.trackDescendants();
     return child;

@@ -10,8 +10,6 @@ import dev.muster.config.effective.merge.ReferenceResolver;
 import dev.muster.error.MusterException;
 import dev.muster.format.Property;
 import java.io.IOException;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,7 +17,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,12 +35,8 @@ final class AppValues {
       SortedMap<String, Property> properties,
       SortedMap<String, String> unresolved,
       @Nullable String problem) {
-    /** Masking shorter words would garble a message, and hide next to nothing. */
-    private static final int MASKED_CHARS_MIN = 4;
-
-    /** Hides secret values in a message. It hides their words too, as a parser quotes only one. */
-    String mask(String message) {
-      List<String> secrets =
+    SecretMask mask() {
+      return new SecretMask(
           response
               .body()
               .path("properties")
@@ -52,15 +45,7 @@ final class AppValues {
               .map(property -> properties.get(property.path("key").asText()))
               .filter(Objects::nonNull)
               .map(Property::value)
-              .flatMap(value -> Stream.concat(Stream.of(value), Stream.of(value.split("\\W+", -1))))
-              .filter(text -> text.length() >= MASKED_CHARS_MIN)
-              .sorted(Comparator.comparingInt(String::length).reversed())
-              .toList();
-      String masked = message;
-      for (String secret : secrets) {
-        masked = masked.replace(secret, "***");
-      }
-      return masked;
+              .toList());
     }
   }
 

@@ -41,7 +41,10 @@ final class EffectiveSource implements SyncSource {
     }
     try {
       return new Snapshot(
-          Map.of(file, form.write(reading.properties(), envPrefix)), revisions, null);
+          Map.of(file, form.write(reading.properties(), envPrefix)),
+          revisions,
+          null,
+          reading.mask());
     } catch (MusterException e) {
       return new Snapshot(Map.of(), revisions, e.detail());
     }

@@ -1,17 +1,10 @@
 package dev.muster.cli.sync;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.muster.cli.api.CliException;
 import dev.muster.cli.process.ChildProcess;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** The command of {@code --check}, which can reject a file before it replaces the old one. */
 final class FileCheck {
@@ -37,38 +30,9 @@ final class FileCheck {
     ChildProcess.requireExecutable(words.get(0));
   }
 
-  /**
-   * Checks a file, and returns how the command has failed, such as "exited with 1", or null.
-   *
-   * @param failedOutput gets what a failed command has printed, which may quote the file
-   */
-  @Nullable String run(Path file, Consumer<String> failedOutput)
-      throws IOException, InterruptedException {
-    // The name is that of a leftover, which the next start deletes if this process is killed.
-    Path output = Files.createTempFile(file.getParent(), file.getFileName().toString(), ".tmp");
-    try {
-      String failure = execute(file, output);
-      if (failure != null && Files.size(output) > 0) {
-        failedOutput.accept(new String(Files.readAllBytes(output), UTF_8).strip());
-      }
-      return failure;
-    } finally {
-      Files.delete(output);
-    }
-  }
-
-  private @Nullable String execute(Path file, Path output)
-      throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder(words.stream().map(word -> word.replace(FILE, file.toString())).toList())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly().waitFor();
-      return "did not finish within " + timeout.toSeconds() + " s";
-    }
-    return process.exitValue() == 0 ? null : "exited with " + process.exitValue();
+  /** Returns the command that checks this file. */
+  UserCommand of(Path file) {
+    return new UserCommand(
+        words.stream().map(word -> word.replace(FILE, file.toString())).toList(), timeout);
   }
 }

@@ -2,7 +2,6 @@ package dev.muster.cli.sync;
 
 import dev.muster.cli.api.ApiClient;
 import dev.muster.cli.output.Terminal;
-import dev.muster.cli.process.ChildProcess;
 import dev.muster.cli.sync.SyncSource.Snapshot;
 import dev.muster.file.StagedFile;
 import java.io.IOException;
@@ -73,7 +72,7 @@ final class FileInstaller {
     if (!files.isReloadPending()) {
       return null;
     }
-    String failure = command.isEmpty() ? null : reload();
+    String failure = command.isEmpty() ? null : reload(snapshot.mask());
     if (failure == null) {
       files.markReloaded();
     } else if (previous.isEmpty() || changed.isEmpty()) {
@@ -95,30 +94,29 @@ final class FileInstaller {
         continue;
       }
       try (StagedFile staged = files.stageForCheck(file.getKey(), file.getValue())) {
-        String failure =
-            check.run(staged.path(), output -> terminal.note(snapshot.mask().apply(output)));
-        if (failure != null) {
-          return "The check of " + file.getKey() + " " + failure + ".";
+        UserCommand.Result result = check.of(staged.path()).capture(files.createTemporary());
+        if (result.failure() != null) {
+          print(result, snapshot.mask());
+          return "The check of " + file.getKey() + " " + result.failure() + ".";
         }
       }
     }
     return null;
   }
 
-  private @Nullable String reload() throws InterruptedException {
-    ChildProcess process;
-    try {
-      process = new ChildProcess(new ProcessBuilder(command));
-    } catch (IOException e) {
-      return "The reload command did not start: " + e.getMessage() + ".";
+  /** Runs the reload command. Its output may quote the files, so their secrets are masked. */
+  private @Nullable String reload(SecretMask mask) throws IOException, InterruptedException {
+    var reload = new UserCommand(command, timeout);
+    UserCommand.Result result =
+        mask.isEmpty() ? reload.run() : reload.capture(files.createTemporary());
+    print(result, mask);
+    return result.failure() == null ? null : "The reload command " + result.failure() + ".";
+  }
+
+  private void print(UserCommand.Result result, SecretMask mask) {
+    if (!result.output().isEmpty()) {
+      terminal.note(mask.apply(result.output()));
     }
-    if (!process.awaitExit(timeout)) {
-      process.stop(Duration.ZERO);
-      return "The reload command did not finish within " + timeout.toSeconds() + " s.";
-    }
-    return process.exitCode() == 0
-        ? null
-        : "The reload command exited with " + process.exitCode() + ".";
   }
 
   private static boolean differ(Map<String, byte[]> files, Map<String, byte[]> others) {

@@ -30,6 +30,7 @@ final class FolderSource implements SyncSource {
   private final UnaryOperator<ApiRequest> identify;
   private final String prefix;
   private final Map<String, Item> items = new TreeMap<>();
+  private final Set<String> secretNames = new TreeSet<>();
   private String etag = "";
 
   /** The cluster that the items' revisions belong to. */
@@ -64,19 +65,32 @@ final class FolderSource implements SyncSource {
         items.clear();
       }
       Set<String> names = new TreeSet<>();
-      api.list("items", () -> read.apply(listing()))
-          .forEach(item -> names.add(item.path("name").asText()));
+      secretNames.clear();
+      for (JsonNode item : api.list("items", () -> read.apply(listing()))) {
+        names.add(item.path("name").asText());
+        if (item.path("secret").asBoolean()) {
+          secretNames.add(item.path("name").asText());
+        }
+      }
       items.keySet().retainAll(names);
       names.forEach(name -> items.putIfAbsent(name, new Item(0, Bytes.EMPTY)));
       readChangedItems(read);
     } while (api.isModified(read.apply(listing().param("limit", 1)), etag));
 
-    Snapshot snapshot = new Snapshot(new TreeMap<>(), new TreeMap<>(), null);
+    Snapshot snapshot = new Snapshot(new TreeMap<>(), new TreeMap<>(), null, mask());
     items.forEach((name, item) -> {
       snapshot.files().put(name.substring(prefix.length()), item.content.array());
       snapshot.revisions().put(name, item.revision);
     });
     return snapshot;
+  }
+
+  private SecretMask mask() {
+    return new SecretMask(
+        secretNames.stream()
+            .map(name -> Objects.requireNonNull(items.get(name)).content.array())
+            .map(content -> new String(content, StandardCharsets.UTF_8))
+            .toList());
   }
 
   @Override

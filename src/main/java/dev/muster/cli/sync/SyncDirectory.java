@@ -119,12 +119,17 @@ final class SyncDirectory {
         .anyMatch(file -> !Arrays.equals(file.getValue(), files.get(file.getKey())));
   }
 
+  /** Creates a file that only this user can read. If it remains, the next start deletes it. */
+  Path createTemporary() throws IOException {
+    return Files.createTempFile(root, MANIFEST, ".tmp");
+  }
+
   /**
    * Puts a file's next content into a temporary file that only this user can read. It is in this
    * directory, so that relative paths in the content lead to the same files as they will later.
    */
   StagedFile stageForCheck(String name, byte[] content) throws IOException {
-    var staged = new StagedFile(resolve(name), Files.createTempFile(root, MANIFEST, ".tmp"));
+    var staged = new StagedFile(resolve(name), createTemporary());
     try {
       staged.write(content);
       return staged;

@@ -2,7 +2,6 @@ package dev.muster.cli.sync;
 
 import java.io.IOException;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code muster sync} keeps in files. */
@@ -11,15 +10,15 @@ interface SyncSource extends AutoCloseable {
    * File contents by relative path, and the revisions of the items that they come from.
    *
    * @param problem why these revisions cannot be written as files, in which case there are none
-   * @param mask hides the files' secrets in the output of a check
+   * @param mask hides the files' secrets in the output of the check and the reload command
    */
   record Snapshot(
       Map<String, byte[]> files,
       Map<String, Long> revisions,
       @Nullable String problem,
-      UnaryOperator<String> mask) {
+      SecretMask mask) {
     Snapshot(Map<String, byte[]> files, Map<String, Long> revisions, @Nullable String problem) {
-      this(files, revisions, problem, UnaryOperator.identity());
+      this(files, revisions, problem, SecretMask.NONE);
     }
   }
 

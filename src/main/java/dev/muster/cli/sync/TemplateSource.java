@@ -18,7 +18,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +70,7 @@ final class TemplateSource implements SyncSource {
     lists.refresh();
     AppValues.Reading reading = values == null ? null : values.refresh();
     Map<String, Long> revisions = reading == null ? Map.of() : reading.response().revisions();
-    UnaryOperator<String> mask = reading == null ? UnaryOperator.identity() : reading::mask;
+    SecretMask mask = reading == null ? SecretMask.NONE : reading.mask();
     if (reading != null && reading.problem() != null) {
       return new Snapshot(Map.of(), revisions, reading.problem());
     }

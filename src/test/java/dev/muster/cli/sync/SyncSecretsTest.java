@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renders secrets, on a server that has a master key and checks permissions. */
 @QuarkusTest
@@ -59,5 +61,18 @@ class SyncSecretsTest extends CliFixture {
     Path file = Path.of(out, "a.conf");
     assertEquals("auth admin:hunter2 swordfish\n", Files.readString(file));
     assertEquals("rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--app=gate", "--prefix=gate/"})
+  void theReloadCommandsOutputIsMasked(String source) throws IOException {
+    String item = source.startsWith("--app") ? "gate.properties" : "gate/site.conf";
+    ok("config", "put", item, file("a", "pin=hunter2\n"), "--secret");
+    String out = directory.resolve("out").toString();
+
+    Run failed =
+        exits(3, "sync", out, source, "--once", "--", "sh", "-c", "cat $0/* >&2; exit 1", out);
+    assertContains("***", failed.err());
+    assertFalse(failed.toString().contains("hunter2"), failed.toString());
   }
 }
