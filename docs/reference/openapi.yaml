@@ -6987,7 +6987,8 @@ components:
           items:
             type: string
           description: "The instance's `host:port`, with the requested port, else\
-            \ the one named `metrics`, else the default port"
+            \ the one named `metrics`, else the management port, else the default\
+            \ port"
         labels:
           type: object
           additionalProperties:

@@ -6927,7 +6927,7 @@ export interface components {
             labels: {
                 [key: string]: string;
             };
-            /** @description The instance's `host:port`, with the requested port, else the one named `metrics`, else the default port */
+            /** @description The instance's `host:port`, with the requested port, else the one named `metrics`, else the management port, else the default port */
             targets: string[];
         };
         PromotedItem: {

@@ -204,7 +204,7 @@ securityContext:
   capabilities:
     drop: [ALL]
 
-# Keeps the readiness probe apart from the clients. 0 uses their port, as images before 0.6.0 need.
+# Keeps the readiness probe apart from the clients. 0 uses their port.
 readinessPort: 8079
 # A probe without a handler, such as httpGet, uses the server's health check.
 startupProbe: {periodSeconds: 2, failureThreshold: 300}

@@ -284,7 +284,7 @@ MaintenanceChanged:
   revision: A revision at which all affected instances are updated
 
 PrometheusTarget:
-  targets: The instance's `host:port`, with the requested port, else the one named `metrics`, else the default port
+  targets: The instance's `host:port`, with the requested port, else the one named `metrics`, else the management port, else the default port
   labels: The instance's properties as `__meta_muster_*` labels, for relabeling
 
 Registrant:
