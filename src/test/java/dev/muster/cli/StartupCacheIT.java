@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads an item with {@code bin/muster}, while its startup cache is in every kind of state. */
-@Tag("extended")
+@Tag("release")
 class StartupCacheIT {
   private static final String CONTENT = "{}";
 

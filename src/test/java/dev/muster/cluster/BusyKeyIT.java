@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Writes one key without conditions, through all nodes and several protocols at once. */
-@Tag("extended")
+@Tag("release")
 class BusyKeyIT {
   private static final String NAMESPACE = "/api/v1/namespaces/busy";
   private static final String ITEM = NAMESPACE + "/configs/app/a.properties";

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Offers a small heap more than it can hold. A node that runs out of memory fails the test. */
-@Tag("extended")
+@Tag("release")
 class LargeFetchesIT {
   private static final String NAMESPACES = "/api/v1/namespaces/";
   private static final String LIMIT = "MiB of memory that this node's heap leaves for";

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Overloads small heaps. A node that runs out of memory exits, which fails the test. */
-@Tag("extended")
+@Tag("release")
 class MemoryIT {
   private static final String SHOP = "/api/v1/namespaces/shop";
   private static final String INSTANCE = SHOP + "/services/cart/instances/c1";

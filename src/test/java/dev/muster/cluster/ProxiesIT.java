@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs real nginx and HAProxy with the shipped templates, under load from {@code wrk}. The cluster
  * requires tokens, and {@code muster sync} reads it through TLS.
  */
-@Tag("extended")
+@Tag("release")
 class ProxiesIT {
   private static final Duration WITHIN = Duration.ofMinutes(2);
   private static final MusterClient CLIENT = new MusterClient(Duration.ofSeconds(30));

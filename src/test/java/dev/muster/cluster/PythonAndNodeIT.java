@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs both recipes as printed, side by side, against a node with TLS and tokens. */
-@Tag("extended")
+@Tag("release")
 class PythonAndNodeIT {
   private static final Path PAGE = Path.of("docs/guides/python-node.md");
   private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\n(.*?)```");

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Causes events in a real server, and checks what a receiver gets. */
-@Tag("extended")
+@Tag("release")
 class WebhookEventsIT {
   private static final String SECRET = "whsec_" + "c2VjcmV0".repeat(4);
 

@@ -37,12 +37,6 @@ class ChangeSimulationTest {
   }
 
   @Test
-  @Tag("extended")
-  void noneOfTwoHundredSeedsBreaksARule() {
-    runSeeds(200);
-  }
-
-  @Test
   @Tag("release")
   void noneOfAThousandSeedsBreaksARule() {
     runSeeds(Integer.getInteger("muster.changes.seeds", 1_000));

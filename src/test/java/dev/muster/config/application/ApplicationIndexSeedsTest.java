@@ -36,7 +36,6 @@ import org.junit.jupiter.api.Test;
 @Tag("extended")
 class ApplicationIndexSeedsTest {
   private static final String NS = "shop";
-  private static final int SEEDS = Integer.getInteger("muster.differential.seeds", 60);
   private static final int STEPS = 40;
 
   private static final List<String> APPS = List.of("till", "till-gateway", "cart", "db");
@@ -90,7 +89,17 @@ class ApplicationIndexSeedsTest {
 
   @Test
   void agreesWithFullRecomputation() {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    runSeeds(15);
+  }
+
+  @Test
+  @Tag("release")
+  void agreesWithFullRecomputationForManySeeds() {
+    runSeeds(Integer.getInteger("muster.differential.seeds", 60));
+  }
+
+  private void runSeeds(int seeds) {
+    for (int seed = 0; seed < seeds; seed++) {
       random = new Random(new SplittableRandom(seed).nextLong());
       try (ShopNamespace namespace = new ShopNamespace()) {
         shop = namespace.withAppNamedLayers(random.nextInt(4) > 0);
@@ -101,7 +110,7 @@ class ApplicationIndexSeedsTest {
         throw new AssertionError("Seed " + seed + ": " + e, e);
       }
     }
-    assertTrue(differences > SEEDS && regressions > SEEDS / 2, differences + " " + regressions);
+    assertTrue(differences > seeds && regressions > seeds / 2, differences + " " + regressions);
   }
 
   private void step() {

@@ -24,7 +24,12 @@ class DiscoverySimulationTest {
   private static final long FIRST_SEED = Long.getLong("muster.seed", 1);
   private static final int SEEDS = Integer.getInteger("muster.discovery.seeds", 12);
 
+  /** How many of those seeds the two longest tests run for every change. */
+  private static final int FEW_SEEDS = 4;
+
   private static final Options EVERY_CLIENT = Options.of(false, Kind.values());
+  private static final Options SHARED_PROXY =
+      Options.of(true, Kind.JAVA_CLIENT, Kind.STREAM_WITH_SESSION);
 
   private static LongStream seeds() {
     return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
@@ -32,12 +37,19 @@ class DiscoverySimulationTest {
 
   @Test
   void everyCheckerHoldsWithEveryClient() {
-    assertHolds(EVERY_CLIENT);
+    assertHolds(EVERY_CLIENT, FEW_SEEDS);
   }
 
   @Test
   void everyCheckerHoldsBehindASharedProxyForClientsThatSendTheirSession() {
-    assertHolds(Options.of(true, Kind.JAVA_CLIENT, Kind.STREAM_WITH_SESSION));
+    assertHolds(SHARED_PROXY, FEW_SEEDS);
+  }
+
+  @Test
+  @Tag("release")
+  void everyCheckerHoldsForAllSeeds() {
+    assertHolds(EVERY_CLIENT, SEEDS);
+    assertHolds(SHARED_PROXY, SEEDS);
   }
 
   @Test
@@ -90,9 +102,10 @@ class DiscoverySimulationTest {
     assertViolates(Fault.STOPS_KILL, OutageChecker.NO_PAGE);
   }
 
-  private static void assertHolds(Options options) {
+  private static void assertHolds(Options options, int seeds) {
     Map<String, Integer> counts = new TreeMap<>();
     seeds()
+        .limit(seeds)
         .forEach(seed -> {
           World world = new World(seed, options).run();
           assertEquals(Map.of(), world.violations, "seed " + seed);
@@ -105,7 +118,7 @@ class DiscoverySimulationTest {
             "steps with a kept instance",
             "faults of a prober",
             "steps with a failed target")) {
-      assertTrue(counts.getOrDefault(event, 0) >= SEEDS, () -> "too few " + event + ": " + counts);
+      assertTrue(counts.getOrDefault(event, 0) >= seeds, () -> "too few " + event + ": " + counts);
     }
     assertTrue(
         counts.get("ids that must recover")

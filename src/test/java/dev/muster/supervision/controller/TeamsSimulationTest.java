@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Scores the rules for teams that share a file. {@code -Dmuster.teams.days=22} runs a month. */
-@Tag("extended")
+@Tag("release")
 class TeamsSimulationTest {
   private static final long SEED = Long.getLong("muster.seed", 1);
 
@@ -45,7 +45,6 @@ class TeamsSimulationTest {
 
   /** With this seed, {@code untried=publish} publishes a value with which no process can start. */
   @Test
-  @Tag("release")
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void teamsGoOnOnceABadSharedValueIsCorrected() {
     try (var simulation = new TeamsSimulation(4108, PLAN, true)) {
@@ -55,7 +54,6 @@ class TeamsSimulationTest {
   }
 
   @Test
-  @Tag("release")
   void controlStrictOrderMakesTeamsWait() {
     try (var simulation = new TeamsSimulation(1, PLAN, false)) {
       simulation.runDay();

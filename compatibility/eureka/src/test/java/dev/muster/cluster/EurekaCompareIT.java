@@ -8,9 +8,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that {@code muster compare eureka} finds the differences from Netflix's server. */
+@EnabledIfSystemProperty(
+    named = "muster.soak",
+    matches = "true",
+    disabledReason = "Run .ci/release")
 class EurekaCompareIT {
   private static final MusterClient HTTP = new MusterClient(Duration.ofMinutes(1));
 

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -22,6 +23,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.EnumerablePropertySource;
 
 /** Checks {@code muster compare spring} against the real Config Server and its real client. */
+@EnabledIfSystemProperty(
+    named = "muster.soak",
+    matches = "true",
+    disabledReason = "Run .ci/release")
 class SpringCompareIT {
   private static final MusterClient HTTP = new MusterClient(Duration.ofMinutes(1));
 
