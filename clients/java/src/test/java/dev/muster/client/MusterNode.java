@@ -1,6 +1,7 @@
 package dev.muster.client;
 
 import dev.muster.client.internal.codec.Json;
+import dev.muster.client.internal.framework.ServerJvm;
 import dev.muster.client.internal.transport.TlsFiles;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -148,7 +149,7 @@ public final class MusterNode {
     List<String> command =
         new ArrayList<>(
             List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                ServerJvm.ofThisMachine().command(),
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
