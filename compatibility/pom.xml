@@ -32,6 +32,8 @@
   </modules>
 
   <properties>
+    <hadoop.version>3.4.3</hadoop.version>
+
     <!-- Some of the tested frameworks cannot read newer class files. -->
     <maven.compiler.release>17</maven.compiler.release>
     <jackson.version>2.20.0</jackson.version>

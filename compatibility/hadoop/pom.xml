@@ -13,10 +13,6 @@
   <artifactId>muster-compatibility-hadoop</artifactId>
   <name>Muster compatibility: Hadoop</name>
 
-  <properties>
-    <hadoop.version>3.4.3</hadoop.version>
-  </properties>
-
   <dependencyManagement>
     <dependencies>
       <!-- Aligns the versions: Hadoop and Muster's test helpers use different releases of this library. -->
