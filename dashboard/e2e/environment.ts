@@ -112,12 +112,12 @@ export class TestEnvironment {
     this.address = `http://127.0.0.1:${address.port}`;
   }
 
-  async deleteNamespaces(headers: Record<string, string> = {}): Promise<void> {
-    const { namespaces } = await this.muster.call("GET", "namespaces", undefined, headers);
+  private async deleteNamespaces(): Promise<void> {
+    const { namespaces } = await this.muster.call("GET", "namespaces");
     for (const { name } of namespaces as { name: string }[]) {
       const path = `namespaces/${encodeURIComponent(name)}`;
-      await this.muster.call("PUT", path, { approvals: 0, freezes: [] }, headers);
-      await this.muster.call("DELETE", `${path}?force=true`, undefined, headers);
+      await this.muster.call("PUT", path, { approvals: 0, freezes: [] });
+      await this.muster.call("DELETE", `${path}?force=true`);
     }
   }
 

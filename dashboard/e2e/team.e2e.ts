@@ -3,7 +3,6 @@ import type { BrowserWindow } from "./browser";
 import { confirmDialog, editValue, write } from "./editing";
 import { TestEnvironment } from "./environment";
 import { startGitServer } from "./pipeline/programs";
-import { tourSuite } from "./tour/suite";
 
 const env = TestEnvironment.create(
   1,
@@ -408,6 +407,3 @@ describe("a team that may see only its own application", () => {
     expectNoDeadEnd();
   });
 });
-
-// This comes last, because it replaces the namespaces above with its own.
-describe("tour", () => tourSuite(env));

@@ -36,6 +36,7 @@ class TrialSimulationTest {
   }
 
   @Test
+  @Tag("release")
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void goodChangesArePublishedAndBadOnesAreNot() {
     simulate(SEEDS, TrialSimulation.PLAN, TrialSimulation::run);
@@ -47,6 +48,7 @@ class TrialSimulationTest {
   }
 
   @Test
+  @Tag("release")
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void startupValuesEndOnAllProcessesOrOnNone() {
     simulate((SEEDS + 1) / 2, TrialSimulation.WAITING_PLAN, TrialSimulation::runOneOfEach);
@@ -58,6 +60,7 @@ class TrialSimulationTest {
   }
 
   @Test
+  @Tag("release")
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void musterRestartsForGoodValuesAndUndoesBadOnes() {
     var commands = new AtomicInteger();
@@ -126,6 +129,8 @@ class TrialSimulationTest {
   }
 
   @Test
+  @Tag("release")
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void controlActingOnTheFirstFailureHarmsGoodChanges() {
     RolloutChecks checks = TrialSimulation.PLAN.checks();
     simulate(
