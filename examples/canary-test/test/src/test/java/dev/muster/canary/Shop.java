@@ -126,9 +126,11 @@ final class Shop implements AutoCloseable {
         () -> shoppers.stream().allMatch(shopper -> shopper.secondsOf(status) >= seconds));
   }
 
+  /** Insists on an empty file, which Muster would otherwise refuse before any canary gets it. */
   void startRollout(String content) {
     shoppers.forEach(Shopper::reset);
-    send("PUT", "/rollouts/till.yml?steps=10:1m,100", content);
+    String allow = content.isEmpty() ? "&allow=empty" : "";
+    send("PUT", "/rollouts/till.yml?steps=10:1m,100" + allow, content);
   }
 
   /** Returns the newest entry of the timeline. */
