@@ -140,6 +140,12 @@
             <artifactId>context-propagation</artifactId>
             <version>1.1.4</version>
           </dependency>
+          <!-- With the version that Boot 3.2 manages, Mockito fails on Java 25. -->
+          <dependency>
+            <groupId>net.bytebuddy</groupId>
+            <artifactId>byte-buddy</artifactId>
+            <version>1.18.17</version>
+          </dependency>
         </dependencies>
       </dependencyManagement>
     </profile>
