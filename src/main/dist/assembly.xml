@@ -41,15 +41,7 @@
       <excludes>
         <exclude>**/target/**</exclude>
         <exclude>**/.flattened-pom.xml</exclude>
-        <exclude>examples/*/pom.xml</exclude>
       </excludes>
-    </fileSet>
-    <fileSet>
-      <!-- An example that is copied out of the archive finds its parent only by a literal version. -->
-      <includes>
-        <include>examples/*/pom.xml</include>
-      </includes>
-      <filtered>true</filtered>
     </fileSet>
     <fileSet>
       <directory>src/main/dist/systemd</directory>

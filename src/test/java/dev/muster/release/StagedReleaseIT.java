@@ -75,6 +75,12 @@ class StagedReleaseIT {
   }
 
   @Test
+  void publishedPomsStateTheirVersion() throws Exception {
+    shell.run("tar -xzf \"$staged\"/muster-maven-*.tar.gz");
+    assertEquals("", shell.run("grep -rlF --include='*.pom' '${revision}' maven || test $? = 1"));
+  }
+
+  @Test
   void archiveHasNoDeadLinks() throws Exception {
     shell.run("tar -xzf \"$staged/$name.tar.gz\"; test -z \"$(find . -xtype l)\"");
     try (Stream<Path> files = Files.walk(directory)) {
@@ -167,6 +173,7 @@ class StagedReleaseIT {
     assertTrue(output.contains("9 calls, 0 failed") && output.contains("passing"), output);
   }
 
+  /** Outside the archive, the example names a version, and gets the published parent too. */
   @Test
   void springBootExampleGetsTheStarter() throws Exception {
     shell.variables().put("mvn", Path.of("mvnw").toAbsolutePath().toString());
@@ -174,6 +181,7 @@ class StagedReleaseIT {
         """
         tar -xzf "$staged/$name.tar.gz" --strip-components=3 "$name/examples/storefront"
         tar -xzf "$staged"/muster-maven-*.tar.gz
+        sed -i "s|[$]{revision}|${name#muster-}|" pom.xml
         sed -i "s|<build>|<repositories><repository><id>muster</id><url>file://$PWD/maven</url></repository></repositories>&|" pom.xml
         export MAVEN_OPTS="${MAVEN_OPTS:-} -Dmaven.repo.local=$PWD/repository -Dmaven.repo.local.tail=$HOME/.m2/repository"
         "$mvn" -B -ntp package
