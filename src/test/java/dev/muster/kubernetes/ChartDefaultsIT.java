@@ -14,6 +14,7 @@ import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterProcess;
 import dev.muster.cluster.Ports;
 import dev.muster.release.Shell;
+import dev.muster.version.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -134,6 +135,10 @@ class ChartDefaultsIT {
     released
         .withObject("/template/spec/containers/0/readinessProbe")
         .set("initialDelaySeconds", released.remove("minReadySeconds"));
+    released
+        .withObject("/template/metadata/labels")
+        .put("app.kubernetes.io/version", Version.CURRENT);
+    released.withObject("/template/spec/containers/0").put("image", "muster:" + Version.CURRENT);
 
     String upgrade = "upgrade muster " + CHART + " -n old";
     for (String options : List.of(" --reuse-values", "", " --reset-values", " --reuse-values")) {
