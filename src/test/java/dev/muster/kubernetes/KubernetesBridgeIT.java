@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -433,6 +434,12 @@ class KubernetesBridgeIT {
     }
     putBridge(Map.of("labelSelector", "app=big"));
     await(KubernetesBridgeIT::status, status -> status.path("imported").asInt() == 10_000);
+    // The services' histories follow the import, in a batch a second.
+    AtomicLong lastApplied = new AtomicLong();
+    Await.that("the histories are written")
+        .during(Duration.ofSeconds(6))
+        .atMost(WITHIN)
+        .until(() -> lastApplied.getAndSet(applied()) == lastApplied.get());
 
     // Events that change no instance must not cause a write. The leader may commit one clock entry.
     long applied = applied();
