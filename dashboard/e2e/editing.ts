@@ -2,9 +2,13 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
 /** Replaces the text in the item's editor. */
-export async function write(page: Page, name: string, text: string): Promise<void> {
-  const editor = page.getByRole("textbox", { name: `Content of ${name}` });
-  await editor.click();
+export function write(page: Page, name: string, text: string): Promise<void> {
+  return replaceText(page, `Content of ${name}`, text);
+}
+
+/** Replaces a code editor's text as a user does. Playwright's `fill` bypasses its selection. */
+export async function replaceText(page: Page, label: string, text: string): Promise<void> {
+  await page.getByRole("textbox", { name: label }).click();
   await page.keyboard.press("Control+a");
   await page.keyboard.insertText(text);
 }

@@ -1,4 +1,5 @@
 import { beforeAll, expect, test } from "vitest";
+import { replaceText } from "./editing";
 import { TestEnvironment } from "./environment";
 
 const env = TestEnvironment.create(
@@ -37,7 +38,7 @@ test("a node is created, edited despite a concurrent write, and deleted recursiv
 
   await page.getByRole("button", { name: "Edit" }).click();
   await muster.call("PUT", "tree/jobs/nightly", '{"at":5}');
-  await page.getByLabel("New data").fill('{"at":4}');
+  await replaceText(page, "New data", '{"at":4}');
   await page.getByLabel("Current data").getByText('"at": 5').waitFor();
   await browser.checkAccessibility("tree-overtaken");
   await page.getByRole("button", { name: "Keep my changes" }).click();
