@@ -68,8 +68,8 @@ class ProductionIT {
     assertEquals(10, (block("tar -xzf") + install + block("role put")).lines().count());
 
     runAndKeepVariables(block("token revoke"));
-    shell.run("echo 'retries: 3' >checkout.yaml;" + block("config put") + block("namespace set"));
-    String published = shell.run("echo 'retries: 4' >checkout.yaml;" + block("config put"));
+    shell.run(block("retries: 3") + block("namespace set"));
+    String published = shell.run(block("retries: 4"));
     assertTrue(published.contains(block("requires a canary")), published);
     shell.run("muster -n shop rollout abort checkout.yaml;" + block("backup save"));
   }
