@@ -53,12 +53,12 @@ record AppEvidence(ConnectionOptions connection, Terminal terminal, String app) 
     for (JsonNode process : processes) {
       ObjectNode row = process.path("figures").deepCopy();
       row.put("client", process.path("client").asText());
-      row.put("last", process.path("seconds").asLong() + " s");
+      row.put("period", process.path("seconds").asLong() + " s");
       rows.add(
           row.put("p90", row.has("p90Millis") ? row.path("p90Millis").asLong() + " ms" : null));
     }
     return Terminal.table(
-        rows, "client", "last", "requests", "serverErrors", "clientErrors", "p90");
+        rows, "client", "period", "requests", "serverErrors", "clientErrors", "p90");
   }
 
   /** Returns a table of the loggers and clients that have failed, or nothing. */

@@ -70,7 +70,7 @@ record AdoptionWait(ConnectionOptions connection, Terminal terminal, ChangeWait 
               "Some values are fixed by a build. Deploy one that has the new values, or roll back.";
           case "rolled-back" -> "The change was rolled back.";
           default ->
-              "Processes that use %s: %s of %s%s."
+              "Running processes that use %s: %s of %s%s."
                   .formatted(
                       subject,
                       adoption.path("using"),

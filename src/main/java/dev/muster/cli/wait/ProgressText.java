@@ -25,6 +25,7 @@ public final class ProgressText {
         new ArrayList<>(List.of(headline(namespace, progress) + nextStep(progress)));
     lines.addAll(reason(progress));
     if (progress.path("rollout").has("percent")) {
+      lines.add("Results so far:");
       lines.addAll(clients(progress));
       lines.addAll(failures(progress));
     }

@@ -122,7 +122,9 @@ class AppCommandsTest extends CliFixture {
     for (Run run : List.of(ok("rollout", "status", "cart.yaml"), ok("request", "show", "1"))) {
       assertContains("Only a new build can apply: kind\nNot read so far: " + unread, run.out());
     }
-    assertContains("1 waiting for a build or a restart", ok("request", "show", "1").out());
+    assertContains(
+        "Results so far:\n  cart: 1 waiting for a build or a restart",
+        ok("request", "show", "1").out());
     Await.that("the process is recorded")
         .untilAsserted(() ->
             assertContains(
