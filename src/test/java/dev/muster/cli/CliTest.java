@@ -236,4 +236,12 @@ class CliTest extends CliFixture {
     DoctorCommand.addConsistency(rows, broken);
     assertEquals(List.of("fail"), rows.findValuesAsText("status"));
   }
+
+  @Test
+  void doctorNamesTheMembersThatItCouldNotCompare() throws IOException {
+    var rows = ApiClient.JSON.createArrayNode();
+    DoctorCommand.addConsistency(
+        rows, ApiClient.JSON.readTree("{\"silentNodes\": [\"n1\", \"n3\"]}"));
+    assertEquals(List.of("Not checked on n1, n3."), rows.findValuesAsText("advice"));
+  }
 }

@@ -140,7 +140,8 @@ public final class DoctorCommand implements Callable<Integer> {
     } else if (members.path("silentNodes").isEmpty()) {
       add(rows, "consistency", "ok", "");
     } else {
-      add(rows, "consistency", "warn", "Not checked on " + members.path("silentNodes") + ".");
+      var silent = members.path("silentNodes").valueStream().map(JsonNode::asText).toList();
+      add(rows, "consistency", "warn", "Not checked on " + String.join(", ", silent) + ".");
     }
   }
 
