@@ -64,8 +64,7 @@ function Rollout({
           </Link>
         </h2>
         <span className="muster-subtle">
-          {author && `${author}, `}
-          <RelativeTime at={begun} />
+          {author && `${author}, `}started <RelativeTime at={begun} />
         </span>
       </div>
       <div className="application-picture">
