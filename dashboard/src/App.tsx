@@ -18,6 +18,7 @@ export const router = createHashRouter([
       </>
     ),
     errorElement: <ErrorPage />,
+    hydrateFallbackElement: <></>,
     children: [
       {
         // A page that fails is replaced by the error page, while the shell stays.
