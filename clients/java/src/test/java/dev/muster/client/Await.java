@@ -1,23 +1,46 @@
 package dev.muster.client;
 
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Polls a condition until it holds or a deadline passes. */
 public final class Await {
-  private static final long DEADLINE_SECONDS = 50;
+  private static final Duration DEADLINE = Duration.ofSeconds(50);
   private static final long POLL_MILLIS = 5;
+
+  /** A JVM's start takes seconds of CPU time, and may get only a twentieth of a busy core. */
+  private static final Duration START_DEADLINE = Duration.ofMinutes(2);
+
+  /** Frequent polls would take the CPU from the process that is starting. */
+  private static final long START_POLL_MILLIS = 100;
 
   private Await() {}
 
   public static void until(String description, BooleanSupplier condition)
       throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_SECONDS);
+    poll(DEADLINE, POLL_MILLIS, () -> description, condition);
+  }
+
+  /**
+   * Waits for the start of another JVM.
+   *
+   * @param description is evaluated at the deadline, so it can quote a log
+   */
+  public static void untilStarted(Supplier<String> description, BooleanSupplier hasStarted)
+      throws InterruptedException {
+    poll(START_DEADLINE, START_POLL_MILLIS, description, hasStarted);
+  }
+
+  private static void poll(
+      Duration deadline, long pollMillis, Supplier<String> description, BooleanSupplier condition)
+      throws InterruptedException {
+    long end = System.nanoTime() + deadline.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > end) {
-        throw new AssertionError("not within " + DEADLINE_SECONDS + " s: " + description);
+        throw new AssertionError("not within " + deadline.toSeconds() + " s: " + description.get());
       }
-      Thread.sleep(POLL_MILLIS);
+      Thread.sleep(pollMillis);
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.muster.client;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import dev.muster.client.internal.codec.Json;
 import dev.muster.client.internal.framework.ServerJvm;
 import dev.muster.client.internal.transport.TlsFiles;
@@ -38,6 +40,9 @@ public final class MusterNode {
   private static final int JVM = Integer.getInteger("test.fork", 0) % 2;
 
   private static final long EXIT_SECONDS = 60;
+
+  /** On a busy machine, a node's first TLS handshake takes many seconds. */
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(30);
 
   private HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private String scheme = "http";
@@ -139,7 +144,7 @@ public final class MusterNode {
   }
 
   MusterNode awaitReady() throws InterruptedException {
-    Await.until("the node is ready, see " + directory.resolve("node.log"), this::isReady);
+    Await.untilStarted(() -> "the node is ready. Its log:\n" + log(), this::isReady);
     return this;
   }
 
@@ -181,12 +186,13 @@ public final class MusterNode {
 
   private boolean isReady() {
     if (!process.isAlive()) {
-      throw new AssertionError("the node has ended with exit code " + process.exitValue());
+      throw new AssertionError(
+          "the node has ended with exit code " + process.exitValue() + ". Its log:\n" + log());
     }
     try {
       HttpRequest request =
           HttpRequest.newBuilder(uri().resolve("/q/health/ready"))
-              .timeout(Duration.ofSeconds(2))
+              .timeout(PROBE_TIMEOUT)
               .build();
       return http.send(request, BodyHandlers.discarding()).statusCode() == 200;
     } catch (IOException notYet) {
@@ -194,6 +200,11 @@ public final class MusterNode {
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
+  }
+
+  /** For failure messages, because JUnit deletes the node's directory. */
+  private String log() {
+    return assertDoesNotThrow(() -> Files.readString(directory.resolve("node.log")));
   }
 
   /** Returns the id of the current or last process. */

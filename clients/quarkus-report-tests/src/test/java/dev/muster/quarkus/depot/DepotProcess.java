@@ -93,7 +93,9 @@ final class DepotProcess implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("log").toFile())
             .start();
-    Await.until("the start ends", () -> !process.isAlive() || log().contains("Installed features"));
+    Await.untilStarted(
+        () -> "the start ends. The log:\n" + log(),
+        () -> !process.isAlive() || log().contains("Installed features"));
     return process.isAlive();
   }
 
