@@ -64,13 +64,9 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- The tests mostly wait, so two JVMs save time. -->
-          <forkCount>2</forkCount>
           <systemPropertyVariables>
             <client.version>${project.version}</client.version>
             <muster.jar>${muster.jar}</muster.jar>
-            <!-- The leading 0 stops Maven from resolving the lone placeholder to null. -->
-            <test.fork>0${surefire.forkNumber}</test.fork>
           </systemPropertyVariables>
         </configuration>
       </plugin>

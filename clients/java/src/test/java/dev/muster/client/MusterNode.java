@@ -35,10 +35,6 @@ public final class MusterNode {
   private static final int PORT_FIRST = 11_000;
   private static final int PORT_LAST = 15_000;
   private static final int PORT_TRIES_MAX = 1_000;
-
-  /** The two test JVMs use even and odd ports respectively. */
-  private static final int JVM = Integer.getInteger("test.fork", 0) % 2;
-
   private static final long EXIT_SECONDS = 60;
 
   /** On a busy machine, a node's first TLS handshake takes many seconds. */
@@ -60,7 +56,7 @@ public final class MusterNode {
   public static int freePort() {
     Random random = new Random();
     for (int i = 0; i < PORT_TRIES_MAX; i++) {
-      int port = PORT_FIRST + 2 * random.nextInt((PORT_LAST - PORT_FIRST) / 2) + JVM;
+      int port = random.nextInt(PORT_FIRST, PORT_LAST);
       try (ServerSocket socket = new ServerSocket()) {
         socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         return port;
@@ -191,9 +187,7 @@ public final class MusterNode {
     }
     try {
       HttpRequest request =
-          HttpRequest.newBuilder(uri().resolve("/q/health/ready"))
-              .timeout(PROBE_TIMEOUT)
-              .build();
+          HttpRequest.newBuilder(uri().resolve("/q/health/ready")).timeout(PROBE_TIMEOUT).build();
       return http.send(request, BodyHandlers.discarding()).statusCode() == 200;
     } catch (IOException notYet) {
       return false;
