@@ -9,7 +9,7 @@ public final class Await {
   private static final Duration DEADLINE = Duration.ofSeconds(50);
   private static final long POLL_MILLIS = 5;
 
-  /** A JVM's start takes seconds of CPU time, and may get only a twentieth of a busy core. */
+  /** A JVM's start takes seconds of CPU time, and on a busy machine gets a tenth of a core. */
   private static final Duration START_DEADLINE = Duration.ofMinutes(2);
 
   /** Frequent polls would take the CPU from the process that is starting. */
